@@ -58,11 +58,16 @@ export { otherLanguage, otherLanguageIn, otherLanguageText } from './other-langu
 export { isAbsentImage } from './absent-images.ts';
 export {
   catalogPlaceholders,
+  hasPlaceholderClientText,
+  placeholderClientText,
   placeholderFor,
   placeholderNamed,
   placeholderPrefix,
+  placeholderRefusalIn,
+  placeholderRefusalText,
   placeholderWarning,
 } from './placeholder-image.ts';
+export { registryMirrors } from './registry-mirrors.ts';
 export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';

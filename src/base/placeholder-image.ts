@@ -56,3 +56,27 @@ export function placeholderWarning(program: string): string {
     program,
   );
 }
+
+/** What the placeholder of a server logs, and answers to its clients. */
+export function placeholderRefusalText(repository: string, port: string): string {
+  return serverText(
+    'This is a placeholder: the lab does not have {0}. It opens port {1}, but it stores nothing. The databases postgres and redis work here.',
+    repository,
+    port,
+  );
+}
+
+/** The program that a `placeholderRefusalText` in a client's log names. A driver may cut off both ends of the text. */
+export function placeholderRefusalIn(log: string): string | undefined {
+  const [before = ''] = placeholderRefusalText('\0', '').split('\0');
+  const [, rest = ''] = log.split(before.slice(before.indexOf(':') + 1), 2);
+  return placeholderNamed(/^\w+/.exec(rest)?.[0] ?? '');
+}
+
+/** What a client in a placeholder's image says, such as `mongosh`. */
+export function placeholderClientText(repository: string): string {
+  return serverText('{0} is only a placeholder in this lab. postgres and redis work.', repository);
+}
+
+/** True if an output has a `placeholderClientText`. */
+export const hasPlaceholderClientText = (output: string): boolean => output.includes(placeholderClientText(''));

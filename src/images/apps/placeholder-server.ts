@@ -1,4 +1,4 @@
-import { encodeText, serverText } from '../../base/index.ts';
+import { encodeText, placeholderRefusalText } from '../../base/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { acceptConnections, reportStartFailure } from '../../linux/lib/index.ts';
 import { refuseMongoRequest } from './mongo-error.ts';
@@ -8,13 +8,9 @@ import { flag, serve, text, warnOfUnreadFlags } from './web-app.ts';
 
 /** `placeholder-server NAME PORT`: opens the port, so that Services and probes work, and tells clients what it is. */
 export const placeholderServer: Program = async (process) => {
-  const [, name = '', usualPort] = process.args;
+  const [, name = '', usualPort = ''] = process.args;
   const port = flag(process, 'port') ?? usualPort;
-  const notice = serverText(
-    'This is a placeholder: the lab does not have {0}. It opens port {1}, but it stores nothing. The databases postgres and redis work here.',
-    name,
-    port,
-  );
+  const notice = placeholderRefusalText(name, port);
   process.post(1, `${notice}\n`);
   let address: string | undefined;
   try {

@@ -1,3 +1,4 @@
+import { registryMirrors } from '../../base/index.ts';
 import { findAddOnImage } from '../add-ons/images.ts';
 import type { Catalog } from '../image-registry.ts';
 import { words } from '../../linux/lib/index.ts';
@@ -35,16 +36,7 @@ export const catalog: Catalog = {
   openToPush: words(
     'docker.io/smlinux/ docker.io/subicura/whoami docker.io/subicura/guestbook- docker.io/subicura/docker-',
   ),
-  mirrors: {
-    'k8s.gcr.io/': 'registry.k8s.io/',
-    'gcr.io/google_containers/': 'registry.k8s.io/',
-    'gcr.io/google-containers/': 'registry.k8s.io/',
-    'gcr.io/google_samples/': 'gcr.io/google-samples/',
-    'mirror.gcr.io/': 'docker.io/',
-    'ecr-public.aws.com/docker/': 'docker.io/',
-    'public.ecr.aws/docker/': 'docker.io/',
-    'registry.hub.docker.com/': 'docker.io/',
-  },
+  mirrors: registryMirrors,
   placeholder: (name) => ({
     config: { entrypoint: ['/placeholder', name] },
     layers: [busyboxLayer, { '/placeholder': { program: 'named-placeholder' } }],

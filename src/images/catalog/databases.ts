@@ -1,4 +1,4 @@
-import { serverText } from '../../base/index.ts';
+import { placeholderClientText, serverText } from '../../base/index.ts';
 import type { ImageFamily } from '../family.ts';
 import type { Layer } from '../image.ts';
 import { account } from './accounts.ts';
@@ -135,9 +135,7 @@ function placeholder(
           ...Object.fromEntries(
             clients.map((name) => [
               `/usr/local/bin/${name}`,
-              script(
-                `echo "${name}: ${serverText('{0} is only a placeholder in this lab. postgres and redis work.', repository)}" >&2\nexit 1`,
-              ),
+              script(`echo "${name}: ${placeholderClientText(repository)}" >&2\nexit 1`),
             ]),
           ),
         },

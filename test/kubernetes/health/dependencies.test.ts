@@ -128,7 +128,10 @@ it('follows an Ingress to ingress-nginx', () => {
     object('networking.k8s.io/v1', 'IngressClass', { name: 'edge' }, { controller: 'k8s.io/ingress-nginx' }),
     object('networking.k8s.io/v1', 'Ingress', { name: 'site' }, spec),
   ];
-  return given(objects, async () => expect(await chain()).toEqual(['pending-selector', 'add-on-down < Pod']));
+  return given(objects, async () => {
+    expect(await chain()).toEqual(['pending-selector', 'add-on-down < Pod']);
+    expect((await lab.reason('add-on-down')).lesson).toBe('ingress/one-entrance');
+  });
 });
 
 it('shows an Application in its destination, and the pods there with the Application', async () => {

@@ -38,6 +38,19 @@ it.each([
   expect(await problems()).toEqual([]);
 });
 
+it('it is a problem also behind another placeholder of its pod', async () => {
+  const containers =
+    '[{name: logs, image: fluent/fluent-bit}, {name: blog, image: wordpress}, {name: db, image: mongo}]';
+  await lab.type(
+    apply(`{apiVersion: v1, kind: Pod, metadata: {name: db, labels: {run: db}}, spec: {containers: ${containers}}}`),
+  );
+  await lab.type(
+    `kubectl expose pod db --port=27017\n${pod('image: nginx, env: [{name: DB_HOST, value: db.default}]')}`,
+  );
+  expect(tell(await lab.reason('placeholder-client'))).toContain('cannot run MongoDB');
+  expect(await problems()).toEqual(['placeholder db']);
+});
+
 it.each([
   ['nc db 3306', ['placeholder db']],
   ['echo SyntaxError', ['crash app', 'placeholder db']],
@@ -63,10 +76,12 @@ it.each([
   ['SOURCE', 'jdbc:mysql://db:3306/shop', true],
   ['DSN', 'root:a@tcp(db:3306)/shop', true],
   ['MONGO_URI', 'mongodb://me:a@db/shop', true],
+  ['DB_HOST', 'db.prod.svc', false],
+  ['DSN', 'db.prod:3306', false],
   ['DB_NAME', 'db', false],
   ['DB_HOST', 'db2', false],
   ['DB_HOST', 'db.example.com', false],
   ['DATABASE_URL', 'postgres://db:1234@pg/db', false],
 ])('%s=%s names the host db: %s', (name, value, expected) =>
-  expect(namesHost('db', [{ name, value }], [])).toBe(expected),
+  expect(namesHost('db', [{ name, value }], [], 'shop')).toBe(expected),
 );

@@ -33,12 +33,20 @@ export const placeholderRule: ClusterRule = {
       if (pod.metadata.deletionTimestamp === undefined) addTo(groups, (controllerOf(pod) ?? pod.metadata).uid, pod);
     return [...groups.values()].flatMap((pods, index) => {
       const [first, ...others] = pods.sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
-      const [placeholder] = first ? placeholdersOf(first) : [];
+      const placeholders = (first ? placeholdersOf(first) : []).filter(
+        (each, at, all) => all.findIndex(({ program }) => program === each.program) === at,
+      );
+      const placeholder = placeholders.find(({ program }) => !isOptional(program)) ?? placeholders[0];
       if (placeholder === undefined) return [];
       const isBlamed = found.some((reason) => reason.id === 'placeholder' && isAbout(reason, placeholder.pod, view));
       if (isBlamed) return [];
-      const clients = index < searchesMax && isPodReady(placeholder.pod) ? clientsOf(placeholder, view) : [];
-      return explain(placeholder, others, clients, view);
+
+      const searched = index < searchesMax && isPodReady(placeholder.pod) ? placeholders : [];
+      const problems = searched.flatMap((each) => {
+        const clients = clientsOf(each, view);
+        return clients.length === 0 ? [] : explain(each, others, clients, view);
+      });
+      return problems.length > 0 ? problems : explain(placeholder, others, [], view);
     });
   },
 };
@@ -99,7 +107,7 @@ function hasAddress(pod: Pod, hosts: readonly string[], view: HealthView): boole
   if (hosts.length === 0) return false;
   return partiesOf(pod, view).some(({ setup, variables }) => {
     const texts = [wordsOf(setup.container).join(' '), ...mountedFiles(setup).map(({ text }) => text)];
-    return hosts.some((host) => namesHost(host, [...variables.values()], texts));
+    return hosts.some((host) => namesHost(host, [...variables.values()], texts, pod.metadata.namespace));
   });
 }
 

@@ -1,5 +1,12 @@
 // What pods and Docker's containers share: the words about a placeholder, and the signs that something needs it.
-import { catalogPlaceholders, literally, type Message, message, placeholderNamed } from '../../../base/index.ts';
+import {
+  catalogPlaceholders,
+  hasPlaceholderClientText,
+  literally,
+  type Message,
+  message,
+  placeholderRefusalIn,
+} from '../../../base/index.ts';
 import type { Diagnosis } from '../reason.ts';
 
 /** Why a placeholder is a problem, or why a request to it has failed. */
@@ -42,9 +49,11 @@ export function namesHost(
   host: string,
   variables: readonly { readonly name: string; readonly value: string | undefined }[],
   texts: readonly (string | undefined)[],
+  namespace?: string,
 ): boolean {
+  const scope = namespace === undefined ? String.raw`[\w-]+` : literally(namespace); // in Docker, any network
   // With the name of a StatefulSet's pod before it, or a namespace and the cluster's domain after it.
-  const name = String.raw`([\w-]+-\d+\.)?${literally(host)}(\.[\w-]+(\.svc[\w.]*)?)?(?![\w.-])`;
+  const name = String.raw`([\w-]+-\d+\.)?${literally(host)}(\.${scope}(\.svc[\w.]*)?)?(?![\w.-])`;
   const address = new RegExp(
     String.raw`(//|@|(host|server)\W{1,4}|-h )${name}(?!:[^\s@/]*@)|(?<![\w./-])${name}:\d{2,5}(?![\w.@])`,
     'i',
@@ -55,20 +64,17 @@ export function namesHost(
   return [...values, ...texts].some((text = '') => text.includes(host) && address.test(text));
 }
 
-/** A driver prints the server's error: "Error: This is a placeholder: the lab does not have mysql. It opens…". */
-const quotedRefusal = /the lab does not have (\w+)/;
 /** "Connection lost", "MongoServerSelectionError", "waiting for the database" */
 const serverTrouble = /connect|database|\bdb\b|sql|mongo|placeholder|waiting/i;
-/** "mysqldump: not found", "mysql: mysql is only a placeholder in this lab" */
-const missingClient = /only a placeholder|(:|command|executable file) not found/;
+/** "mysqldump: not found" */
+const missingClient = /(:|command|executable file) not found/;
 
 /** True if a client's log has the error that the placeholder for this program sends. */
-export const quotesRefusal = (log: string, program: string): boolean =>
-  placeholderNamed(quotedRefusal.exec(log)?.[1] ?? '') === program;
+export const quotesRefusal = (log: string, program: string): boolean => placeholderRefusalIn(log) === program;
 
 /** False if a client's last error is about something else than its server, such as its syntax or a module. */
 export const mayBeAboutServer = (line: string = ''): boolean =>
   line === '' || (serverTrouble.test(line) && !/SyntaxError|ReferenceError|NameError|module|package/i.test(line));
 
 /** True if a placeholder's own output shows that it was asked to run a program of the original image. */
-export const lacksProgram = (output: string): boolean => missingClient.test(output);
+export const lacksProgram = (output: string): boolean => hasPlaceholderClientText(output) || missingClient.test(output);
