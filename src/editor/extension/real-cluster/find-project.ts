@@ -63,7 +63,7 @@ function projectsIn(files: readonly ProjectFile[], folder: string): readonly Pro
   const inside = files.filter(({ file }) => isIn(folder, file));
   const ofType = (wanted: Project['type']) => inside.filter(({ type }) => type === wanted);
   const charts = ofType('chart');
-  const [first, ...more] = plainManifests(inside);
+  const [first, ...more] = plainManifests(files).filter(({ file }) => isIn(folder, file));
   return [
     ...(first === undefined ? [] : [{ ...projectOf('manifests', first, ...more), folder }]),
     ...ofType('kustomize').map((each) => projectOf('kustomize', each)),

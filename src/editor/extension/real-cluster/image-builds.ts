@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { otherLanguage } from '../../../base/index.ts';
 import { familiarName, ImageError, parseImageReference } from '../../../formats/index.ts';
 import { isJsonObject } from '../../../kubernetes/api/index.ts';
 import { valueAt } from '../../graph/index.ts';
@@ -9,6 +8,7 @@ import { isIn } from '../other-cluster/contexts.ts';
 import { t } from '../ui/l10n.ts';
 import { builtImageName } from './built-images.ts';
 import type { Source } from './find-source.ts';
+import { limitOf, originalRepositoryOf } from './image-limits.ts';
 import { foldersUpTo, type ProjectFile, parseProjectFile, pathArgument } from './project-files.ts';
 
 /** An image that the user's Docker builds. The paths are relative to the open folder. */
@@ -19,16 +19,17 @@ export interface ImageBuild {
   readonly builtImage: string;
   readonly dockerfile: string;
   readonly context: string;
+  /** Fields of its Compose services that the build does not get, such as `build.target`. */
+  readonly unusedFields: readonly string[];
 }
 
 /** A Dockerfile, and the names that its image is likely to have. */
-interface Recipe extends Pick<ImageBuild, 'dockerfile' | 'context'> {
+interface Recipe extends Pick<ImageBuild, 'dockerfile' | 'context' | 'unusedFields'> {
   readonly names: readonly string[];
 }
 
-/** Official images that projects often run beside their own. For these, nobody is asked about a Dockerfile. */
-const wellKnownImage =
-  /^(bitnami\/.*|mysql|mariadb|mongo|mongo-express|postgres|redis|memcached|rabbitmq|elasticsearch|wordpress|adminer|phpmyadmin|nginx|httpd|traefik|busybox|alpine|ubuntu|debian|node|python)$/;
+/** Public images that projects often run beside their own, and that `limitOf` does not know. */
+const commonImage = /^(bitnami\/.*|postgres|redis|nginx|httpd|busybox|alpine|ubuntu|debian|node|python)$/;
 
 /**
  * Pairs images with the project's Dockerfiles by their names, and asks about the rest while a Dockerfile is unused.
@@ -44,7 +45,7 @@ export async function planBuilds(
   const own = images.flatMap((image) => {
     const repository = repositoryOf(image);
     if (repository === undefined) return [];
-    const isPublic = wellKnownImage.test(repository) || otherLanguage('image', repository) !== undefined;
+    const isPublic = limitOf(image) !== undefined || commonImage.test(originalRepositoryOf(image));
     return isPublic && !labImages.includes(image) ? [] : [{ image, repository }];
   });
   // Of shop:v1 and shop:v2, the files can be only one, so the user decides.
@@ -58,8 +59,8 @@ export async function planBuilds(
     const recipe = paired[index] ?? (await pickRecipe(image, isOwn ? recipes : unused));
     paired[index] = recipe;
     if (recipe === undefined) continue;
-    const builtImage = builtImageName(image, nowMs);
-    builds.push({ image, builtImage, dockerfile: recipe.dockerfile, context: recipe.context });
+    const { dockerfile, context, unusedFields } = recipe;
+    builds.push({ image, builtImage: builtImageName(image, nowMs), dockerfile, context, unusedFields });
   }
   return builds;
 }
@@ -113,6 +114,7 @@ function recipesOf({ workspace, project }: Source): readonly Recipe[] {
     return {
       dockerfile: pathArgument(root, each.file),
       context: pathArgument(root, context),
+      unusedFields: [...new Set(services.flatMap(({ unusedFields }) => unusedFields))],
       names: [...ownNames, ...services.flatMap(({ names }) => names)],
     };
   });
@@ -127,7 +129,10 @@ function composeBuildsOf(compose: ProjectFile): readonly Recipe[] {
     const context = path.resolve(compose.folder, String(isJsonObject(build) ? (build['context'] ?? '.') : build));
     const dockerfile = path.resolve(context, String(valueAt(build, 'dockerfile') ?? 'Dockerfile'));
     const repository = repositoryOf(String(valueAt(service, 'image') ?? '')) ?? name;
-    return [{ dockerfile, context, names: [name, path.posix.basename(repository)] }];
+    const unusedFields = Object.keys(isJsonObject(build) ? build : {})
+      .filter((key) => key !== 'context' && key !== 'dockerfile')
+      .map((key) => `build.${key}`);
+    return [{ dockerfile, context, unusedFields, names: [name, path.posix.basename(repository)] }];
   });
 }
 

@@ -1,5 +1,13 @@
 // What the name of an image alone tells about the lab's limits.
-import { isAbsentImage, type Message, message, otherLanguage, placeholderNamed } from '../../../base/index.ts';
+import {
+  isAbsentImage,
+  type Message,
+  message,
+  otherLanguage,
+  placeholderNamed,
+  registryMirrors,
+} from '../../../base/index.ts';
+import { dockerNameOf } from '../../../formats/index.ts';
 
 /** The name of an image in a line. */
 export interface WrittenImage {
@@ -10,7 +18,6 @@ export interface WrittenImage {
 const imageField = /(?:^|[\s{,])"?image"?: +["']?([^\s"',}]+)/g;
 const fromInstruction = /^\s*FROM\s+(?:--\S+\s+)*(\S+)/gi;
 const stageName = /^\s*FROM\s.*\sAS\s+(\S+)/i;
-const dockerHub = /^(?:(?:index\.)?docker\.io\/|mirror\.gcr\.io\/|public\.ecr\.aws\/docker\/)?(?:library\/)?/;
 /** The start of `${IMAGE:-mysql}` in a Compose file. */
 const variableWithDefault = /^\$\{\w+:?-/;
 
@@ -23,12 +30,16 @@ export function imagesInLine(line: string, pattern: RegExp = imageField): readon
   }));
 }
 
+/** The short name of an image's repository, without a mirror. The tag may be a variable. */
+export function originalRepositoryOf(image: string): string {
+  const withoutTag = (name: string) => name.replace(/[:@].*/, '');
+  const mirror = Object.entries(registryMirrors).find(([start]) => image.startsWith(start));
+  return withoutTag(dockerNameOf(withoutTag(mirror ? image.replace(...mirror) : image)));
+}
+
 /** What the lab cannot run of an image. Undefined if it runs, or may be the user's own. */
 export function limitOf(image: string): Message | undefined {
-  const repository = image
-    .replace(variableWithDefault, '')
-    .replace(dockerHub, '')
-    .replace(/[:@].*/, '');
+  const repository = originalRepositoryOf(image.replace(variableWithDefault, ''));
   const program = placeholderNamed(repository);
   if (program !== undefined) return message('This is only a placeholder: the lab cannot run {0}.', program);
   const language = otherLanguage('image', repository);

@@ -11,7 +11,7 @@ import { t } from '../ui/l10n.ts';
 import type { ApplyPlan } from './apply-plan.ts';
 import type { Source } from './find-source.ts';
 import type { LocalCluster } from './local-clusters.ts';
-import { loadCommand, realEnvironment } from './real-programs.ts';
+import { dockerEngineChoices, loadCommand, realEnvironment } from './real-programs.ts';
 import { commandText } from './run-terminal.ts';
 
 /** A dialog does not scroll on every system. It has room for so many names of one kind, and so many left-out files. */
@@ -63,8 +63,7 @@ export function unsavedNote(folder: string, fromEditor: readonly ManifestInFile[
 
 /** The user's Docker may be on another computer. */
 export function dockerHostNote(): string | undefined {
-  const host = realEnvironment(process.env, platform)['DOCKER_HOST'];
-  return host ? `DOCKER_HOST=${host}` : undefined;
+  return dockerEngineChoices(realEnvironment(process.env, platform)).join(', ') || undefined;
 }
 
 function buildLines({ builds }: ApplyPlan, cluster: LocalCluster): readonly (string | undefined)[] {
@@ -77,6 +76,11 @@ function buildLines({ builds }: ApplyPlan, cluster: LocalCluster): readonly (str
         ? `• ${image} ← ${dockerfile}`
         : `• ${image} ← ${t('{0}, with the build context {1}', dockerfile, `${context}/`)}`,
     ),
+    ...builds
+      .filter(({ unusedFields }) => unusedFields.length > 0)
+      .map(({ image, unusedFields }) =>
+        t('{0} is built without these fields of the Compose file: {1}', image, unusedFields.join(', ')),
+      ),
     dockerHostNote(),
     ...(load === undefined
       ? [t('{0} uses the images of its own Docker, so nothing is loaded.', cluster.tool)]

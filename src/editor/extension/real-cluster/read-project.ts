@@ -10,6 +10,7 @@ import { readManifests } from '../manifests/read-manifests.ts';
 import type { Parts } from '../parts.ts';
 import { readNetworkVariables } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
+import { withCancellableProgress } from '../ui/short-notices.ts';
 import type { Project } from './find-project.ts';
 import type { Source } from './find-source.ts';
 import { parseProjectFile } from './project-files.ts';
@@ -100,6 +101,7 @@ function isPartOfInstall(body: unknown): boolean {
   return labelsAt(body, 'metadata.annotations')['helm.sh/hook']?.includes('-install') ?? true;
 }
 
+/** Rejects if the user cancels, since a remote base or a `lookup` may take long. */
 function render(
   { context }: Tools,
   tool: 'helm' | 'kubectl',
@@ -110,7 +112,7 @@ function render(
   // The tool's own bundle, because the launcher would give it the lab's kubeconfig.
   const program = path.join(context.extensionPath, 'dist', `${tool}.js`);
   const inherited = Object.entries(childEnvironment()).filter(
-    ([name]) => !/^(DRYDOCK_(?!DOWNLOADS)|HELM_KUBE)/.test(name),
+    ([name]) => !/^(DRYDOCK_(?!DOWNLOADS|GIT_HOSTS)|HELM_KUBE)/.test(name),
   );
   const env = {
     ...Object.fromEntries(inherited),
@@ -119,9 +121,17 @@ function render(
   };
   const options = { cwd: folder, env, maxBuffer: renderedBytesMax, windowsHide: true };
   const name = vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file));
-  return new Promise((resolve, reject) => {
-    execFile(process.execPath, ['--', program, ...args], options, (error, output, errors) =>
-      error === null ? resolve(output) : reject(new Error(`${name}: ${errors.trim() || error.message}`)),
-    );
-  });
+  return withCancellableProgress(
+    t('Rendering {0}', name),
+    (_, token) =>
+      new Promise((resolve, reject) => {
+        const child = execFile(process.execPath, ['--', program, ...args], options, (error, output, errors) =>
+          error === null ? resolve(output) : reject(new Error(`${name}: ${errors.trim() || error.message}`)),
+        );
+        token.onCancellationRequested(() => {
+          child.kill('SIGKILL');
+          reject(new vscode.CancellationError());
+        });
+      }),
+  );
 }

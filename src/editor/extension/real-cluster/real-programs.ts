@@ -1,5 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import path from 'node:path';
+import { fieldsOf, textOf } from '../../../base/index.ts';
 import { findOnPath } from '../../../platform/real/systems/index.ts';
 import { t } from '../ui/l10n.ts';
 import type { ImageBuild } from './image-builds.ts';
@@ -49,6 +51,22 @@ function isLabDockerConfig(folder: string | undefined): boolean {
     return folder !== undefined && readFileSync(path.join(folder, 'config.json'), 'utf8').includes('"drydock.invalid"');
   } catch {
     return false; // other folders of certificates have no such file
+  }
+}
+
+/** The settings that send docker to another engine than its default. Either variable wins over config.json. */
+export function dockerEngineChoices(environment: NodeJS.ProcessEnv): readonly string[] {
+  const variables = ['DOCKER_HOST', 'DOCKER_CONTEXT'].filter((name) => environment[name]);
+  if (variables.length > 0) return variables.map((name) => `${name}=${environment[name]}`);
+  const context = readCurrentContext(environment['DOCKER_CONFIG'] || path.join(homedir(), '.docker'));
+  return context === '' || context === 'default' ? [] : [`docker context: ${context}`];
+}
+
+function readCurrentContext(folder: string): string {
+  try {
+    return textOf(fieldsOf(JSON.parse(readFileSync(path.join(folder, 'config.json'), 'utf8')))['currentContext']);
+  } catch {
+    return ''; // docker also goes on without a missing or broken file
   }
 }
 

@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { withoutControls } from '../../../base/index.ts';
 import { mayServePages } from '../objects/forward-to-browser.ts';
 import type { Parts } from '../parts.ts';
 import { agrees } from '../ui/ask.ts';
@@ -12,15 +13,15 @@ import { commandText, inRunTerminal } from './run-terminal.ts';
 
 type Tools = Pick<Parts, 'forwards' | 'report'>;
 
-/** In the table of `docker compose ps`, such as 0.0.0.0:8080->80/tcp. */
-const publishedPort = /:(\d+)->(\d+)\/tcp/g;
+/** In the table of `docker compose ps`, such as 0.0.0.0:8080->80/tcp or 0.0.0.0:8080-8081->80-81/tcp. */
+const publishedPorts = /:(\d{1,5})(?:-(\d{1,5}))?->(\d+)(?:-\d+)?\/tcp/g;
 
 /** Hands a Compose file to the user's own Docker, after one question. */
 export async function runCompose(tools: Tools, { folder, files }: Project): Promise<void> {
   const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
   const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
   const up = compose('up', '--build', '--detach');
-  const name = vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file));
+  const name = withoutControls(vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file)));
   const notes = [
     commandText(up),
     dockerHostNote(),
@@ -28,7 +29,7 @@ export async function runCompose(tools: Tools, { folder, files }: Project): Prom
     t('If it also runs in the lab, free its ports first: type {0} in the Drydock terminal.', 'docker compose down'),
     t('Real containers can reach your network and your files.'),
   ];
-  const detail = notes.filter(Boolean).join('\n\n');
+  const detail = notes.flatMap((note) => (note ? withoutControls(note) : [])).join('\n\n');
   if (!(await agrees({ message: t('Run {0} with your real Docker?', name), detail, yes: t('Run') }))) return;
 
   const table = await inRunTerminal('Docker Compose', async ({ runWithDocker, print }) => {
@@ -36,9 +37,17 @@ export async function runCompose(tools: Tools, { folder, files }: Project): Prom
     print(t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'))));
     return output;
   });
-  const ports = [...table.matchAll(publishedPort)].filter(([, , inside]) => mayServePages(Number(inside)));
-  const addresses = [...new Set(ports.map(([, outside]) => `localhost:${outside}`))];
+  const addresses = webPortsIn(table).map((port) => `localhost:${port}`);
   if (addresses.length > 0) void tools.report(() => offerBrowser(tools, name, addresses));
+}
+
+/** The published ports in the table of `docker compose ps` that may serve pages. */
+export function webPortsIn(table: string): readonly number[] {
+  const ports = [...table.matchAll(publishedPorts)].flatMap(([, first, last = first, inside]) => {
+    const range = Array.from({ length: Number(last) - Number(first) + 1 }, (_, offset) => Number(first) + offset);
+    return range.filter((_, offset) => mayServePages(Number(inside) + offset));
+  });
+  return [...new Set(ports)];
 }
 
 async function offerBrowser({ forwards }: Tools, name: string, addresses: readonly string[]): Promise<void> {

@@ -12,6 +12,7 @@ export const screen = {
   page: { html: '' },
   terminal: '',
   type: (_keys: string): void => undefined,
+  cancelProgress: (): void => undefined,
   openedUrls: [] as string[],
 };
 
@@ -56,7 +57,11 @@ const notify = async (message: string) => void screen.messages.push(message);
 export const window = {
   visibleTextEditors: [],
   tabGroups: { all: [], activeTabGroup: {} },
-  withProgress: (_: unknown, run: (progress: object, token: object) => unknown) => run({ report: () => undefined }, {}),
+  withProgress: (_: unknown, run: (progress: object, token: object) => unknown) =>
+    run(
+      { report: () => undefined },
+      { onCancellationRequested: (cancel: () => void) => (screen.cancelProgress = cancel) },
+    ),
   createStatusBarItem: () => ({ show: () => undefined, dispose: () => undefined }),
   createTerminal({ pty }: import('vscode').ExtensionTerminalOptions) {
     screen.terminal = '';

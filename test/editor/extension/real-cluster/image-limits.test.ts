@@ -27,3 +27,11 @@ it('finds it in FROM, where a stage is no image', () => {
   ];
   expect(limitsIn(lines, true)).toEqual(['0:19 Go', '4:5 WordPress']);
 });
+
+it.each([
+  ['registry.hub.docker.com/library/mysql:8', 'MySQL'],
+  ['index.docker.io/library/mysql:$TAG', 'MySQL'],
+  ['k8s.gcr.io/goproxy:0.1', 'goproxy'],
+])('knows the mirror in %s', (image, program) =>
+  expect(limitsIn([`image: ${image}`], false)).toEqual([`0:7 ${program}`]),
+);

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { setFolderNamespace } from '../../../../src/editor/extension/manifests/file-namespace.ts';
@@ -5,6 +7,7 @@ import { sendManifest, targetIn } from '../../../../src/editor/extension/manifes
 import { forwardToBrowser } from '../../../../src/editor/extension/objects/forward-to-browser.ts';
 import { createForwards } from '../../../../src/editor/extension/objects/port-forward-menu.ts';
 import { findRealProgram, realEnvironment } from '../../../../src/editor/extension/real-cluster/real-programs.ts';
+import { webPortsIn } from '../../../../src/editor/extension/real-cluster/run-compose.ts';
 import type { Deployment } from '../../../../src/kubernetes/api/index.ts';
 import { platform } from '../../../../src/platform/real/systems/index.ts';
 import { buildParts } from '../../../tools/kubectl/cluster.ts';
@@ -45,6 +48,8 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
     workspace.workspaceFolders = [{ uri: Uri.file(root) }];
     vi.stubEnv('PATH', bin);
     vi.stubEnv('DOCKER_HOST', '');
+    vi.stubEnv('DOCKER_CONTEXT', '');
+    vi.stubEnv('DOCKER_CONFIG', path.join(root, '../docker'));
     onTestFinished(() => void vi.unstubAllEnvs());
     const get = (name: string, kind?: string, version?: string) =>
       window.target.get(refOf(name, namespace, kind, version));
@@ -225,6 +230,56 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect((await containerOf('dev-web'))?.envFrom?.[0]?.secretRef?.name).toMatch(/^dev-db-\w{10}$/);
     });
 
+    it('builds no public image, and names the fields of Compose that a build lacks', async () => {
+      const { runAt, calls, asked } = await openProject({
+        ...shop,
+        'k8s/db.yaml': deployment('db', { image: 'mcr.microsoft.com/mssql/server' }),
+        'server/Dockerfile': 'FROM node',
+        'compose.yaml': 'services: { shop: { build: { context: ., target: dev, args: [A=1] } } }',
+      });
+      await runAt('k8s');
+      expect(calls().slice(0, -1)).toEqual([buildShop]);
+      expect(asked[0]).toMatch('me/shop is built without these fields of the Compose file: build.target, build.args\n');
+    });
+
+    it('names Docker’s context, without control characters', async () => {
+      const { runAt, asked } = await openProject({
+        'a\nb/compose.yaml': 'services: {}',
+        '../docker/config.json': { currentContext: 'far\naway' },
+      });
+      await runAt('.', [], () => false);
+      vi.stubEnv('DOCKER_CONTEXT', 'office');
+      await runAt('.', [], () => false);
+      expect(asked[0]).toMatch(/^Run a b\/.*\ndocker context: far away\n/s);
+      expect(asked[1]).toMatch('\nDOCKER_CONTEXT=office\n');
+    });
+
+    it('renders the kustomization above a folder of its parts', async () => {
+      await buildParts(['kubectl'], path.join(home.folder, 'dist'));
+      const { runAt, asked } = await openProject({
+        'prod/kustomization.yaml': 'resources: [parts/app.yaml]\nnamePrefix: prod-',
+        'prod/parts/app.yaml': web,
+      });
+      await runAt('prod/parts');
+      expect(asked[0]).toMatch(': Deployment prod-web\n');
+    });
+
+    it('ends the download of a remote base when the user cancels', async () => {
+      await buildParts(['kubectl'], path.join(home.folder, 'dist'));
+      const silent = createServer().listen(0, '127.0.0.1');
+      onTestFinished(() => void silent.close());
+      await once(silent, 'listening');
+      const host = `127.0.0.1:${(silent.address() as AddressInfo).port}`;
+      const resources = [`https://${host}/app.yaml`];
+      const { runAt } = await openProject({ 'kustomization.yaml': { resources } });
+      vi.stubEnv('DRYDOCK_DOWNLOADS', '');
+      vi.stubEnv('DRYDOCK_GIT_HOSTS', host);
+      const running = runAt('.');
+      const [socket] = await Promise.race([once(silent, 'connection'), running.then(() => [])]);
+      screen.cancelProgress();
+      await Promise.all([expect(running).rejects.toThrow(CancellationError), once(socket.resume(), 'close')]);
+    });
+
     it('downloads no remote base while downloads are off', async () => {
       await buildParts(['kubectl'], path.join(home.folder, 'dist'));
       const { server } = admin.cluster as { server: string };
@@ -282,6 +337,11 @@ data:
       expect(calls()).toEqual([]);
     });
   });
+
+  it('finds the web ports of Compose, also in ranges', () =>
+    expect(webPortsIn('0.0.0.0:8080-8081->80-81/tcp, [::]:8080->80/tcp, :::4305-4306->3305-3306/tcp')).toEqual([
+      8080, 8081, 4305,
+    ]));
 
   it('takes only an .exe from the Path of Windows, and keeps the user’s own DOCKER_HOST', () => {
     const ours = path.dirname(home.write('ours/drydock-edit', ''));
