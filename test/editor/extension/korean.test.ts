@@ -28,7 +28,7 @@ const english = new Set(
   httpGet tcpSocket pathType ingress-nginx CRLF CR LF
   Exact Prefix rewrite-target tls secretName hosts host path X-Forwarded-Proto HTML htpasswd USER HASH
   absolute_redirect off listen ssl client_max_body_size try_files rewrite alias location proxy_pass GET HEAD HTTPRoute parentRefs
-  MetalLB IPAddressPool L2Advertisement
+  MetalLB IPAddressPool L2Advertisement minikube tunnel port-forward COPY WORKDIR dockerignore
   policyTypes namespaceSelector podSelector ipBlock from hostNetwork dnsPolicy ClusterFirstWithHostNet
   Endpoints Local clusterIP None port targetPort protocol externalName loadBalancerSourceRanges publishNotReadyAddresses
   CKAD CKA CNCF Foundation HPA CSV
