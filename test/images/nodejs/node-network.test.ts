@@ -257,6 +257,18 @@ it('says that a port is in use, as Node.js does', async () => {
   );
 });
 
+it('frees a port at close(), and keeps its open connections', async () => {
+  const script = `
+    const net = require('net');
+    const first = net.createServer((socket) => {
+      first.close();
+      const second = net.createServer().on('error', ({ code }) => socket.end(code));
+      second.listen(3000, () => second.close(() => socket.end('free')));
+    });
+    first.listen(3000, () => net.connect(3000).pipe(process.stdout));`;
+  expect((await createLabRun(script)).trim()).toBe('free');
+});
+
 async function createLabRun(script: string): Promise<string> {
   const lab = createLab({ processFiles: preload });
   const run = await lab.run({ image: 'node:20', command: ['node', '-e', script] });

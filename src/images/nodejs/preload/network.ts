@@ -17,7 +17,19 @@ interface VirtualAddress {
 
 const virtualAddresses = new WeakMap<net.Server, VirtualAddress>();
 const localNames = new WeakMap<net.Server, string>();
+const listenerIds = new WeakMap<net.Server, number>();
 const admitted = new WeakSet<net.Socket>();
+
+/** The event `close` would be too late: it waits for the open connections, and a program may listen again at once. */
+function freePortsAtClose(): void {
+  const realClose = net.Server.prototype.close;
+  net.Server.prototype.close = function (this: net.Server, callback) {
+    const id = listenerIds.get(this);
+    listenerIds.delete(this);
+    if (id !== undefined) tell({ type: 'close', id });
+    return realClose.call(this, callback);
+  };
+}
 
 /** Makes the program listen and connect as its pod. Local sockets belong to the pod too. */
 export function patchNetwork(message: StartMessage, isWorker: boolean): void {
@@ -45,7 +57,7 @@ export function patchNetwork(message: StartMessage, isWorker: boolean): void {
           return;
         }
         virtualAddresses.set(server, { port: answer.port, address: answer.addresses?.[0] ?? host });
-        server.once('close', () => tell({ type: 'close', id }));
+        listenerIds.set(server, id);
         server.prependOnceListener('listening', () => {
           guardHandles(server);
           const real = realAddress.call(server);
@@ -58,6 +70,7 @@ export function patchNetwork(message: StartMessage, isWorker: boolean): void {
     return server;
   };
   net.Server.prototype.listen = listen as unknown as typeof net.Server.prototype.listen;
+  freePortsAtClose();
 
   net.Server.prototype.address = function (this: net.Server) {
     const virtual = virtualAddresses.get(this);
