@@ -1,4 +1,4 @@
-import { encodeText, serverText } from '../../base/index.ts';
+import { decodeText, encodeText, serverText } from '../../base/index.ts';
 import {
   baseName,
   type FileSystem,
@@ -43,7 +43,9 @@ export function* placePackages({ process, folder }: NpmCall, made: PackageFiles,
     if (!/^node_modules\/[^.]/.test(name)) continue;
     const path = joinPath(folder, name);
     atPath(top, () => files.makeFolders(folderName(path)));
-    atPath(path, () => files.writeFile(path, bytes));
+    // On Windows, the machine's npm loses the modes of a package's files.
+    const isScript = decodeText(bytes.subarray(0, 2)) === '#!';
+    atPath(path, () => files.writeFile(path, bytes, isScript ? 0o755 : undefined));
     yield;
   }
   for (const { parent, name, manifest } of packages) {

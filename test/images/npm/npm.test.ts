@@ -33,7 +33,10 @@ beforeAll(async () => {
       },
       files: { 'cli.js': "#!/usr/bin/env node\nconsole.log(require('word'), process.argv[2]);" },
     },
-    { manifest: { name: 'word', version: '1.2.0' }, files: { 'index.js': "module.exports = 'hello';" } },
+    {
+      manifest: { name: 'word', version: '1.2.0' },
+      files: { 'index.js': "module.exports = 'hello';", say: '#!/bin/sh\necho hi' },
+    },
     ...['1.0.0', '1.1.0'].map((version) => ({ manifest: { name: 'word', version } })),
     { manifest: { name: 'tool', version: '1.0.0', dependencies: { word: '1' } } },
     ...['6.0.3', '7.0.0'].map((version) => ({ manifest: { name: 'typescript', version } })),
@@ -126,6 +129,11 @@ hello you\n./.npmrc\nown\nword\n    "greet": "^1.0.0"\n[0]`,
     expect(await run(withNpm, { devDependencies: { typescript: '7' } }, script)).toBe(
       "npm warn typescript 7.0.0 needs native code, which this lab can't run. Version 6.0.3 is installed instead, so newer options don't work.\n6.0.3\n7.0.0\n[0]",
     );
+  });
+
+  it('lets a package run its scripts that are not in bin', async () => {
+    const script = 'npm i -s word; cd node_modules/word; test ! -x index.js && ./say';
+    expect(await run(withNpm, {}, script)).toBe('hi\n[0]');
   });
 
   it("prunes without the machine's npm, and keeps what the dependencies need", async () => {
