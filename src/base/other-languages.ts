@@ -61,12 +61,12 @@ export function otherLanguage(source: LanguageSource, name: string): string | un
 /** The cause and the way on, in one line. It belongs in the first line of an error. */
 export function otherLanguageText(language: string): string {
   return serverText(
-    'this lab can\'t run {0} programs. Use a real Docker or cluster for them: "Drydock: Choose Cluster" in VS Code',
+    'this lab can\'t run {0} programs. Use a real Docker or cluster for them: "Drydock: Run on a Real Cluster" in VS Code',
     language,
   );
 }
 
-/** The language that a message with `otherLanguageText` names. */
+/** The language that a message with `otherLanguageText` names. A stored message may give another way on. */
 export function otherLanguageIn(message: string): string | undefined {
-  return Object.keys(languages).find((language) => message.includes(otherLanguageText(language)));
+  return Object.keys(languages).find((language) => message.includes(`run ${language} programs. Use a real`));
 }

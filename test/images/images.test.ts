@@ -106,7 +106,7 @@ describe('the error for an image that the registry does not have', () => {
     ['php:8-apache', 'PHP'],
   ])('names the language of %s first', (name, language) => {
     expect(() => createRegistry(imageCatalog).resolve(name)).toThrow(
-      new RegExp(`^this lab can't run ${language} programs\\. .*Choose Cluster.*: not found$`),
+      new RegExp(`^this lab can't run ${language} programs\\. .*Run on a Real Cluster.*: not found$`),
     );
   });
 

@@ -265,11 +265,17 @@ export class Bridges implements Cni {
         const other = reach(ip);
         const isApi = port === 443 && ip === apiIp && self.endpoints.size > 0;
         if (other === undefined && isApi && this.around.connectToApi !== undefined) return this.around.connectToApi();
-        self.run.noteCall(
-          this.nameOf(ip),
-          port,
-          other?.member.namespace.accepts('TCP', port, ip.startsWith('127.')) === true,
-        );
+        // Once a port is open, the call may be the program's, made to answer the check.
+        const isEarlyCheck =
+          self.run.isChecking &&
+          other?.member === self &&
+          self.namespace.openPorts.length + self.namespace.loopbackPorts.length === 0;
+        if (!isEarlyCheck)
+          self.run.noteCall(
+            this.nameOf(ip),
+            port,
+            other?.member.namespace.accepts('TCP', port, ip.startsWith('127.')) === true,
+          );
         if (other === undefined) throw connectError('EHOSTUNREACH', ip, port);
         return this.connect(self, sourceIp ?? other.ownIp, other.member, ip, port, { sourcePort });
       },

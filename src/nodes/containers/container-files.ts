@@ -4,7 +4,6 @@ import {
   FileError,
   fileMount,
   FileSystem,
-  findInImage,
   type FolderNode,
   imageVolumesFile,
   type Machine,
@@ -21,6 +20,7 @@ import {
 } from '../../linux/kernel/index.ts';
 import type { Sandbox } from './sandbox.ts';
 import { decodeText } from '../../base/index.ts';
+import { observeFiles } from './observe-files.ts';
 
 /** The files of a container: its image, what the runtime adds, and its mounts. */
 export function containerFiles(
@@ -73,13 +73,7 @@ export function containerFiles(
   if (config.readOnlyRootFilesystem) mountImageVolumes(files, mounts, system, node.imageVolumes);
   root.readOnly = config.readOnlyRootFilesystem;
   files.user = system.spec.user;
-  const { observer, imageRoot } = system.spec;
-  if (observer !== undefined)
-    files.onAccess = (access, path) =>
-      observer.onFile(
-        access === 'missing' && typeof findInImage(imageRoot, path) === 'object' ? 'hidden' : access,
-        path,
-      );
+  if (system.spec.observer !== undefined) observeFiles(files, system, system.spec.observer);
   return files;
 }
 

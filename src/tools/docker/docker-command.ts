@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { type Message, messageOf } from '../../base/index.ts';
 import { type Command, defineCommand, FlagError, type Flags, type UserFiles } from '../shared/index.ts';
 import type { DockerMachine, EngineClient } from './engine-client.ts';
 
@@ -23,6 +23,8 @@ export interface Docker {
 export interface DockerCommand<F extends Flags = Flags> extends Command<Docker, F> {
   /** What the flag --version of a group prints. */
   readonly version?: string;
+  /** What to do in place of a flag or subcommand that only the original has. */
+  readonly alternatives?: ReadonlyMap<string, Message>;
 }
 
 /** Ends docker with an exit code, and with a message and a hint if it has them. */

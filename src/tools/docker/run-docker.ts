@@ -1,4 +1,4 @@
-import { sayError, type Translate } from '../../base/index.ts';
+import { say, sayError, type Translate } from '../../base/index.ts';
 import { showInvisible } from '../../formats/index.ts';
 import {
   type Dialect,
@@ -68,7 +68,8 @@ const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
   warn: ({ warnings }) => docker.warn(...warnings(docker.machine.errors.t)),
   flagError({ path, command }, message) {
     const hint = message.startsWith('unknown ')
-      ? docker.machine.errors.t("The built-in docker has only the flags that '{0} --help' lists.", path)
+      ? (alternativeTo(message.split(' ').at(-1) ?? '', command, docker) ??
+        docker.machine.errors.t("The built-in docker has only the flags that '{0} --help' lists.", path))
       : '';
     return path.split(' ')[1] === 'compose'
       ? new DockerExit(1, message, hint)
@@ -84,7 +85,12 @@ const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
     if (parsed.values['help'] === true || name === undefined) return this.printHelp(group);
     if (parsed.warnedFlags.length > 0) await this.warn(parsed);
     const next = subcommandOf(group, name);
-    if (next === undefined) throw new Error(unknownCommand(path, command, name, docker.machine.errors.t));
+    if (next === undefined)
+      throw new DockerExit(
+        1,
+        unknownCommand(path, command, name, docker.machine.errors.t),
+        alternativeTo(name, command, docker),
+      );
     return dispatch(dialectFor({ ...docker, groupFlags: parsed.values }), { ...group, ...next, args });
   },
   run: async ({ command }, { given, values, positional }) => command.run?.({ ...docker, given }, values, positional),
@@ -93,6 +99,11 @@ const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
 function parse({ command, flags, args }: Invocation): ParsedArguments {
   const help = flag.boolean('Print usage', { short: 'h' });
   return parseFlags({ help, ...flags }, args, command.run === undefined || command.flagsFirst);
+}
+
+function alternativeTo(word: string, { alternatives }: DockerCommand, { machine }: Docker): string | undefined {
+  const alternative = alternatives?.get(word);
+  return alternative && say(alternative, machine.errors.t);
 }
 
 function unknownCommand(path: string, group: DockerCommand, name: string, t: Translate): string {

@@ -428,6 +428,59 @@ it('follows a port-forward while it is open, and explains a cluster name that is
   `);
 });
 
+it('names a mount that hides the packages of the image, in Docker and in a pod', async () => {
+  const folder = path.join(home, 'packages');
+  mkdirSync(folder);
+  const dockerfile = `FROM node:22-alpine
+WORKDIR /app
+RUN mkdir -p node_modules/.bin node_modules/tool && cd node_modules && echo 'echo works' >tool/cli && touch tool/index.js \\
+  && chmod +x tool/cli && ln -s ../tool/cli .bin/tool
+ENV PATH=/app/node_modules/.bin:$PATH`;
+  writeFileSync(path.join(folder, 'Dockerfile'), dockerfile);
+  writeFileSync(path.join(folder, 'package.json'), '{"scripts": {"start": "tool"}}');
+  writeFileSync(path.join(folder, 'main.js'), 'require("tool")');
+  writeFileSync(path.join(folder, 'main.mjs'), 'import "tool"');
+  const image = 'example.com/packages';
+  await run(`docker build -t ${image} packages`, `docker push ${image}`);
+  const start = (rest: string): Promise<string> => run(`docker run -v '${folder}:/app' ${rest}`);
+  const hides = 'The mount at /app hides the packages that the image has in /app/node_modules.';
+  for (const [name, command] of Object.entries({ bin: 'npm start', cjs: 'node main.js', esm: 'node main.mjs' })) {
+    await start(`-d --name ${name} ${image} ${command}`);
+    expect(await why(`dockercontainer/${name}`, 'Last line')).toContain(
+      `${hides}\n  Give that folder a volume of its own: add -v /app/node_modules,`,
+    );
+  }
+  await start(`-d --name typo ${image} sh -c toool`);
+  expect(await why('dockercontainer/typo', 'Last line')).toContain('no such command');
+  expect(await start(`-v /app/node_modules ${image} npm start`)).toContain('works');
+
+  const volumeMounts = [{ name: 'code', mountPath: '/app' }];
+  const containers = [{ name: 'app', image, command: ['sh', '-c', 'tool'], volumeMounts }];
+  const overrides = JSON.stringify({ spec: { containers, volumes: [{ name: 'code', emptyDir: {} }] } });
+  onTestFinished(async () => void (await run('kubectl delete pod/packages --now')));
+  await run(`kubectl run packages --image=${image} --overrides '${overrides}'`);
+  expect(await why('pod/packages', hides)).toContain('Mount it at another folder.');
+});
+
+it('does not take the health check of a starting server for a call of the program', async () => {
+  const check = `--health-cmd 'redis-cli ping' --health-interval 100ms --health-retries 1000`;
+  await run(
+    `docker run -d --name slow ${check} redis sleep 999`,
+    `docker run -d --name caller ${check} redis sh -c 'while true; do redis-cli -p 7000 ping; sleep 1; done'`,
+  );
+  await vi.waitFor(async () => expect(await run('docker inspect slow')).toContain('Connection refused'), patience);
+  expect(await why('', 'calls localhost:7000')).not.toContain('6379');
+});
+
+it('says where PostgreSQL 18 wants its volume', async () => {
+  await run('docker run -d -e POSTGRES_PASSWORD=secret -v /var/lib/postgresql/data postgres:18');
+  expect(await why('', 'Since version 18')).toContain('Mount the volume at /var/lib/postgresql instead.');
+});
+
+it.each(['watch', 'up --watch', 'up -w'])('compose %s says what to do instead', async (command) =>
+  expect(await run(`docker compose ${command}`)).toContain("does not watch files. Run 'docker compose up -d --build'"),
+);
+
 it('makes a crash a note for a named namespace, and everywhere after a restart of the lab', async () => {
   await run(
     'docker network create yesterday',

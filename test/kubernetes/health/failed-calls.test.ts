@@ -46,6 +46,15 @@ it('a mistyped name, for a minute', async () => {
   expect(await idsAfter(60_000)).toEqual([]);
 });
 
+it('a probe that calls localhost while the server starts is no call of the program', async () => {
+  await clinic.apply(`{apiVersion: v1, kind: Pod, metadata: {name: slow}, spec: {containers: [{name: web, image: nginx,
+    command: [sh, -c, 'sleep 20; exec nginx -g "daemon off;"'], readinessProbe: {periodSeconds: 1, exec: {command: [curl, localhost]}}}]}}`);
+  expect(await idsAfter(15_000)).not.toContain('calls-localhost');
+  expect(JSON.stringify(await calls())).toContain('127.0.0.1');
+  expect(await idsAfter(15_000)).toEqual([]);
+  await clinic.remove('Pod', 'default', 'slow');
+});
+
 it('a Service of another namespace, until this one has it too', async () => {
   await run('curl -s db');
   expect(tell(await clinic.reason('name-elsewhere'))).toMatchInlineSnapshot(`

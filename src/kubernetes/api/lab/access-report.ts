@@ -43,7 +43,7 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
   {
     name: text(),
     missing: texts('Paths that it has looked for in vain.'),
-    hidden: texts('The same, for paths that its image has.'),
+    hidden: texts('The same, for paths that its image has. Also folders of packages that a mount hides.'),
     refused: texts('Paths that it was not allowed to read or write.'),
     opened: texts('Files that it has opened.'),
     created: texts('Files that it has created.'),

@@ -24,7 +24,11 @@ export interface Evidence extends Observed {
 export type FileEvidence = Pick<Evidence, 'setup' | 'access' | 'errors'>;
 
 /** A mistake, with the line of the log that shows its effect. */
-export type AccessFinding = Mistake & { readonly line?: string | undefined };
+export type AccessFinding = Mistake & {
+  readonly line?: string | undefined;
+  /** A folder such as /app/node_modules, which a mount above it hides. */
+  readonly hiddenPackages?: string | undefined;
+};
 /** Pairs what a container has wanted with what it was given. */
 export type AccessRule = (evidence: Evidence) => AccessFinding | undefined;
 

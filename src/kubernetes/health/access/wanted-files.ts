@@ -166,19 +166,35 @@ function isSimilar(file: MountedFile, path: string): boolean {
   return file.key === baseName(path) || given === wanted || isTypo(given, wanted);
 }
 
-/** A file that the program needs, and that its image has beneath a mount. */
+const packageFolder = /^.*?\/(node_modules|\.?venv)(?=\/|$)/;
+
+/** The line in which the program misses a package, if the path is a folder of its language's packages. */
+function missedPackage({ errors }: FileEvidence, path: string): string | undefined {
+  const [folder, name] = packageFolder.exec(path) ?? [];
+  if (folder !== path) return undefined;
+  const error = name === 'node_modules' ? /Cannot find (module|package) '[\w@]/ : /No module named/;
+  return errors().findLast((line) => error.test(line));
+}
+
+/** A file or a package that the program needs, and that its image has beneath a mount. */
 export const hiddenByMount = (evidence: FileEvidence): AccessFinding | undefined => {
   const { setup, access } = evidence;
   for (const path of access.hidden) {
     const mount = mountAt(setup, path);
-    const line = mount && !isMounted(setup, path) ? complaintAbout(evidence, path) : undefined;
+    const line =
+      mount && !isMounted(setup, path) ? (complaintAbout(evidence, path) ?? missedPackage(evidence, path)) : undefined;
     if (mount === undefined || line === undefined) continue;
     // Whoever mounts a volume as the web root wants its pages, not the image's.
     if (line.includes('directory index')) continue;
+    const [folder = ''] = packageFolder.exec(path) ?? [];
+    const hiddenPackages = folder.length > mount.target.length ? folder : undefined;
     return {
       id: 'mount-hides',
       lesson: 'configuration/variable-or-file',
-      sentence: message('The volume at {0} hides the image’s file {1}.', mount.target, path),
+      sentence: hiddenPackages
+        ? message('The mount at {0} hides the packages that the image has in {1}.', mount.target, hiddenPackages)
+        : message('The volume at {0} hides the image’s file {1}.', mount.target, path),
+      hiddenPackages,
       more: hidingAdvice(mount),
       short: message('file is missing'),
       field: [...mount.field, 'mountPath'],

@@ -73,10 +73,18 @@ export function exitFinding(container: ReportedContainer): Finding | undefined {
 function findMistake(container: ReportedContainer, symptom: Symptom): Omit<Finding, 'id'> | undefined {
   const { setup, access } = partyOf(container);
   const errors = symptom.exitCode === 0 ? [] : [symptom.error, ...fatalLines(symptom.log)];
-  return (
-    inDocker(explainSymptom(setup, symptom)) ??
-    inDocker(access && fileBehindCrash({ setup, access, errors: () => errors }))
+  const file = access && fileBehindCrash({ setup, access, errors: () => errors });
+  if (file?.hiddenPackages === undefined) return inDocker(explainSymptom(setup, symptom)) ?? inDocker(file);
+  const { sentence, short, hiddenPackages } = file;
+  // Unlike Kubernetes, Docker fills a new volume from the image.
+  const more = message(
+    'Give that folder a volume of its own: add {0}, or in {3} the line “{1}” under {2}.',
+    `-v ${hiddenPackages}`,
+    `- ${hiddenPackages}`,
+    'volumes',
+    'Compose',
   );
+  return { sentence, more, short };
 }
 
 function inDocker(mistake: Mistake | undefined): Omit<Finding, 'id'> | undefined {

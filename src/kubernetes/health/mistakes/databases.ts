@@ -75,7 +75,7 @@ export const postgresMount: ContainerRule = containerRule(['exit'], (setup, symp
     id: 'postgres-mount',
     lesson: 'volumes/write',
     sentence: message('Since version 18, PostgreSQL refuses a volume at {0}.', mount.target),
-    more: message('It keeps its data in a folder for each version, below {0}.', home),
+    more: message('It keeps its data in a folder for each version. Mount the volume at {0} instead.', home),
     short: message('wrong mountPath'),
     field,
     repair: setField(message('Change to {0}', home), field, home),

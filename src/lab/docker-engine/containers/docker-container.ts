@@ -351,8 +351,17 @@ export class DockerContainer {
         tookMs = clock.elapsedMs() - startMs;
       }
     };
+    const { run } = this;
+    const runCheck: typeof this.exec = async (...args) => {
+      run.isChecking = true;
+      try {
+        return await this.exec(...args);
+      } finally {
+        run.isChecking = false;
+      }
+    };
     const keepChecking = async () => {
-      for await (const health of checkHealth(this.record, this.exec, clock, ended.signal)) {
+      for await (const health of checkHealth(this.record, runCheck, clock, ended.signal)) {
         const isNews = health.Status !== 'starting' && health.Status !== this.health?.Status;
         this.health = health;
         if (isNews) this.tell(`health_status: ${health.Status}`);

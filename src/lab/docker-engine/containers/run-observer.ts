@@ -20,6 +20,8 @@ export class RunObserver {
   readonly refusedPorts = new Set<number>();
   readonly changed: () => void;
   isStarting = true;
+  /** True while the command of its health check runs. */
+  isChecking = false;
   /** True once the user has sent a signal that asks the program to end. */
   isInterrupted = false;
   end: DockerReport['end'];

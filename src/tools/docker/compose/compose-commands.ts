@@ -8,7 +8,7 @@ import { composeConfig } from './compose-config.ts';
 import { projectFlags } from './compose-model.ts';
 import { chooseServices, loadProject } from './compose-project.ts';
 import { reportState, reportStep } from './compose-reports.ts';
-import { anyServices, composeUp, orphansFlag, stopSecondsOf, timeoutFlag } from './compose-up.ts';
+import { anyServices, composeUp, insteadOfWatch, orphansFlag, stopSecondsOf, timeoutFlag } from './compose-up.ts';
 import { composeViews } from './compose-ps-logs.ts';
 import { buildService, pullService } from './converge-project.ts';
 import {
@@ -136,6 +136,7 @@ export const composeCommands: DockerCommand = {
     }),
   },
   lacks: 'attach commit cp create events export images kill pause push rm scale stats top unpause volumes wait watch',
+  alternatives: new Map([['watch', insteadOfWatch]]),
 };
 
 const namedMembers = async (docker: Docker, names: readonly string[]) =>

@@ -1,4 +1,4 @@
-import { createDeferred } from '../../../base/index.ts';
+import { createDeferred, type Message, message } from '../../../base/index.ts';
 import { flag, type FlagValues } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit } from '../docker-command.ts';
 import { ifFound, readJsonAnswer } from '../engine-client.ts';
@@ -32,9 +32,16 @@ export function stopSecondsOf({ given }: Docker, timeout: number): number | unde
   return given.has('timeout') ? timeout : undefined;
 }
 
+/** For `compose watch` and `compose up --watch`. */
+export const insteadOfWatch: Message = message(
+  "The built-in Compose does not watch files. Run '{0}' now and after each change, or bind-mount your code.",
+  'docker compose up -d --build',
+);
+
 export const composeUp = dockerCommand({
   summary: 'Create and start containers',
   usage: anyServices,
+  alternatives: new Map(['--watch', '-w'].map((name) => [name, insteadOfWatch])),
   flags: {
     ...prefixFlags,
     ...flag.readBy({ runAttached }),

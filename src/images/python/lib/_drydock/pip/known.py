@@ -23,7 +23,7 @@ STAND_INS = {
 lab's own version. The others are empty, because their users work without them."""
 
 INSTEAD = {
-    "asyncpg": "psycopg, which also has an async interface",
+    "asyncpg": "psycopg.AsyncConnection",
     "bcrypt": "hashlib.scrypt or werkzeug.security",
     "cryptography": "hashlib, hmac and secrets",
     "eventlet": "gunicorn's default worker",

@@ -31,7 +31,7 @@ def refusal_of(project: str, wanted: SpecifierSet, finder: Any) -> str | None:
     if project in known.INSTEAD or fitting and not any(is_pure for _, is_pure in fitting):
         usable = [candidate.version for candidate in finder.find_all_candidates(project)]
         other = f"{project}=={max(usable)}" if usable else known.INSTEAD.get(project, "a package in pure Python")
-        return server_text("has native code, which this lab can't run. Use {0} instead, or a real cluster (Choose Cluster)", other)
+        return server_text("has native code, which this lab can't run. Use {0} instead, or a real cluster (Run on a Real Cluster)", other)
     return None
 
 
