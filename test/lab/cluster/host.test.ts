@@ -114,6 +114,7 @@ it('says in its log, once, why nothing can be written any more, and what helps',
   const lines: string[] = [];
   const host = await startIn(folder, false, (line) => lines.push(line));
   const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
+  await host.ready; // an earlier failure of the disk would end the start
   await rm(path.join(folder, 'lock'));
   const configMaps = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
   const write = () =>
