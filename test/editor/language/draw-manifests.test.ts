@@ -35,13 +35,13 @@ it('shows what workloads would make, and calls a reference broken only if it is 
       "planned ReplicaSet web-*",
       "planned Pod web-*",
       "missing Pod app=wbe",
-      "unknown ClusterRole view",
       "unknown Service cart",
       "planned Pod db-*",
       "planned PersistentVolumeClaim data-db-0",
       "planned Job report-*",
       "planned Pod report-*",
       "missing ConfigMap setings",
+      "unknown ClusterRole view",
     ]
   `);
 });
