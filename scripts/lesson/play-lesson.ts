@@ -182,7 +182,8 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
       }
       const play = (at: Desk) => (graph ? takeStepBesideGraph(at, script, graph, lab) : takeStep(at, script));
       await (output?.recorder.recordStep(desk, script, play) ?? play(desk));
-      hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
+      // What `beforeStep` does makes lists longer, such as that of the traces.
+      if (!options.beforeStep) hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
     }
     // Why? remembers the failures that `beforeStep` has caused.
     if (path.dirname(source) === lessonsFolder && !options.beforeStep)
