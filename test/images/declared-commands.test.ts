@@ -15,7 +15,8 @@ it('has no command that accepts a flag and ignores it without a reason', async (
 
 it.each(['debian', 'alpine'])('in %s, every command answers --help', async (image) => {
   // For the first three, it is an ordinary word. The others are started by an image or a workflow, and never typed.
-  const withoutHelp = /^(?:true|false|test|pause|hello-world|.*placeholder.*|.*-entrypoint|workflow-.*)$/;
+  const withoutHelp =
+    /^(?:true|false|test|pause|hello-world|.*placeholder.*|(?:missing|skipped)-command|.*-entrypoint|workflow-.*)$/;
   const lab = createLab();
   const { id } = await lab.run({ image, command: ['sleep', 'infinity'], workingDir: '/scratch' });
   const script = 'echo "#!drydock $0" > "$0"; chmod +x "./$0"; "./$0" --help';

@@ -28,7 +28,8 @@ const newCertificate = 'openssl req -x509 -nodes -newkey ec -subj /CN=a';
 
 it('lets no command succeed in silence with an unknown flag', async () => {
   // The originals of the first take any word. The others say that they only stand in for a program, or are not typed.
-  const takesAnything = /^(?:true|echo|printf|test|expr|pause|hello-world|etcd|.*placeholder.*|workflow-.*)$/;
+  const takesAnything =
+    /^(?:true|echo|printf|test|expr|pause|hello-world|etcd|.*placeholder.*|(?:missing|skipped)-command|workflow-.*)$/;
   const names = [...programs.keys()].filter((name) => !takesAnything.test(name));
   const { stdout } = await run(
     'debian',

@@ -16,7 +16,7 @@ export const stoppedBalancerRule: Rule<'Service'> = stateRule('Service', (servic
   const { type, loadBalancerClass = 'metallb' } = service.spec;
   if (type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined;
   return loadBalancerClass.includes('metallb')
-    ? stoppedReason(service, 'MetalLB', metalLbRepositories, 'service-types/load-balancer', view)
+    ? stoppedReason(service, 'MetalLB', metalLbRepositories, view)
     : undefined;
 });
 
@@ -25,14 +25,13 @@ export const stoppedIngressRule: Rule<'Ingress'> = stateRule('Ingress', (ingress
   const name = ingress.spec?.ingressClassName;
   if (name === undefined || ingress.status?.loadBalancer?.ingress?.length) return undefined;
   if (view.get('IngressClass', undefined, name)?.spec?.controller !== 'k8s.io/ingress-nginx') return undefined;
-  return stoppedReason(ingress, 'ingress-nginx', ingressNginxRepositories, 'ingress/one-entrance', view);
+  return stoppedReason(ingress, 'ingress-nginx', ingressNginxRepositories, view);
 });
 
 function stoppedReason(
   waiting: KubernetesObject,
   addOn: string,
   repositories: readonly string[],
-  lesson: string,
   view: HealthView,
 ): PartialReason | undefined {
   if (!isOlderThan(waiting, quietMs, view)) return undefined;
@@ -46,7 +45,7 @@ function stoppedReason(
   if (isStarting) return undefined;
   return {
     id: 'add-on-down',
-    lesson,
+    lesson: addOn === 'MetalLB' ? 'service-types/load-balancer' : 'ingress/one-entrance',
     health: 'warning',
     sentence: message('It gets no address, because the controller of {0} has no ready pod.', addOn),
     short: message('no controller'),
