@@ -4,6 +4,7 @@ import { referencesOfPod } from '../../graph/index.ts';
 import { labGroup } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { type ManifestInFile, refOfFile } from '../manifests/manifest-in-file.ts';
+import { withoutBuildSuffix } from './built-images.ts';
 import type { Source } from './find-source.ts';
 import { type ImageBuild, planBuilds } from './image-builds.ts';
 import { containerImagesOf, podTemplateOf, toPortable, withBuiltImages } from './portable-object.ts';
@@ -68,12 +69,12 @@ export async function planApply(
   const labImages = lab === undefined ? [] : await imagesBuiltIn(lab, images);
   const builds = await planBuilds(source, images, labImages, target.clock.nowMs());
   const built = new Map(builds.map(({ image, builtImage }) => [image, builtImage]));
-  const rebuilt = manifests
-    .filter((file) => imagesOf(file).some((image) => built.has(image)))
-    .map(refOf)
-    .map(refKey);
-  const isRepeatedJob = (ref: ObjectRef) =>
-    ref.apiVersion === 'batch/v1' && ref.kind === 'Job' && rebuilt.includes(refKey(ref));
+  const repeatedJobs: ObjectRef[] = [];
+  for (const job of present.filter(({ apiVersion, kind }) => apiVersion === 'batch/v1' && kind === 'Job')) {
+    const wanted = manifests.filter((file) => refKey(refOf(file)) === refKey(job)).flatMap(imagesOf);
+    const running = containerImagesOf(await target.get(job)).map(withoutBuildSuffix);
+    if (wanted.some((image) => built.has(image) && running.includes(dockerNameOf(image)))) repeatedJobs.push(job);
+  }
   return {
     builds,
     manifests: manifests.map((file) => ({
@@ -82,8 +83,8 @@ export async function planApply(
     })),
     leftOut: contents.leftOut,
     newNamespaces: absent.filter(({ kind }) => kind === 'Namespace').map(({ name }) => name),
-    existing: present.filter((ref) => !isRepeatedJob(ref)),
-    repeatedJobs: present.filter(isRepeatedJob),
+    existing: present.filter((ref) => !repeatedJobs.includes(ref)),
+    repeatedJobs,
     missing: absent.filter(({ kind }) => kind !== 'Namespace'),
     labObjects: contents.manifests.filter(isLabKind).map(refOf),
     labImages: labImages.filter((image) => !built.has(image)),

@@ -3,6 +3,7 @@ import { type Disposable, DisposableStore, say } from '../../../base/index.ts';
 import { isOfLesson } from '../manifests/file-namespace.ts';
 import { looksLikeManifest } from '../manifests/looks-like-manifest.ts';
 import type { ChosenCluster } from '../other-cluster/chosen-cluster.ts';
+import { onSettingChange, readSettings } from '../settings.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { t } from '../ui/l10n.ts';
 import { findImageLimits } from './image-limits.ts';
@@ -18,13 +19,14 @@ export function createImageNotes(cluster: ChosenCluster): Disposable {
   const notes = disposables.add(vscode.languages.createDiagnosticCollection('drydock-images'));
   const refresh = (): void => {
     notes.clear();
-    if (cluster.other !== undefined) return;
+    if (cluster.other !== undefined || !readSettings().editorHelp) return;
     for (const { document } of vscode.window.visibleTextEditors)
       if (mayNameImages(document)) notes.set(document.uri, notesOf(document));
   };
   const edited = disposables.add(afterPause(typingPauseMs, refresh));
   disposables.add(vscode.workspace.onDidChangeTextDocument(({ document }) => mayNameImages(document) && edited.soon()));
   disposables.add(vscode.window.onDidChangeVisibleTextEditors(refresh));
+  disposables.add(onSettingChange('editorHelp', refresh));
   disposables.add(cluster.onDidChange(refresh));
   disposables.add(vscode.languages.registerCodeActionsProvider(yamlLanguages, { provideCodeActions }));
   refresh();

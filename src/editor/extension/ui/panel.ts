@@ -12,7 +12,7 @@ type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'read
 const loadMsMax = 3000;
 /** A page may send a request without having the focus. */
 const activationMsMax = 2000;
-/** How long a visible page may stay blank before each new attempt. Its script can fail to load while VS Code starts. */
+/** How long a visible page may stay blank before each new attempt to load it. */
 const retryDelaysMs: readonly number[] = [30_000, 60_000, 120_000];
 
 /** What every panel needs. */

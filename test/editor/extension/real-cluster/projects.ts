@@ -129,6 +129,21 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect(JSON.stringify(await get('migrate', 'Job', 'batch/v1'))).toContain(after?.image);
     });
 
+    it('leaves another Job of the same name alone', async () => {
+      const jobOf = (image: string) => {
+        const template = { spec: { containers: [{ name: 'main', image }], restartPolicy: 'Never' } };
+        return object('Job', 'migrate', { apiVersion: 'batch/v1', spec: { template } });
+      };
+      const { runAt, target, get } = await openProject({ ...shop, 'k8s/job.yaml': jobOf('me/shop') });
+      await runAt('.');
+      const { namespace = '' } = (await get('web')).metadata;
+      const jobs = target.client.resource(await target.resourceOf(jobOf('')));
+      await jobs.delete({ namespace, name: 'migrate' }, { propagationPolicy: 'Background' });
+      const other = await jobs.create({ ...jobOf('busybox'), metadata: { namespace, name: 'migrate' } });
+      await runAt('.').catch(() => undefined); // the API server refuses the new image
+      expect((await get('migrate', 'Job', 'batch/v1')).metadata.uid).toBe(other.metadata.uid);
+    });
+
     it('keeps its build at a later Apply, until the file names another tag', async () => {
       const { runAt, target, get, containerOf } = await openProject(shop);
       await runAt('.');
