@@ -77,3 +77,9 @@ export function utf8Length(text: string): number {
 export function literally(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
+
+/** A glob up to its first segment with a wildcard: `src/a*.js` gives `src/`. */
+export function globBase(pattern: string): string {
+  const wildcard = pattern.search(/[*?[]/);
+  return wildcard < 0 ? pattern : pattern.slice(0, pattern.lastIndexOf('/', wildcard) + 1);
+}

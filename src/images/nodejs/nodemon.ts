@@ -1,5 +1,14 @@
 // nodemon: lib/cli/parse.js, lib/config/ and lib/monitor/match.js.
-import { compileRegex, decodeText, type Fields, fieldsOf, messageOf, serverText, textOf } from '../../base/index.ts';
+import {
+  compileRegex,
+  decodeText,
+  type Fields,
+  fieldsOf,
+  globBase,
+  messageOf,
+  serverText,
+  textOf,
+} from '../../base/index.ts';
 import { readDockerignore } from '../../formats/index.ts';
 import { baseName, type Process } from '../../linux/kernel/index.ts';
 import { words } from '../../linux/lib/index.ts';
@@ -146,7 +155,7 @@ function chooseFiles(
     extensions.length === 0 || names.includes(baseName(path)) || extensions.some((end) => path.endsWith(`.${end}`));
   return {
     extensions,
-    roots: watched.map((rule) => process.path(rule.replace(/[^/]*[*?[].*/, '') || '.')),
+    roots: watched.map((rule) => process.path(globBase(rule) || '.')),
     isWatched: (path) => hasFittingName(path) && isIncluded(path) && !isIgnored(path),
   };
 }

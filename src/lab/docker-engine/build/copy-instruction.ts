@@ -1,4 +1,4 @@
-import { encodeText, serverText } from '../../../base/index.ts';
+import { encodeText, globBase, serverText } from '../../../base/index.ts';
 import {
   baseName,
   containerUser,
@@ -52,7 +52,7 @@ export async function planCopy(
     for (const path of found) paths.add(path);
   }
   // BuildKit accepts a pattern that matches nothing, such as yarn.lock*, if its folder exists.
-  const folders = patterns.map((pattern) => resolvePath('/', pattern.replace(/[^/]*[*?[].*/, '') || '.'));
+  const folders = patterns.map((pattern) => resolvePath('/', globBase(pattern) || '.'));
   const missingFolder = paths.size === 0 ? folders.find((folder) => from.find(folder) === undefined) : undefined;
   if (missingFolder !== undefined) fail(`lstat ${missingFolder}: no such file or directory`);
   const isIntoFolder = /(^|\/)\.?$/.test(target);

@@ -1,4 +1,4 @@
-import { workflowText } from '../../../base/index.ts';
+import { globBase, workflowText } from '../../../base/index.ts';
 import { readDockerignore } from '../../../formats/index.ts';
 import { pathInside, resolveIn } from '../container/paths.ts';
 import { type Action, linesOf } from './action.ts';
@@ -19,7 +19,7 @@ export const uploadArtifact: Action = {
     if (files.length === 0)
       return input('if-no-files-found') === 'ignore' ? log.say(missing) : log.annotate('warning', missing);
     // Names begin below the deepest folder that the first pattern names, and that has all the files.
-    let top = resolveIn(workspace, (patterns[0] ?? '').replace(/[^/]*[*?[].*/, ''));
+    let top = resolveIn(workspace, globBase(patterns[0] ?? ''));
     while (!files.every(({ name }) => pathInside(top, name))) top = resolveIn(top, '..');
     const name = input('name') || 'artifact';
     run.artifacts.set(
