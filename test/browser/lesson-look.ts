@@ -170,4 +170,10 @@ async function checkEnd(page: Page): Promise<void> {
     'Basics · 3 of 3 lessons done',
     'Next chapter · Storage',
   ]);
+  const branch = { nextLesson: { id: 'b', title: 'Volumes' }, nextCoreLesson: { id: 'c', title: 'Ingress' } };
+  await show(page, { id: 'end', isDone: true }, branch);
+  assert.deepEqual(await page.locator('.primary[data-focus="next"], .off-core').allTextContents(), [
+    'Next lesson · Volumes',
+    'Next on the core path · Ingress',
+  ]);
 }

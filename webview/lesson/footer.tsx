@@ -59,7 +59,8 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const offersCore = isFinished && !isSummaryNext && nextCoreLesson !== undefined;
   const onward =
     isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
-  const label = isSummaryNext ? translate('Show summary') : onward;
+  const suggested = offersCore ? translate('Next on the core path · {0}', nextCoreLesson.title) : onward;
+  const label = isSummaryNext ? translate('Show summary') : suggested;
   const needsLab = isLabWorkOpen(step);
   const hasAllHints = step.hints.length >= step.hintCount;
   const offersDemo = needsLab && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
@@ -90,6 +91,11 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
         </PostButton>
       )}
       {isFinished && !lesson.hasOwnLab && <CleanUp isCleanedUp={isCleanedUp} />}
+      {offersCore && nextLesson && (
+        <PostButton name="off-core" look="button off-core" message={{ type: 'openLesson', lessonId: nextLesson.id }}>
+          {onward}
+        </PostButton>
+      )}
       {isFinished && !nextLesson && !isSummaryNext ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
           {translate('What I have done')}
@@ -97,22 +103,13 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
       ) : (
         <button
           type="button"
-          class={offersCore ? 'button off-core' : 'button primary'}
+          class="button primary"
           data-focus="next"
           aria-disabled={step.isDone ? undefined : true}
           onClick={goOn}
         >
           {readOn.hasMore && step.isDone ? translate('Read on ↓') : label}
         </button>
-      )}
-      {offersCore && (
-        <PostButton
-          name="next-core"
-          look="button primary"
-          message={{ type: 'openLesson', lessonId: nextCoreLesson.id }}
-        >
-          {translate('Next on the core path · {0}', nextCoreLesson.title)}
-        </PostButton>
       )}
     </div>
   );

@@ -93,7 +93,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     if (exercise !== undefined) post({ type: 'nextExercise' });
     else if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
     else if (lesson.summary !== undefined && !showsSummary) setSummaryOpen(true);
-    else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: nextLesson.id });
+    else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: (lesson.nextCoreLesson ?? nextLesson).id });
   };
   const isLastPage = step.id === steps.at(-1)?.id && (showsSummary || lesson.summary === undefined);
   const isHeldUp = tries > 0 && !step.isDone;
