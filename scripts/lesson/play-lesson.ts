@@ -182,8 +182,8 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
       }
       const play = (at: Desk) => (graph ? takeStepBesideGraph(at, script, graph, lab) : takeStep(at, script));
       await (output?.recorder.recordStep(desk, script, play) ?? play(desk));
-      // What `beforeStep` does makes lists longer, such as that of the traces.
-      if (!options.beforeStep) hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
+      // Detours and restarts make lists longer, such as those of traces and events.
+      if (!options.beforeStep && !options.reloads) hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
     }
     // Why? remembers the failures that `beforeStep` has caused.
     if (path.dirname(source) === lessonsFolder && !options.beforeStep)
