@@ -68,6 +68,7 @@ steps:
     type: repair
     files: [files/way-out.yaml]
     commands:
+      - { run: "kubectl exec customer -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
       - kubectl get packettraces -l from=customer
       - { run: kubectl apply -f files/way-out.yaml, hasButton: true }
     checks:

@@ -71,7 +71,8 @@ steps:
       - drydock ssh node-9 systemctl start kubelet
     checks:
       - { id: ready, pods: app=web, ready: "{{copies}}" }
-      - { id: started, event: Starting, about: nodes/node-9, namespace: default, contains: kubelet }
+      # Not the event Starting: a reload of the window causes one too.
+      - { id: started, ssh: node-9, exec: journalctl -u kubelet | grep Stopped && systemctl is-active kubelet, contains: active }
   - id: maintenance
     type: read
     covers: [physical-virtual-server]
