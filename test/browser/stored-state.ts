@@ -32,6 +32,8 @@ function readInBrowser(page: Page, key: string): Promise<string[]> {
       request.onsuccess = () => resolve(request.result);
       request.onerror = () => reject(request.error);
     });
+    // VS Code stores in an idle callback, and Chromium begins an idle period after a frame.
+    await new Promise(requestAnimationFrame);
     const values = [];
     for (const { name } of await indexedDB.databases()) {
       if (!name.startsWith('vscode-web-state-db-')) continue;
