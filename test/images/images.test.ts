@@ -93,7 +93,7 @@ describe('the error for an image that the registry does not have', () => {
 
   it('suggests a similar name, then lists the images that exist', () => {
     expect(complaint('ngnix')).toBe(
-      "did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu",
+      "did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu",
     );
     for (const tag of ['1.288', '1.228']) expect(complaint(`nginx:${tag}`)).toMatch(/^did you mean nginx:1\.28\?/);
     expect(complaint('vault')).toMatch(/^this lab's registry has among others: alpine, busybox, /);

@@ -31,7 +31,7 @@ import { publishedVersions } from './published.ts';
 
 /** All images of the lab's registry. */
 export const catalog: Catalog = {
-  listed: words('alpine busybox curlimages/curl httpd luksa/kubia nginx node postgres redis ubuntu'),
+  listed: words('alpine busybox curlimages/curl httpd luksa/kubia nginx node postgres python redis ubuntu'),
   // The lectures build and push their apps under these names.
   openToPush: words(
     'docker.io/smlinux/ docker.io/subicura/whoami docker.io/subicura/guestbook- docker.io/subicura/docker-',

@@ -9,6 +9,8 @@ const complaint =
 const noFailure = /\b(0|no) (error|fail)/;
 const harmless =
   /\b(?:INFO|DEBUG|LOG)\b|\binfo:|level"?[=:] ?"?(?:info|debug)|\[notice\]|favicon\.ico|waiting for server to/;
+/** A line of the lab, or a warning as pip writes it. */
+const notice = /^(?:drydock|\s*WARNING): /;
 
 const linesOf = (log: string): readonly string[] => log.split('\n').filter((line) => !harmless.test(line));
 
@@ -19,7 +21,7 @@ export const errorLines = (log: string): readonly string[] =>
 /** The last exception of a log, or else its last error. */
 export function lastErrorLine(log: string): string | undefined {
   const { line = '' } = logFacts(log);
-  return /Error|Exception/.test(line) ? line : errorLines(log).findLast((each) => !each.startsWith('drydock: '));
+  return /Error|Exception/.test(line) ? line : errorLines(log).findLast((each) => !notice.test(each));
 }
 
 /** The lines that may report an error. They count only together with other evidence. */

@@ -1,7 +1,7 @@
 import { addTo, decodeBase64, decodeText, type Message } from '../../base/index.ts';
 import type { Pod, Secret } from '../api/index.ts';
 import { imageNameOf } from './mistakes/known-images.ts';
-import { inManifest } from './proofs.ts';
+import { inManifest, inRegistry } from './proofs.ts';
 import type { Reason } from './reason.ts';
 import { decodePercents } from './values/variables.ts';
 import type { HealthView } from './viewed-objects.ts';
@@ -13,7 +13,7 @@ const mask = '***';
 /** Replaces the values of a pod's Secrets in a reason's proof, and where its sentences repeat them. */
 export function maskSecrets(reason: Reason, pod: Pod, view: HealthView): Reason {
   const { proof, ...unproven } = reason;
-  if (proof === undefined || proof.label === inManifest || view.isOtherCluster) return reason;
+  if (proof === undefined || [inManifest, inRegistry].includes(proof.label) || view.isOtherCluster) return reason;
   const names = secretNamesOf(pod);
   if (names.length === 0) return reason;
   const { metadata, spec } = pod;

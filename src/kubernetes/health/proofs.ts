@@ -7,6 +7,9 @@ export const inManifest: Message = message('It is set to');
 /** The label of a proof that shows the error which a reason explains. */
 export const inLog: Message = message('Its log says');
 
+/** The label of the lab's own list of images. */
+export const inRegistry: Message = message('This lab has');
+
 /** A proof that shows a text as it is. */
 export const quote = (label: Message, text: string): Proof => ({ label, parts: [{ text }] });
 

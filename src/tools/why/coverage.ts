@@ -11,7 +11,7 @@ const unlisted: readonly string[] = [...recordKinds, 'ConfigMap', 'Namespace', '
 /** For a report without findings: what was checked, what could not be seen, and a request to try. */
 export async function coverageOf(snapshot: Snapshot, subject: ObjectRef | undefined): Promise<readonly Message[]> {
   const counts = explainedKinds
-    .filter((kind) => !unlisted.includes(kind))
+    .filter((kind) => !unlisted.includes(kind) && kind !== 'DockerContainer')
     .flatMap((kind) => {
       const { length } = snapshot.informer<KubernetesObject>(viewedResources[kind]).lister.list(isInside(snapshot));
       return length === 0 ? [] : [`${kind} (${length})`];
@@ -19,8 +19,10 @@ export async function coverageOf(snapshot: Snapshot, subject: ObjectRef | undefi
   const what = subject === undefined ? counts.join(', ') : `${subject.kind.toLowerCase()}/${subject.name}`;
   if (snapshot.isOtherCluster) return checkedMessages(what, true);
   const request = await lookOnce(snapshot, (view) => sampleRequest(snapshot.namespace, subject, view));
+  const inDocker = subject ? [] : snapshot.informer<KubernetesObject>(viewedResources.DockerContainer).lister.list();
   return [
     ...checkedMessages(what, false),
+    ...(inDocker.length === 0 ? [] : [message('Docker containers checked: {0}', inDocker.length)]),
     message('If something still does not work, try a request: {0}', `drydock why ${request ?? 'URL'}`),
   ];
 }

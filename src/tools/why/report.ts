@@ -138,5 +138,7 @@ function summaryOf(
   const count = reasons.filter(isProblem).length;
   if (subject !== undefined) return message('Problems found for {0}: {1}', nameOf(subject), count);
   if (namespace === undefined) return message('Problems found in all namespaces: {0}', count);
+  if (reasons.some((reason) => isProblem(reason) && reason.object.kind === 'DockerContainer'))
+    return message('Problems found in Docker and in the namespace {0}: {1}', namespace, count);
   return message('Problems found in the namespace {0}: {1}', namespace, count);
 }

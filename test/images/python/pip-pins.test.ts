@@ -65,3 +65,10 @@ it('names all pins without a working version at once', async () => {
 it('names a native dependency, and builds no ancient release to avoid it', async () => {
   expect(await install('-q flask-bcrypt')).toMatch(/^ERROR: bcrypt \(from flask-bcrypt\) has native code.*\n$/);
 });
+
+it('adds what a moved pin needs, but only names it with --no-deps', async () => {
+  expect(await install('pydantic==2.5.2')).toContain('Would install idna-3.9 pydantic-2.14.0 pydantic_core-2.50.0');
+  expect(await install('--no-deps pydantic==2.5.2')).toMatch(
+    /--no-deps leaves out .*: pydantic-core==2.50.0\nWould install pydantic-2.14.0\n$/,
+  );
+});

@@ -95,6 +95,21 @@ it('quotes the error of a program that stays up without a port', async () => {
   expect(await why('localhost:8888', 'KeyError: colour')).toMatch('has not opened any port');
 });
 
+it('says how many containers it has checked', async () => {
+  await run('docker run -d --name idle busybox sleep 999');
+  expect(await why('', 'Docker containers checked: 1')).not.toContain('DockerContainer');
+});
+
+it('names the missing table behind a 500 from the log of the database', async () => {
+  await run(
+    `docker run -d --name db --network shop postgres:17 sh -c 'echo "$0"; sleep 999' 'ERROR:  relation "users" does not exist'`,
+    `docker run -d --name web --network shop -p 8888:80 ${nginxWith('return 500;')}`,
+  );
+  await listens('web');
+  await (await fetch(`http://127.0.0.1:${port}/users`)).text();
+  expect(await why('', 'The log of db says that the table users does not exist')).toContain('in Docker and');
+});
+
 it.each(['alpine crond -f', '--health-cmd lsof --health-interval 100ms --health-retries 1 alpine sleep 999'])(
   'names a command that only the lab lacks: %s',
   async (line) => {
@@ -161,7 +176,7 @@ it('explains how containers have ended, without their passwords', async () => {
       The program has ended without an error, so its container has stopped.
       It starts only an interactive prompt, which ends without input. Give it a command that keeps running.
 
-    Problems found in the namespace default: 5
+    Problems found in Docker and in the namespace default: 5
     [exit 1]"
   `);
   await editorSays('docker-exit', 'The program exited with an error.');
@@ -307,7 +322,7 @@ it('explains the calls between Compose services', async () => {
       8888 is the port published on your computer. Between containers, use the container’s own port: db:6379.
       Its log says: Could not connect to Redis at db:8888: Connection refused
 
-    Problems found in the namespace default: 5
+    Problems found in Docker and in the namespace default: 5
     [exit 1]"
   `);
 });
@@ -327,7 +342,7 @@ it('explains a database that was not ready, until the call works', async () => {
       Its log says: Could not connect to Redis at db:6379: Connection refused
       Let the program retry. In Compose, give db a healthcheck, and wait for it with depends_on: condition: service_healthy.
 
-    Problems found in the namespace default: 1
+    Problems found in Docker and in the namespace default: 1
     [exit 1]"
   `);
   await run('docker start -a app');
@@ -360,7 +375,7 @@ it('counts a server error until its path works, and a failing health check', asy
     Error: dockercontainer/web
       The program answered a request for /api with 503.
 
-    Problems found in the namespace default: 2
+    Problems found in Docker and in the namespace default: 2
     [exit 1]"
   `);
   await editorSays('docker-response', 'The program answered a request for {0} with {1}.');

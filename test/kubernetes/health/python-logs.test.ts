@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { lastErrorLine } from '../../../src/kubernetes/health/error-lines.ts';
 import { logFacts } from '../../../src/kubernetes/health/index.ts';
 
 const traceback = (exception: string) => `Traceback (most recent call last):
@@ -27,4 +28,10 @@ it.each([
   'INFO:     Uvicorn running on http://0.0.0.0:8000 (Press CTRL+C to quit)',
 ])('finds the port in %s', (line) => {
   expect(logFacts(line).port).toBe(8000);
+});
+
+it('does not take a warning for the error of a program', () => {
+  const warning = "  WARNING: psycopg2 has native code, which this lab can't run.\n";
+  expect(lastErrorLine(warning)).toBeUndefined();
+  expect(lastErrorLine(`login failed\n${warning}`)).toBe('login failed');
 });

@@ -34,6 +34,18 @@ it('masks the values of Secrets in what it quotes from logs, probes and the node
   expect(JSON.stringify(reasons)).not.toContain('sesame');
 });
 
+it("leaves the lab's own list of images whole", async () => {
+  const clinic = await openClinic();
+  await clinic.apply(`{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {USER: postgres}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: app},
+  spec: {containers: [{name: app, image: shopfront, envFrom: [{secretRef: {name: login}}]}]}}`);
+  await clinic.lab.advance(30_000);
+  const reasons = clinic.keeper.current;
+  await clinic.close();
+  expect(reasons.map(tell).join()).toContain('node, postgres,');
+});
+
 /** What is quoted of a line that a pod repeats. Without a value, the Secrets have not synced. */
 function quoteOf(value: string | undefined, line: string): string | undefined {
   const secret = value === undefined ? undefined : { data: { key: btoa(value) } };

@@ -48,6 +48,7 @@ it.each([
   ['debian', 'touch a b; ln a c; ls -i; mv a d; touch a; ls --inode a d', '1 a\n2 b\n1 c\n3 a\n1 d\n'],
   ['debian', 'mkdir d; touch d/a; ln -s d l; cp d/a l/a .; echo $?; cp d/a ./d/a .; echo $?', '1\n0\n'],
   ['debian', 'mkdir d; ln -s no d/l; tar chf a d; echo $?; tar chf b d/l; echo $?', '1\n2\n'],
+  ['alpine', 'curl -sc jar URL 2>&1 | grep -o "no cookie files"; ls', 'no cookie files\n'],
   ['debian', 'alias -=x && echo set; exec --help; echo on', 'set\n'],
   ['redis', 'redis-cli --help | grep -oE "(-R, )?--raw"; redis-cli -R -v > /dev/null; echo $?', '--raw\n0\n'],
   ['alpine', "mkdir a; ln -s a b; { ls -id a b/ a/.; ls -lid a; } | awk '{print $1}' | uniq | wc -l", '1\n'],

@@ -127,7 +127,7 @@ it('only reads another cluster, and says what it may not list', async () => {
   expect(await why(`deployment web --kubeconfig ${other} --context work`)).toMatchInlineSnapshot(`
     "Error: pod/web-… +1 (deployment/web)
       There is no image called “ngnix”.
-      The node says: failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, redis, ubuntu
+      The node says: failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
       The editor offers: Open manifest
 
     You may not list these, so reasons may be missing: configmaps, cronjobs.batch, daemonsets.apps, endpointslices.discovery.k8s.io, events, horizontalpodautoscalers.autoscaling, ingresses.networking.k8s.io, jobs.batch, namespaces, networkpolicies.networking.k8s.io, nodes, persistentvolumeclaims, persistentvolumes, poddisruptionbudgets.policy, replicationcontrollers, statefulsets.apps

@@ -28,6 +28,8 @@ import { portFinding, unpublishedFinding } from './ports.ts';
 
 const networkError =
   /refused|resol(ve|ution)|ENOTFOUND|EAI_AGAIN|not known|bad address|host not found|unreach|no route|fetch failed|no response|waiting for|unavailable|(not|n't|error).{0,9} connect|to (re)?connect|connection (error|fail)/i;
+/** PostgreSQL's `relation "users" does not exist`, but not `column "a" of relation …`. */
+const noTable = /(?<!of )relation "([^"]{1,128})" does not exist/;
 const lineLengthMax = 300;
 
 /** Why a container of the lab's Docker does not work. */
@@ -48,7 +50,9 @@ export function containerReason(container: ReportedContainer, view: HealthView):
   if (end?.needsTrust) return trustReason(container);
   const others = reportedContainers(view).filter((other) => other.ref.uid !== ref.uid);
   const port = end ? undefined : portFinding(container);
-  const symptom = end ? exitFinding(container) : (port ?? responseFinding(container) ?? healthFinding(container));
+  const symptom = end
+    ? exitFinding(container)
+    : (port ?? responseFinding(container, others) ?? healthFinding(container));
   // A program that has opened no port may still wait for its database.
   const isExplained = end?.isOutOfMemory || (port && container.openPorts.length + container.loopbackPorts.length > 0);
   const cause = isExplained
@@ -135,14 +139,16 @@ function loginFinding(
 
 const isDatabase = ({ name, image }: ReportedContainer): boolean => serverOf({ name, image })?.data !== undefined;
 
-function responseFinding(container: ReportedContainer): Finding | undefined {
+function responseFinding(container: ReportedContainer, others: readonly ReportedContainer[]): Finding | undefined {
   const { responses, log, access } = container;
   const response = responses.findLast(({ status }) => status >= 500);
   if (response === undefined)
     return responses.some(({ path }) => path === '/') ? explainHomePage(log, access ? [access] : []) : undefined;
   const errors = complaintLines(log);
   const file = access && builtElsewhere({ setup: partyOf(container).setup, access, errors: () => errors });
-  const { more, next } = file ? { more: file.sentence, next: file.more } : (nginxFinding(container, response) ?? {});
+  const { more, next } = file
+    ? { more: file.sentence, next: file.more }
+    : (nginxFinding(container, response) ?? missingTable(container, others) ?? {});
   return {
     id: 'docker-response',
     lesson: 'docker-build/typo',
@@ -152,6 +158,24 @@ function responseFinding(container: ReportedContainer): Finding | undefined {
     short: message('request failed'),
     ...logProof(lastErrorLine(log)),
   };
+}
+
+/** An app that logs no error may have left one in the log of its database. */
+function missingTable(
+  container: ReportedContainer,
+  others: readonly ReportedContainer[],
+): Pick<Finding, 'more' | 'next'> | undefined {
+  const databases = others.filter((other) => isDatabase(other) && sharedNetworks(container, other).length > 0);
+  const sources = lastErrorLine(container.log) === undefined ? databases : [container];
+  for (const { name, log } of sources) {
+    const table = noTable.exec(lastErrorLine(log) ?? '')?.[1];
+    if (table !== undefined)
+      return {
+        more: message('The log of {0} says that the table {1} does not exist.', name, table),
+        next: message('Create the tables first, for example with your app’s migrations.'),
+      };
+  }
+  return undefined;
 }
 
 /** What the container's nginx knows about one of its responses. */

@@ -7,7 +7,7 @@ import { nearObject } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
-import { inManifest, nodeSays, quote, wrongField } from '../proofs.ts';
+import { inManifest, inRegistry, nodeSays, quote, wrongField } from '../proofs.ts';
 import type { Explanation, Fix, Proof, Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { similarImage } from '../similar-images.ts';
@@ -224,26 +224,21 @@ function adviceFor(name: string, tag: string): Message {
   if (similar !== undefined) return message('It has {0}, which serves a similar purpose.', similar);
   // Nobody may push to a name without an owner.
   const hasOwner = /^(?!(?:docker\.io\/)?library\/|docker\.io\/[^/]+$).+\//.test(name);
-  const own = `${hasOwner ? name : `me/${name.slice(name.lastIndexOf('/') + 1)}`}${tag === '' ? '' : `:${tag}`}`;
+  const own = tag === '' ? name : `${name}:${tag}`;
   // Docker Hub takes a push only from the owner. A first part with a dot or a port is another registry.
   const [owner = ''] = own.replace(/^docker\.io\//, '').split('/');
   const login = /[.:]|^localhost$/.test(owner) ? [] : [`docker login -u ${owner}`];
-  const commands = [`docker build -t ${own} .`, ...login, `docker push ${own}`].map((line) => `“${line}”`).join(', ');
-  return hasOwner
-    ? message(
-        'A public image needs a real cluster. If it is yours, build it under that name: {0}. Or run a placeholder.',
-        commands,
-      )
-    : message(
-        'A public image needs a real cluster. If it is yours, build it with an owner in its name: {0}. Use that name here. Or run a placeholder.',
-        commands,
-      );
+  const delivery = hasOwner ? [...login, `docker push ${own}`] : [`minikube image load ${own}`];
+  return message(
+    'A public image needs a real cluster. If it is yours, build it under that name: {0}. Or run a placeholder.',
+    [`docker build -t ${own} .`, ...delivery].map((line) => `“${line}”`).join(', '),
+  );
 }
 
 /** The lab's registry lists its images. */
 function whatThereIs(said: string): Proof | undefined {
   const list = /registry has(?: among others)?: (.*)$/.exec(said)?.[1];
-  return list === undefined ? undefined : quote(message('This lab has'), list);
+  return list === undefined ? undefined : quote(inRegistry, list);
 }
 
 /** While the node waits, its message repeats the last error after its own words. */

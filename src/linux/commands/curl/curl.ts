@@ -1,4 +1,4 @@
-import { StreamClosedError, concatBytes, decodeText, encodeText } from '../../../base/index.ts';
+import { StreamClosedError, concatBytes, decodeText, encodeText, serverText } from '../../../base/index.ts';
 import { NetworkError } from '../../kernel/net/errors.ts';
 import { TlsError } from '../../../platform/index.ts';
 import type { Process, Program } from '../../kernel/process/process.ts';
@@ -7,7 +7,7 @@ import { HttpProtocolError } from '../../lib/http/http-message.ts';
 import { allChunks, partsOfBytes } from '../../lib/long-bytes.ts';
 import { execCommand } from '../../lib/other-commands.ts';
 import { printResult } from '../../lib/output.ts';
-import { defineCommand, flag, unsupported, UsageError } from '../../lib/command/index.ts';
+import { defineCommand, flag, UsageError } from '../../lib/command/index.ts';
 import { withTimeout } from '../../lib/with-timeout.ts';
 import { GzipError, recodeBytes } from '../../lib/zlib.ts';
 import { readBody } from './body.ts';
@@ -32,14 +32,18 @@ export const curl = defineCommand({
     connection: connectionFlags,
     retry: retryFlags,
     cookies: cookieFlag,
+    cookieJar: flag.text('-c --cookie-jar FILE', 'Not supported in this lab'),
     namedUrls: flag.texts('--url URL', 'Another way to give a URL'),
     showsVersion: flag.boolean('-V --version', 'Say which curl this is'),
     literalUrl: flag.noEffect('-g --globoff, --path-as-is', 'a URL is always sent as it is written'),
     curlrc: flag.noEffect('-q --disable', 'no .curlrc is ever read'),
   },
-  async run(process, { request, output, connection, retry, cookies, namedUrls, showsVersion }, operands) {
-    if (cookies.some((cookie) => process.system.files.find(process.path(cookie))?.node.kind === 'file'))
-      throw unsupported('-b with a file');
+  async run(process, { request, output, connection, retry, cookies, cookieJar, namedUrls, showsVersion }, operands) {
+    const readsJar = cookies.some((cookie) => process.system.files.find(process.path(cookie))?.node.kind === 'file');
+    if (readsJar || cookieJar !== undefined)
+      throw new UsageError(
+        serverText("This lab's curl has no cookie files. Read Set-Cookie with -i, and send it with -b NAME=VALUE."),
+      );
     if (showsVersion)
       return printResult(process, 'curl, as the lab has it: HTTP/1.1 over the pod network\nProtocols: http https');
     const urls = [...namedUrls, ...operands];

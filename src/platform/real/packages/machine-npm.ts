@@ -11,10 +11,11 @@ import { trustedAuthorities } from '../outbound/system-certificates.ts';
 import { platform } from '../systems/index.ts';
 import type { PackageOptions } from './package-options.ts';
 
-const npmMsMax = 10 * 60_000;
+/** npm prints each request, but nothing while it unpacks. */
+const silenceMsMax = 10 * 60_000;
 const tooSlowText = serverText(
-  "this machine's npm did not finish within {0} minutes. Its downloads are kept, so try again. For a frontend, you can also run `npm run build` on your computer, and COPY the result into the image.",
-  npmMsMax / 60_000,
+  "this machine's npm has made no progress for {0} minutes. Its downloads are kept, so try again. For a frontend, you can also run `npm run build` on your computer, and COPY the result into the image.",
+  silenceMsMax / 60_000,
 );
 const packageFileBytesMax = 64 * 1024 * 1024;
 /** How many files are read at the same time. */
@@ -25,7 +26,7 @@ const keptVariables =
   /^(?:path|home|userprofile|(?:local)?appdata|systemroot|te?mp|tmpdir|volta_home|asdf_\w*dir|(?:https?|no)_proxy|node_extra_ca_certs|ssl_cert_(?:file|dir)|npm_config_(?:registry|userconfig|cafile|(?:https_|no)?proxy))$/i;
 /** Lines about our own settings and folders. */
 const hiddenLine =
-  /Unknown env config|config (?:global-style|production)|Log files were not written|complete log of this run|rerun the command with/;
+  /^npm http |Unknown env config|config (?:global-style|production)|Log files were not written|complete log of this run|rerun the command with/;
 
 /** Runs the machine's npm, one job at a time. */
 export function createMachineNpm(options: PackageOptions): Packages['runNpm'] {
@@ -50,16 +51,20 @@ async function run(job: NpmJob, options: PackageOptions): Promise<number | undef
       stdio: ['ignore', 'pipe', 'pipe'],
       windowsHide: true,
       signal: job.signal,
-      timeout: npmMsMax,
       killSignal: 'SIGKILL',
     });
+    const kill = () => child.kill('SIGKILL');
+    const silence = setTimeout(kill, silenceMsMax);
     for (const descriptor of [1, 2] as const)
       createInterface(child.stdio[descriptor]).on('line', (line) => {
+        silence.refresh();
         if (!hiddenLine.test(line)) job.onOutput(descriptor, `${line.split(folder).join(job.shownFolder)}\n`);
       });
-    const kill = () => child.kill('SIGKILL');
     process.once('exit', kill);
-    const [code] = (await once(child, 'close').finally(() => process.off('exit', kill))) as [number | null];
+    const [code] = (await once(child, 'close').finally(() => {
+      clearTimeout(silence);
+      process.off('exit', kill);
+    })) as [number | null];
     if (code === null) throw new Error(tooSlowText);
     if (code === 0) await readTree(folder, job);
     return code;
@@ -135,6 +140,7 @@ function environmentOf({ environment, cacheFolder, downloads }: PackageOptions, 
     fund: false,
     update_notifier: false,
     logs_max: 0,
+    loglevel: 'http', // shows progress
   };
   return Object.fromEntries([
     ...Object.entries(environment).filter(([name]) => keptVariables.test(name)),

@@ -1,8 +1,12 @@
+import { parseDuration } from '../../../formats/index.ts';
+
 /** A folder in a git repository on a server. */
 export interface GitAddress {
   readonly repositoryUrl: string;
   readonly folder: string;
   readonly ref: string;
+  readonly timeoutMs: number | undefined;
+  readonly asksForSubmodules: boolean;
 }
 
 /** `https://HOST/PATH` or `file:///PATH` */
@@ -24,11 +28,15 @@ export function parseGitAddress(text: string): GitAddress | undefined {
   if (repository === undefined) return undefined;
 
   const options = new URLSearchParams(query);
+  const timeoutMs = parseDuration((options.get('timeout') ?? '').replace(/^\d+$/, '$&s'));
   const origin = urlForm.test(address) ? server : `https://${server}`;
   return {
     repositoryUrl: `${origin}/${repository}`.replace(/^http:\/\/github\.com\//i, 'https://github.com/'),
     folder: folder.replace(/^\/+/, ''),
     ref: options.get('ref') || options.get('version') || 'HEAD',
+    // kustomize ignores invalid values too.
+    timeoutMs: timeoutMs > 0 ? timeoutMs : undefined,
+    asksForSubmodules: /^(?:1|t|true)$/i.test(options.get('submodules') ?? ''),
   };
 }
 

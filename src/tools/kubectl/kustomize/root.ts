@@ -77,7 +77,13 @@ export async function openRoot(machine: BuildMachine, folder: string): Promise<R
         serverText("The lab's kustomize reads no file:// repository. Write the relative path of its folder."),
       );
     }
-    const files = await (await openRemote()).openCommit(address.repositoryUrl, address.ref);
+    const files = await (await openRemote()).openCommit(address.repositoryUrl, address.ref, address.timeoutMs);
+    if (address.asksForSubmodules && (await files.stat('/.gitmodules')) !== undefined)
+      throw new Error(
+        serverText(
+          "The lab's kustomize downloads no submodules. Write submodules=false, or clone the repository and name its folder.",
+        ),
+      );
     if (leavesCommit(files, '/', address.folder)) throw new Error(`url path exits repo: ${path}`);
     return toRoot({ files, bases: [...bases, path] }, await realFolder(files, address.folder), []);
   }

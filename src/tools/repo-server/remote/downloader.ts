@@ -1,7 +1,8 @@
 import type { LookupFunction } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { serverText } from '../../../base/index.ts';
-import { type DownloadSettings, DownloadStatusError, openDownload } from '../../../platform/real/index.ts';
+import { formatDuration } from '../../../formats/index.ts';
+import { type DownloadSettings, DownloadStatusError, openDownload, realClock } from '../../../platform/real/index.ts';
 import { findProxy } from '../../../platform/real/outbound/index.ts';
 import { createHttpClient, type HttpClient, type ServerAddress } from '../../shared/index.ts';
 import { checkServer } from './check-server.ts';
@@ -39,12 +40,21 @@ export class Downloader {
   /** True after a failure that may be gone at the next try. */
   wasInterrupted = false;
   private bytesLeft = downloadMiBMax * 1024 ** 2;
+  private timeLimit: { readonly startMs: number; readonly timeoutMs: number } | undefined;
   private readonly environment: NodeJS.ProcessEnv;
   private readonly hooks: DownloadHooks;
 
   constructor(environment: NodeJS.ProcessEnv, hooks: DownloadHooks = {}) {
     this.environment = environment;
     this.hooks = hooks;
+  }
+
+  /** Limits the time of all requests that `work` makes. Calls must not overlap. */
+  within<T>(timeoutMs: number, work: () => Promise<T>): Promise<T> {
+    this.timeLimit = { startMs: realClock.nowMs(), timeoutMs };
+    return work().finally(() => {
+      this.timeLimit = undefined;
+    });
   }
 
   /** Follows redirects. Resolves with undefined for a missing file. */
@@ -57,7 +67,7 @@ export class Downloader {
       environment: this.environment,
       caFile: undefined,
       checkServer: (url, hasProxy) => this.check(url, hasProxy),
-      silenceMsMax,
+      silenceMsMax: Math.min(silenceMsMax, this.timeLimit?.timeoutMs ?? Infinity),
     }).catch((error: unknown) => this.fail(error));
     if (download === undefined) return undefined;
     const { url, response } = download;
@@ -82,7 +92,14 @@ export class Downloader {
     };
   }
 
+  private checkTimeLimit(): void {
+    const { timeLimit } = this;
+    if (timeLimit && realClock.nowMs() - timeLimit.startMs >= timeLimit.timeoutMs)
+      throw new Error(`hit ${formatDuration(timeLimit.timeoutMs)} timeout`);
+  }
+
   private async check(url: URL, hasProxy: boolean): Promise<LookupFunction | undefined> {
+    this.checkTimeLimit();
     this.hooks.onProgress?.();
     const refusal = await this.hooks.refusalOf?.(url.href);
     if (refusal !== undefined) throw new Error(refusal);
@@ -93,6 +110,7 @@ export class Downloader {
     this.hooks.onProgress?.();
     try {
       for await (const chunk of body) {
+        this.checkTimeLimit();
         this.hooks.onProgress?.();
         this.bytesLeft -= chunk.length;
         if (this.bytesLeft < 0) throw new TooLargeError(`${downloadMiBMax} MiB`);
@@ -105,6 +123,7 @@ export class Downloader {
 
   private fail(error: unknown): never {
     this.wasInterrupted ||= !(error instanceof TooLargeError || error instanceof DownloadStatusError);
+    this.checkTimeLimit();
     throw error;
   }
 }

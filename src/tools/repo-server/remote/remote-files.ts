@@ -18,9 +18,10 @@ export function createRemoteFiles(downloader: Downloader): RemoteFiles {
         throw error;
       }
     },
-    async openCommit(url, ref) {
+    async openCommit(url, ref, timeoutMs = Infinity) {
       const key = `${url} ${ref}`;
-      const files = commits.get(key) ?? (await downloadCommit(downloader, url, ref));
+      const files =
+        commits.get(key) ?? (await downloader.within(timeoutMs, () => downloadCommit(downloader, url, ref)));
       commits.set(key, files);
       return files;
     },

@@ -16,7 +16,7 @@ export interface Commit extends Disposable {
 export interface RemoteFiles {
   /** `problem`: the server has answered, but not with a file. */
   readFile(url: string): Promise<{ readonly bytes: Uint8Array } | { readonly problem: string }>;
-  openCommit(repositoryUrl: string, ref: string): Promise<CommitFiles>;
+  openCommit(repositoryUrl: string, ref: string, timeoutMs?: number): Promise<CommitFiles>;
 }
 
 /** The first line of a commit's message, cut to a length that fits a status. */

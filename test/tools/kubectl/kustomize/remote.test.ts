@@ -30,7 +30,18 @@ it.each([
   ['../a.git/b', ''],
   ['C:/a/b', ''],
 ])('reads the address %s', (text, parts) => {
-  expect(Object.values(parseGitAddress(text) ?? {}).join(' ')).toBe(parts);
+  const address = parseGitAddress(text);
+  expect(address ? `${address.repositoryUrl} ${address.folder} ${address.ref}` : '').toBe(parts);
+});
+
+it('keeps to timeout=, and refuses submodules=true if there are any', async () => {
+  const { url, commit, build } = await startServer();
+  commit('first', { 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': configMap('a') });
+  expect(await build(`${url}?timeout=1ms`)).toContain('hit 1ms timeout');
+  expect(await build(`${url}?timeout=90&submodules=true`)).toBe(configMap('a'));
+  commit('second', { '.gitmodules': '' });
+  expect(await build(`${url}?submodules=true`)).toContain('downloads no submodules');
+  expect(await build(`${url}?submodules=false`)).toBe(configMap('a'));
 });
 
 it('builds remote bases, components and files, and downloads a commit once', async () => {

@@ -170,7 +170,7 @@ def _resolution(module: ModuleType) -> None:
         others = [one for one in wanted if (one.name or "").lower() != "pip"]
         if len(others) < len(wanted):
             _log.info("Requirement already satisfied: pip (this lab keeps its own)")
-        result = resolve_twice(resolver, with_working_pins(resolver.factory, others), *args, **kwargs)
+        result = resolve_twice(resolver, with_working_pins(resolver.factory, others, resolver.ignore_dependencies), *args, **kwargs)
         for project, candidate in resolver._result.mapping.items():  # a hash or another package may hold it back
             if later := first_working(project, candidate.version):
                 _log.warning(server_text("{0} may fail with this lab's Python. Use {1}", f"{project} {candidate.version}", f"{project}>={later}"))

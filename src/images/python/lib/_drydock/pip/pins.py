@@ -18,7 +18,7 @@ from .refusals import first_working, reaches_index, refusal_of, released_version
 _log = logging.getLogger("pip.drydock")
 
 
-def with_working_pins(factory: Any, wanted: list[InstallRequirement]) -> list[InstallRequirement]:
+def with_working_pins(factory: Any, wanted: list[InstallRequirement], no_deps: bool) -> list[InstallRequirement]:
     """Warns of each changed requirement. Raises one error for all that have no working version."""
     if factory.preparer.require_hashes or factory._finder.target_python.platforms:  # exact files, or for another machine
         return wanted
@@ -35,7 +35,9 @@ def with_working_pins(factory: Any, wanted: list[InstallRequirement]) -> list[In
         for one in pins.asked[project]:
             one.req = copy.copy(one.req)  # pip caches parsed requirements
             one.req.specifier = SpecifierSet(f"=={version}")
-    return wanted + pins.added
+    if no_deps and pins.unlisted:
+        _log.warning("%s", server_text("--no-deps leaves out what the replaced versions need. Add it to your requirements: {0}", " ".join(sorted(pins.unlisted))))
+    return wanted
 
 
 class _Pins:
@@ -44,8 +46,8 @@ class _Pins:
         self._finder = factory._finder
         self.asked: dict[str, list[InstallRequirement]] = {}
         self.moved: dict[str, tuple[Version, str]] = {}
-        self.added: list[InstallRequirement] = []
-        """What the new versions need besides. With --no-deps, pip would leave it out."""
+        self.unlisted: set[str] = set()
+        """What the new versions need besides the requirements."""
         for one in wanted:
             self.asked.setdefault(canonicalize_name(one.name), []).append(one)
 
@@ -87,7 +89,7 @@ class _Pins:
             name = canonicalize_name(needed.name)
             if name not in self.asked:
                 if self._is_required(project):
-                    self.added.append(install_req_from_req_string(f"{name}{needed.specifier}", template))
+                    self.unlisted.add(f"{name}{needed.specifier}")
                 continue
             asked = self._specifier(name)
             current = SpecifierSet(f"=={self.moved[name][0]}") if name in self.moved else asked
