@@ -1,7 +1,8 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { familiarName, ImageError, parseImageReference } from '../../../formats/index.ts';
+import { compileRegex } from '../../../base/index.ts';
+import { familiarName, ImageError, parseImageReference, readDockerignore } from '../../../formats/index.ts';
 import { isJsonObject } from '../../../kubernetes/api/index.ts';
 import { valueAt } from '../../graph/index.ts';
 import { isIn } from '../other-cluster/contexts.ts';
@@ -136,12 +137,29 @@ function composeBuildsOf(compose: ProjectFile): readonly Recipe[] {
   });
 }
 
-/** The first source of a line such as `COPY --chown=app src/ /app`, unless it has a pattern or is in another stage. */
-const copiedPath = /^[ \t]*(?:COPY|ADD) +(?:--(?!from)\S+ +)*([\w./][\w./-]*) /gim;
+/** The first source of a line such as `COPY --chown=app src/ /app`, unless it has a variable or is in another stage. */
+const copiedPath = /^[ \t]*(?:COPY|ADD)\s+(?:--(?!from)\S+\s+)*(?:\[\s*"([^"$:]+)"|(?!-)([\p{L}\w./*?-]+)\s)/gimu;
+const wildcard = /[*?]/;
 
 /** The nearest folder that has what the Dockerfile copies, since docker/Dockerfile is often built from above. */
 function guessContext(root: string, { folder, text }: ProjectFile): string {
-  const copied = Array.from(text.matchAll(copiedPath), ([, source = '']) => source);
-  const hasAll = (context: string) => copied.every((source) => existsSync(path.join(context, source)));
-  return foldersUpTo(root, folder).find(hasAll) ?? folder;
+  const lines = text.replace(/\\[ \t\r]*\n/g, '').matchAll(copiedPath);
+  const copied = Array.from(lines, ([, quoted, plain = '']) => quoted ?? plain).filter((each) => /[^./]/.test(each));
+  const fits = (context: string): boolean => {
+    const missing = copied.filter((source) => !hasSource(context, source));
+    // A pattern such as yarn.lock* may match nothing.
+    return missing.length < copied.length && missing.every((source) => wildcard.test(source));
+  };
+  return foldersUpTo(root, folder).find(fits) ?? folder;
+}
+
+/** Expands wildcards only in the last part of a path. */
+function hasSource(context: string, source: string): boolean {
+  const place = path.join(context, source);
+  if (!wildcard.test(source)) return existsSync(place);
+  try {
+    return readdirSync(path.dirname(place)).some(readDockerignore(path.basename(place), compileRegex).isIgnored);
+  } catch {
+    return false; // the build reports a missing folder or a wrong pattern
+  }
 }

@@ -56,8 +56,13 @@ function typeOfFile(file: string, text: string): ProjectFile['type'] | undefined
   const name = path.basename(file);
   if (name === 'Chart.yaml') return 'chart';
   if (dockerfileName.test(name)) return 'dockerfile';
-  const hasHeader = /\bapiVersion"?\s*:/.test(text) && /\bkind"?\s*:/.test(text);
-  return toolOfFile(vscode.Uri.file(file).path, () => text) ?? (hasHeader ? 'manifests' : undefined);
+  return toolOfFile(vscode.Uri.file(file).path, () => text) ?? (hasHeader(text) ? 'manifests' : undefined);
+}
+
+/** Also true if one of its three keys is missing or misspelled, so that the preview can name the file. */
+function hasHeader(text: string): boolean {
+  if (/\bapiVersion['"]?\s*:/.test(text) && /\bkind['"]?\s*:/.test(text)) return true;
+  return [/^apiVersion:/im, /^kind:/im, /^metadata:/im].filter((key) => key.test(text)).length >= 2;
 }
 
 /** True for the learner's copy of a lesson, and for all that is in it. */

@@ -245,6 +245,37 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect((await containerOf('dev-web'))?.envFrom?.[0]?.secretRef?.name).toMatch(/^dev-db-\w{10}$/);
     });
 
+    it('names a manifest with a mistake in its header, and no other YAML file', async () => {
+      const { runAt, asked } = await openProject({
+        ...shop,
+        'k8s/a.yaml': 'apiversion: v1\nkind: Secret\nmetadata: { name: a }',
+        'k8s/b.yaml': 'apiVersion: v1\nmetadata: { name: b }',
+        'k8s/c.yaml': "'apiVersion': v1\n'kind': ConfigMap\n'metadata': { name: c }",
+        'k8s/values.yaml': 'kind: small\npod:\n  metadata: {}',
+      });
+      await runAt('.');
+      expect(asked[0]?.match(/(?<=Left out: )\S+/g)).toEqual(['k8s/a.yaml:', 'k8s/b.yaml:']);
+      expect(asked[0]).toMatch('ConfigMap c');
+    });
+
+    it.each([
+      ['COPY package*.json ./\nCOPY yarn.lock* ./\nCOPY . .', '.'],
+      ['COPY ["package.json", "./"]', '.'],
+      ['COPY\t--link \\\r\n  package.json\t.', '.'],
+      ['COPY run.sh .\nCOPY package*.json ./', './docker'],
+      ['COPY --from=build package.json .\nCOPY . .', './docker'],
+    ])('finds the build context of %j', async (lines, context) => {
+      const { runAt, calls } = await openProject({
+        'k8s/app.yaml': web,
+        'docker/Dockerfile.shop': `FROM node\n${lines}`,
+        'docker/run.sh': '',
+        'run.sh': '',
+        'package.json': '',
+      });
+      await runAt('.');
+      expect(calls()[0]?.split('|').at(-1)).toBe(context);
+    });
+
     it('builds no public image, and names the fields of Compose that a build lacks', async () => {
       const { runAt, calls, asked } = await openProject({
         ...shop,
