@@ -33,7 +33,13 @@ export async function fetchPack(
     body: Readable.from([Buffer.from(`${lines.join('')}0000${toPacket('done')}`)]).iterator(),
   });
 
-  const answer = await buffer(Readable.from(body));
+  const pack = packIn(await buffer(Readable.from(body)));
+  if (pack.length === 0) throw new Error(`${url} does not give the ${type} ${hash}`);
+  return pack;
+}
+
+/** The pack in an answer of git-upload-pack. Empty if there is none. */
+export function packIn(answer: Buffer): Buffer {
   const pieces: Buffer[] = [];
   for (let start = 0; start < answer.length; ) {
     const content = start + lengthDigits;
@@ -41,7 +47,6 @@ export async function fetchPack(
     if (answer[content] === packBand) pieces.push(answer.subarray(content + 1, end));
     start = end;
   }
-  if (pieces.length === 0) throw new Error(`${url} does not give the ${type} ${hash}`);
   return Buffer.concat(pieces);
 }
 

@@ -2,7 +2,9 @@ import { buffer } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import type { HttpClient } from 'isomorphic-git';
 import { serverText } from '../../../base/index.ts';
+import { checkUnpackedSize } from './check-pack.ts';
 import { cloneAdvice, type Downloader } from './downloader.ts';
+import { packIn } from './fetch-pack.ts';
 
 /** The HTTPS client for one repository. */
 export function createGitHttp(repoURL: string, downloader: Downloader): HttpClient {
@@ -20,6 +22,7 @@ export function createGitHttp(repoURL: string, downloader: Downloader): HttpClie
       throw new Error(
         serverText('repository not found: {0}. Check the address. If it is private, {1}', repoURL, cloneAdvice),
       );
+    if (body) checkUnpackedSize(packIn(download.bytes));
     // As in git, the redirect of a repository that has moved also applies to the later requests.
     if (download.url.href.endsWith(path)) base = download.url.href.slice(0, -path.length);
     return {

@@ -1,4 +1,6 @@
+import type { RequestListener } from 'node:http';
 import path from 'node:path';
+import { deflateSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { messageOf } from '../../../../src/base/index.ts';
 import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
@@ -10,8 +12,8 @@ import { createFakeMachine } from '../fake-machine.ts';
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
 
-async function startServer() {
-  const server = await startGitServer((_, response) => response.end(configMap('file')));
+async function startServer(other: RequestListener = (_, response) => response.end(configMap('file'))) {
+  const server = await startGitServer(other);
   vi.stubEnv('NODE_EXTRA_CA_CERTS', server.network.NODE_EXTRA_CA_CERTS);
   onTestFinished(() => void vi.unstubAllEnvs());
   const machine = { ...createFakeMachine(), files: createNodeFiles(server.folder), environment: server.network };
@@ -79,4 +81,26 @@ it('sends no request with downloads off, without trust, or from a container', as
   expect(await build(url, { environment: { ...network, DRYDOCK_ETCD_USER: 'guest' } })).toContain('trust the folder');
   expect(await build(url, { isContainer: true })).toContain("can't reach the internet");
   expect(requests).toEqual([]);
+});
+
+/** Objects of a pack, in hex, that declare their sizes. */
+const blobOf256MiB = 'b080808008';
+const deltaOf = (mebibytes: number): string =>
+  `6501${deflateSync(Buffer.from([1, 0x80, 0x80, 0x80, mebibytes / 2])).toString('hex')}`;
+
+it.each([
+  ['a file', '', [blobOf256MiB], '128 MiB'],
+  ['a file behind a filter', ' filter allow-reachable-sha1-in-want', [blobOf256MiB], '128 MiB'],
+  ['a delta', '', [deltaOf(128), deltaOf(130)], '128 MiB'],
+  ['many files', '', Array(9).fill(deltaOf(128)), '1024 MiB'],
+])('refuses to unpack %s beyond the limit', async (_, capabilities, objects, limit) => {
+  const packet = (text: string): string => (text.length + 4).toString(16).padStart(4, '0') + text;
+  const head = packet(`${'a'.repeat(40)} HEAD\0shallow side-band-64k symref=HEAD:refs/heads/main${capabilities}\n`);
+  const pack = Buffer.from(`000000020000000${objects.length}${objects.join('')}${'0'.repeat(40)}`, 'hex');
+  const { host, build } = await startServer(({ method }, response) => {
+    response.setHeader('content-type', 'application/x-git-upload-pack-advertisement');
+    if (method === 'GET') response.end(`${packet('# service=git-upload-pack\n')}0000${head}0000`);
+    else response.end(`${packet('NAK\n')}${packet(`\x01PACK${pack.toString('latin1')}`)}0000`, 'latin1');
+  });
+  expect(await build(`https://${host}/large.git`)).toContain(`too large: the lab downloads at most ${limit}`);
 });
