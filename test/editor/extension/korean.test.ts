@@ -140,3 +140,8 @@ describe('in Korean, no English is left', () => {
     expect(wordsLeft(text)).toEqual(words),
   );
 });
+
+it('gives the links of an app’s card different Korean names', () => {
+  const texts = new Map(textsOf('media/l10n/bundle.l10n.ko.json'));
+  expect(texts.get('Show up close')).not.toBe(texts.get('Describe'));
+});

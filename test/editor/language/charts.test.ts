@@ -241,3 +241,10 @@ describe('completion in a chart’s settings', () => {
     async (text) => expect(await inserts('values.yaml', '‸', text)).toEqual([]),
   );
 });
+
+it.each([
+  ['name', 'apiVersion: v2'],
+  ['version', 'apiVersion: v2\nname: web'],
+])('says plainly that Chart.yaml lacks its %s', async (field, text) =>
+  expect((await open(text, 'Chart.yaml')).problems().join()).toContain(`The field ${field} is missing.`),
+);

@@ -32,7 +32,7 @@ describe('a target port that the pods do not declare', () => {
       ]),
     ).toEqual([
       [
-        'warning not-there <8080> Requests go to port 8080, but the pods of this Service declare only 80. This is allowed, and works only if the program listens on 8080.',
+        'warning not-there <8080> Requests go to port 8080, but the pods of this Service declare only 80. This is allowed, and works only if the program listens on 8080. If it does, declare that as a containerPort.',
         pod() + service(fixed),
       ],
     ]);

@@ -66,6 +66,8 @@ async function readSource({ language }: Tools, uri: vscode.Uri): Promise<Source>
   const project = workspace && !isUnlisted ? await findProject(workspace.root, workspace.files, uri.fsPath) : undefined;
   const isPlainManifest = listed?.type === 'manifests' && project?.type !== 'chart' && project?.type !== 'kustomize';
   if (project !== undefined && !isPlainManifest) return { project, workspace, manifests: [], fileName };
+  if (listed?.type === 'dockerfile')
+    throw new Error(t('A Dockerfile only builds an image. Add a manifest or a Compose file that runs it.'));
 
   const manifests = (await pickManifests(language, [uri])).filter((file) => !isInLesson(file.uri.fsPath));
   if (manifests.length === 0 && workspace === undefined && uri.scheme === 'file')

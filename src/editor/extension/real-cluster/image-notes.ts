@@ -11,7 +11,7 @@ import { findImageLimits } from './image-limits.ts';
 const code = 'not-in-lab';
 const typingPauseMs = 500;
 const charactersMax = 1_000_000;
-const yamlLanguages: readonly string[] = ['yaml', 'dockercompose'];
+const languages: readonly string[] = ['yaml', 'dockercompose', 'dockerfile'];
 
 /** Says at each `image:` and `FROM` of the visible files what the lab cannot run, unless a real cluster is chosen. */
 export function createImageNotes(cluster: ChosenCluster): Disposable {
@@ -28,21 +28,21 @@ export function createImageNotes(cluster: ChosenCluster): Disposable {
   disposables.add(vscode.window.onDidChangeVisibleTextEditors(refresh));
   disposables.add(onSettingChange('editorHelp', refresh));
   disposables.add(cluster.onDidChange(refresh));
-  disposables.add(vscode.languages.registerCodeActionsProvider(yamlLanguages, { provideCodeActions }));
+  disposables.add(vscode.languages.registerCodeActionsProvider(languages, { provideCodeActions }));
   refresh();
   return disposables;
 }
 
 const mayNameImages = ({ languageId, uri }: vscode.TextDocument): boolean =>
-  (languageId === 'dockerfile' || yamlLanguages.includes(languageId)) && !isOfLesson(uri);
+  languages.includes(languageId) && !isOfLesson(uri);
 
 function notesOf(document: vscode.TextDocument): vscode.Diagnostic[] {
   const text = document.getText();
   if (text.length > charactersMax) return [];
   const isDockerfile = document.languageId === 'dockerfile';
-  const isForDocker = isDockerfile || /^services:/m.test(text);
-  if (!isForDocker && !looksLikeManifest(text)) return [];
-  const wayOut = isForDocker
+  const isCompose = /^services:/m.test(text);
+  if (!isDockerfile && !isCompose && !looksLikeManifest(text)) return [];
+  const wayOut = isCompose
     ? t('Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file.')
     : t('Run your project on a real cluster to use it.');
   return findImageLimits(text, isDockerfile).map(({ line, column, image, limit }) => {

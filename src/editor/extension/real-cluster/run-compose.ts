@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
-import { withoutControls } from '../../../base/index.ts';
+import { messageOf, withoutControls } from '../../../base/index.ts';
+import { platform } from '../../../platform/real/systems/index.ts';
 import { mayServePages } from '../objects/forward-to-browser.ts';
 import type { Parts } from '../parts.ts';
 import { agrees } from '../ui/ask.ts';
@@ -8,8 +9,9 @@ import { showInformation } from '../ui/notifications.ts';
 import type { Project } from './find-project.ts';
 import { dockerHostNote, unsavedNote } from './plan-question.ts';
 import { pathArgument } from './project-files.ts';
-import type { Command } from './real-programs.ts';
+import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
 import { commandText, inRunTerminal } from './run-terminal.ts';
+import { dockerInstallUrl } from './setup-guide.ts';
 
 type Tools = Pick<Parts, 'forwards' | 'report'>;
 
@@ -18,6 +20,11 @@ const publishedPorts = /:(\d{1,5})(?:-(\d{1,5}))?->(\d+)(?:-\d+)?\/tcp/g;
 
 /** Hands a Compose file to the user's own Docker, after one question. */
 export async function runCompose(tools: Tools, { folder, files }: Project): Promise<void> {
+  try {
+    findRealProgram('docker', realEnvironment(process.env, platform), platform);
+  } catch (error) {
+    return offerInstallation(messageOf(error));
+  }
   const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
   const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
   const up = compose('up', '--build', '--detach');
@@ -39,6 +46,12 @@ export async function runCompose(tools: Tools, { folder, files }: Project): Prom
   });
   const addresses = webPortsIn(table).map((port) => `localhost:${port}`);
   if (addresses.length > 0) void tools.report(() => offerBrowser(tools, name, addresses));
+}
+
+async function offerInstallation(detail: string): Promise<void> {
+  const message = t('A Compose file needs your real Docker, but no cluster.');
+  if (await agrees({ message, detail, yes: t('Open Installation Guide') }))
+    await vscode.env.openExternal(vscode.Uri.parse(dockerInstallUrl(platform)));
 }
 
 /** The published ports in the table of `docker compose ps` that may serve pages. */

@@ -61,7 +61,10 @@ function subjectOf(argument: unknown): Subject {
 
 async function askForTrust(): Promise<void> {
   const message = t('Trust this folder before you run its files on a real cluster.');
-  const detail = t('Real containers can reach your network and your files.');
+  const detail = [
+    t('Real containers can reach your network and your files.'),
+    t('Once you trust it, choose “Run on a Real Cluster” again.'),
+  ].join(' ');
   if (await agrees({ message, detail, yes: t('Trust this folder') }))
     await vscode.commands.executeCommand('workbench.trust.manage');
 }

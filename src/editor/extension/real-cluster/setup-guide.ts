@@ -13,6 +13,13 @@ export interface SetupGuide {
   readonly options: readonly { readonly title: string; readonly steps: readonly SetupStep[] }[];
 }
 
+const dockerDesktopUrl = 'https://docs.docker.com/desktop/';
+const dockerEngineUrl = 'https://docs.docker.com/engine/install/';
+
+/** Docker's own instructions for a system. */
+export const dockerInstallUrl = (platform: string): string =>
+  platform === 'linux' ? dockerEngineUrl : dockerDesktopUrl;
+
 /** Takes Node.js's names for the system and the processor. */
 export function setupGuide(platform: string, arch: string): SetupGuide {
   if (platform === 'darwin') return { system: 'macOS', options: desktopOptions([], 'brew install minikube') };
@@ -34,7 +41,7 @@ function desktopOptions(prerequisites: readonly SetupStep[], installMinikube: st
     ],
   });
   return [
-    app('Docker Desktop', 'https://docs.docker.com/desktop/'),
+    app('Docker Desktop', dockerDesktopUrl),
     app('Rancher Desktop', 'https://rancherdesktop.io/'),
     { title: t('{0}, if you already have Docker', 'minikube'), steps: minikubeSteps(installMinikube) },
   ];
@@ -44,7 +51,7 @@ function linuxOptions(arch: string): SetupGuide['options'] {
   const file = `minikube-linux-${arch}`;
   const install = `curl -LO https://github.com/kubernetes/minikube/releases/latest/download/${file}\nsudo install ${file} /usr/local/bin/minikube`;
   const docker = [
-    { text: t('Install {0}.', 'Docker Engine'), url: 'https://docs.docker.com/engine/install/' },
+    { text: t('Install {0}.', 'Docker Engine'), url: dockerEngineUrl },
     { text: t('Allow your user to use Docker. Then log out and in again.'), command: 'sudo usermod -aG docker $USER' },
   ];
   const kind = [

@@ -153,7 +153,9 @@ function plainError(message: string, translate: Translate): string {
   const missing = chain.slice(0, Math.max(0, chain.lastIndexOf(`.${field}`)));
   const unknown = /function "(\w+)" not defined/.exec(message)?.[1];
   const unnamed = /no template "(.*?)" associated/.exec(message)?.[1];
+  const required = /chart\.metadata\.(\w+) is required/.exec(message)?.[1];
   const words = [
+    required && translate('The field {0} is missing.', required),
     /^\.(Values|Release|Chart)\b/.test(chain) &&
       (message.includes('nil pointer') ? /^\.\w+$/.test(missing) : missing === '') &&
       translate('Inside `with` and `range`, the dot is another value. Write `{0}`.', `$${chain}`),

@@ -45,7 +45,7 @@ export function findUndeclaredPorts(
       unused.flatMap(({ protocol, number }) => (protocol === port.protocol ? number : [])),
     );
     const message = translate(
-      'Requests go to port {0}, but the pods of this Service declare only {1}. This is allowed, and works only if the program listens on {0}.',
+      'Requests go to port {0}, but the pods of this Service declare only {1}. This is allowed, and works only if the program listens on {0}. If it does, declare that as a containerPort.',
       port.target,
       [...numbers].join(', '),
     );

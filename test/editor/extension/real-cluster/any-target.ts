@@ -295,7 +295,7 @@ This is not the lab. It changes the cluster kind-study at https://127.0.0.1:PORT
       await expect(run(refOf('foreign'))).rejects.toThrow('untrusted folder /downloads');
       workspace.isTrusted = false;
       await run(writeFile('a.yaml', deployment('a')));
-      expect([asked, screen.lists]).toEqual([[expect.stringMatching(/^Trust this folder before/)], []]);
+      expect([asked, screen.lists]).toEqual([[expect.stringMatching(/^Trust this folder before.*again/s)], []]);
     });
   });
 }

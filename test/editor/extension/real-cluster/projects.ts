@@ -365,6 +365,20 @@ data:
       expect(screen.messages).toEqual([expect.stringMatching(/^Your Docker has started compose\.yaml/)]);
     });
 
+    it('leads to Docker’s installation instead of offering a run without Docker', async () => {
+      const { runAt, root, asked } = await openProject({ 'compose.yaml': 'services: {}' });
+      vi.stubEnv('PATH', root);
+      await runAt('.', [], () => false);
+      await runAt('.', []);
+      expect(asked[0]).toMatch(/^A Compose file needs your real Docker.*restart VS Code/s);
+      expect(screen.openedUrls.splice(0)).toEqual([expect.stringContaining('https://docs.docker.com/')]);
+    });
+
+    it('says what a Dockerfile alone lacks', async () => {
+      const { runAt } = await openProject({ Dockerfile: 'FROM tomcat' });
+      await expect(runAt('Dockerfile')).rejects.toThrow('Add a manifest or a Compose file');
+    });
+
     it('leaves out lessons, and runs no program for a folder that is not open or not trusted', async () => {
       const files = {
         'a.yaml': web,
