@@ -410,6 +410,20 @@ it('says where the build has put a missing file, for Docker and for a pod', asyn
   expect(await why('dockercontainer/web')).toMatch('[exit 0]');
 });
 
+it('names the port of a built image before any request, if its pod and Service agree on another', async () => {
+  mkdirSync(path.join(home, 'other-port'));
+  writeFileSync(path.join(home, 'other-port/Dockerfile'), 'FROM nginx\nCOPY . /srv');
+  onTestFinished(async () => void (await run('kubectl delete pod,service own')));
+  await run(
+    'docker build -t learner/own:1 other-port',
+    'docker login -u learner -p any',
+    'docker push learner/own:1',
+    'kubectl run own --image=learner/own:1 --port=8080 --expose',
+  );
+  await why('service/own', 'It sends requests to port 8080; the program listens on 80.');
+  await editorSays('service-port', 'This Service reaches no pod.');
+});
+
 it('follows a port-forward while it is open, and explains a cluster name that is called from outside', async () => {
   await run('kubectl run web --image=nginx --port=80 --expose', 'kubectl wait pod/web --for=condition=Ready');
   const answers = [await why('http://web.default.svc')];

@@ -1,5 +1,13 @@
 import { message } from '../../../base/index.ts';
-import { controllerOf, type Endpoint, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
+import {
+  type ContainerAccess,
+  controllerOf,
+  type Endpoint,
+  type Pod,
+  selectorOfMap,
+  type Service,
+} from '../../api/index.ts';
+import { accessOf } from '../access/pod-access.ts';
 import { changeTo, openManifest } from '../fixes.ts';
 import { listeningPortsOf } from '../listening-port.ts';
 import { firstReason } from '../pod-reason.ts';
@@ -136,10 +144,12 @@ function portReason(service: Service, pods: readonly Pod[], view: HealthView): R
     // A port need not be declared. So this is a mistake only if the program is known to listen elsewhere.
     const [container] = pod.spec.containers;
     if (pod.spec.containers.length !== 1 || container === undefined) continue;
-    if (declared.length === 0 || declared.some(({ containerPort }) => containerPort === targetPort)) continue;
+    const isDeclared = (number: number): boolean => declared.some(({ containerPort }) => containerPort === number);
+    const isCertain = listensElsewhere(service, accessOf(pod, container.name, view));
+    if (!isCertain && (declared.length === 0 || isDeclared(targetPort))) continue;
     const ports = listeningPortsOf(pod, container, view);
     const listensOn = ports.includes(targetPort) ? undefined : ports[0];
-    if (listensOn === undefined || !declared.some(({ containerPort }) => containerPort === listensOn)) continue;
+    if (listensOn === undefined || !(isCertain || isDeclared(listensOn))) continue;
     return {
       ...about,
       id: 'service-port',
@@ -150,4 +160,11 @@ function portReason(service: Service, pods: readonly Pod[], view: HealthView): R
     };
   }
   return undefined;
+}
+
+/** True if a built image has opened ports, but no target of the Service. A catalog image may lack ports of its original. */
+function listensElsewhere({ spec }: Service, access: ContainerAccess | undefined): boolean {
+  const open = access?.built === undefined ? [] : (access.ports ?? []);
+  const targets = (spec.ports ?? []).map(({ port, targetPort = port }) => targetPort);
+  return open.length > 0 && targets.every((target) => typeof target === 'number' && !open.includes(target));
 }
