@@ -1,19 +1,11 @@
 import { defineConfig } from 'vitest/config';
-import {
-  findTestFiles,
-  mocksForExtension,
-  mocksModules,
-  needsOwnProcess,
-  onlyComputes,
-  slowFiles,
-} from './scripts/test-kinds.ts';
+import { findTestFiles, hasTag, suiteOf, tags } from './scripts/test-kinds.ts';
 
-/** npm test runs vitest twice at the same time, and names the half. Without a name, all files run. */
+/** npm test runs vitest twice at the same time, and names the half and the suites. Without them, all files run. */
 const half = process.env['DRYDOCK_TEST_HALF'] as 'foreground' | 'background' | undefined;
-const files = findTestFiles().filter(
-  (file) => !file.startsWith('test/long/') && (half === undefined || !slowFiles.includes(file)),
-);
-const sharing = files.filter((file) => !needsOwnProcess(file));
+const suites = process.env['DRYDOCK_TEST_SUITES']?.split(',');
+const files = findTestFiles().filter((file) => suites?.includes(suiteOf(file)) ?? !file.startsWith('test/long/'));
+const sharing = files.filter((file) => !hasTag(file, 'isolated', 'mocks', 'mocks-vscode'));
 
 const setupFiles = ['test/compile-cache.ts', 'test/resolve-sources.ts', 'test/fixed-seed.ts'];
 
@@ -32,7 +24,7 @@ const common = {
 const alone = {
   ...common,
   name: 'alone',
-  include: files.filter((file) => needsOwnProcess(file) && !mocksModules(file)),
+  include: files.filter((file) => hasTag(file, 'isolated')),
 };
 
 // Only Vite can replace a module that does not exist, such as 'vscode'. These tests replace only what the extension
@@ -40,7 +32,7 @@ const alone = {
 const extension = {
   ...common,
   name: 'extension',
-  include: files.filter(mocksForExtension),
+  include: files.filter((file) => hasTag(file, 'mocks-vscode')),
   experimental: {},
   server: { deps: { external: [/\/src\/(?!editor\/extension\/|(.*\/)?(src|test)\/).*\.ts$/] } },
 };
@@ -49,7 +41,7 @@ const extension = {
 const mocking = {
   ...common,
   name: 'mocking',
-  include: files.filter((file) => mocksModules(file) && !mocksForExtension(file)),
+  include: files.filter((file) => hasTag(file, 'mocks')),
   experimental: { viteModuleRunner: false },
   setupFiles: setupFiles.filter((file) => file !== 'test/resolve-sources.ts'),
 };
@@ -58,7 +50,7 @@ const mocking = {
 const shared = {
   ...common,
   name: 'shared',
-  include: half === 'foreground' ? sharing.filter((file) => !onlyComputes(file)) : sharing,
+  include: half === 'foreground' ? sharing.filter((file) => !hasTag(file, 'cpu-bound')) : sharing,
   isolate: false,
   // Fewer garbage collections, without helper threads, for which no core is free.
   execArgv: [
@@ -74,7 +66,7 @@ const background = () => ({
   ...shared,
   maxWorkers: 2,
   name: 'background',
-  include: sharing.filter(onlyComputes),
+  include: sharing.filter((file) => hasTag(file, 'cpu-bound')),
   setupFiles: [...setupFiles, 'test/cpu-limit.ts'],
   testTimeout: 600_000,
   hookTimeout: 600_000,
@@ -82,6 +74,7 @@ const background = () => ({
 
 export default defineConfig({
   test: {
+    tags: [...tags],
     globalSetup: ['test/generate-first.ts'],
     projects:
       half === 'background' ? [{ test: background() }] : [alone, extension, mocking, shared].map((test) => ({ test })),

@@ -89,7 +89,11 @@ async function vitest(half: 'foreground' | 'background'): Promise<void> {
   const child = spawn(
     process.execPath,
     [program, 'run', ...tallyArguments(tallyFile), '--reporter=json', `--outputFile.json=${output}`],
-    { cwd: root, env: { ...process.env, DRYDOCK_TEST_HALF: half }, stdio: half === 'foreground' ? 'inherit' : 'pipe' },
+    {
+      cwd: root,
+      env: { ...process.env, DRYDOCK_TEST_HALF: half, DRYDOCK_TEST_SUITES: 'core,rest' },
+      stdio: half === 'foreground' ? 'inherit' : 'pipe',
+    },
   );
   if (half === 'background') lowerPriority(child);
   const printed: Buffer[] = [];

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { marked } from 'marked';
 import { expect, it, vi } from 'vitest';
 import { createLogFilter, variableLines, withoutControls } from '../../src/base/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 // Upstream's tests of autoscaling, by their names. They are not part of the conformance suite.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { type ConformanceCluster, type Loose, namesOf, type Resource, startConformanceCluster } from './cluster.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';
 import { type OperationsSpec, tryOperations } from './operations.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { it } from 'vitest';
 import {
   allocatable,

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { marked, type Token } from 'marked';

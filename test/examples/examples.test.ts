@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag cpu-bound
 import { describe } from 'vitest';
 import { playScripts } from '../control-plane/controllers/play-scripts.ts';
 

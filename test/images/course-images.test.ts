@@ -1,3 +1,4 @@
+// @module-tag core
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { ContainerConfig } from '../../src/nodes/containers/index.ts';
 import { createLab, filesMount } from '../nodes/containers/lab.ts';

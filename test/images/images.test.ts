@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { similarImage } from '../../src/kubernetes/health/similar-images.ts';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { type ImageError, parseImageReference } from '../../src/formats/index.ts';

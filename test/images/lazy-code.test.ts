@@ -1,3 +1,4 @@
+// @module-tag mocks
 import { expect, it, vi } from 'vitest';
 import { createSimulatedLab } from '../nodes/containers/lab.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag core
 import { expect, it } from 'vitest';
 import { catalogPlaceholders, isAbsentImage, otherLanguage, placeholderNamed } from '../../src/base/index.ts';
 import { familiarName } from '../../src/formats/index.ts';

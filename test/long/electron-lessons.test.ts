@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

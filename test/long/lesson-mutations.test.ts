@@ -1,3 +1,4 @@
+// @module-tag isolated
 // Changes one field at a time in each manifest that a lesson asks for. LESSONS=pods,rbac selects lessons, and
 // MUTANTS='write .*image' selects steps and mutants.
 import { afterAll, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { describe, it } from 'vitest';
 import { drawPuzzle, formatCode, type Level } from '../../src/editor/practice/index.ts';
 import { placementsOf } from '../../src/editor/practice/placement.ts';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';

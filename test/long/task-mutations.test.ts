@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import type { Task } from '../../src/editor/practice/index.ts';
 import { openPracticeLab } from '../editor/practice/lab.ts';

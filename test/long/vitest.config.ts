@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
-import { findTestFiles, isInLongSuite, replacesClock } from '../../scripts/test-kinds.ts';
+import { findTestFiles, hasTag, isInLongSuite, tags } from '../../scripts/test-kinds.ts';
 
 /** One file at a time: each of these tests keeps the machine busy by itself. */
 const common = { root, env: { LONG: '1' }, fileParallelism: false, testTimeout: 1_800_000, hookTimeout: 120_000 };
@@ -9,7 +9,7 @@ const common = { root, env: { LONG: '1' }, fileParallelism: false, testTimeout: 
 const lessons = {
   ...common,
   name: 'lessons',
-  include: findTestFiles().filter((file) => file.startsWith('test/long/') && replacesClock(file)),
+  include: findTestFiles().filter((file) => file.startsWith('test/long/') && hasTag(file, 'isolated')),
   experimental: { viteModuleRunner: false, nodeLoader: false },
   setupFiles: ['test/compile-cache.ts', 'test/resolve-sources.ts'],
   pool: 'forks',
@@ -36,5 +36,9 @@ const slow = {
 
 export default defineConfig({
   root,
-  test: { globalSetup: ['test/generate-first.ts'], projects: [{ test: lessons }, { test: long }, { test: slow }] },
+  test: {
+    tags: [...tags],
+    globalSetup: ['test/generate-first.ts'],
+    projects: [{ test: lessons }, { test: long }, { test: slow }],
+  },
 });

@@ -1,3 +1,4 @@
+// @module-tag core
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systemUse } from '../../src/base/index.ts';

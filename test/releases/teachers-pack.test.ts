@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 /** test/long/released-data.test.ts records these archives. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';

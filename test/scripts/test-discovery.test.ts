@@ -1,3 +1,4 @@
+// @module-tag core
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';

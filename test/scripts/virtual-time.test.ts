@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { execFile } from 'node:child_process';
 import { pbkdf2 } from 'node:crypto';
 import { readFile } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, expect, it } from 'vitest';
 import {
   clocks,

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, describe, expect, it } from 'vitest';
 import { decodeText } from '../../src/base/index.ts';
 import {

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Deployment, Lease, Node, Pod } from '../../src/kubernetes/api/index.ts';
 import { Lab } from './lab.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { scenarioOf, testSeeds } from './seeds.ts';
 import { simulate } from './simulate.ts';

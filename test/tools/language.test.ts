@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag isolated
 import { expect, it, vi } from 'vitest';
 import { createServerTranslator } from '../../src/base/index.ts';
 import { korean as bundle } from '../../src/base/korean.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import {
   builtinResources,

@@ -1,3 +1,5 @@
+// @module-tag long
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import type { RequestTrace } from '../../../src/kubernetes/api/index.ts';
 import type { Store, StoreEvent } from '../../../src/control-plane/etcd/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { createApiServer } from '../../../src/control-plane/apiserver/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';

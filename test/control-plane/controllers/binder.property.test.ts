@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Loose, startConformanceCluster } from '../../conformance/cluster.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, describe, expect, it } from 'vitest';
 import { createApiServer, type UserInfo } from '../../../src/control-plane/apiserver/index.ts';
 import {

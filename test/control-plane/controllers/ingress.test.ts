@@ -1,3 +1,4 @@
+// @module-tag rest
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { encodeBase64, encodeText } from '../../../src/base/index.ts';
 import { outsideAddresses } from '../../../src/kubernetes/health/index.ts';

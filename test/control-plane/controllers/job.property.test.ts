@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe } from 'vitest';
 import { playScripts } from './play-scripts.ts';
 

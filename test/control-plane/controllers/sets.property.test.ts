@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { controllerOf, isPodReady, type Pod } from '../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { type Etcd, openDiskStore, prefixRangeEnd, type Store } from '../../../src/control-plane/etcd/index.ts';
 import { countToRemove } from '../../../src/control-plane/etcd/past/segment.ts';

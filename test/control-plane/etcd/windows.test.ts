@@ -1,3 +1,4 @@
+// @module-tag mocks
 import { mkdtemp, rm, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

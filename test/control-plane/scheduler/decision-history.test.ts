@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import { NodeTable } from '../../../src/control-plane/scheduler/cache/node-table.ts';
 import { podInfoOf } from '../../../src/control-plane/scheduler/cache/pod-info.ts';

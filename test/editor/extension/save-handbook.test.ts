@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { beforeEach, expect, it, vi } from 'vitest';
 import { saveHandbookFile } from '../../../src/editor/extension/book/save-handbook.ts';
 

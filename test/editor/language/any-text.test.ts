@@ -1,3 +1,4 @@
+// @module-tag rest
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import { manifest, open, problems } from './check.ts';
 import { computedMs } from '../../cpu-time.ts';

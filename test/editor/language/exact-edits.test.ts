@@ -1,3 +1,5 @@
+// @module-tag also-long
+// @module-tag cpu-bound
 /** The law of all edits, on random projects. SEED runs one case, and SEEDS sets their number. */
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { applyEdits, stringifyObject } from '../../../src/editor/language/index.ts';

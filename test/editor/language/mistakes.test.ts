@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { applyEdits } from '../../../src/editor/language/index.ts';

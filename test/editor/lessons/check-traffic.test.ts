@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { afterAll, expect, it, vi } from 'vitest';
 import { type Lab, withLab } from '../../../scripts/lesson/lab.ts';
 import { shellOptionsOf } from '../../../scripts/lesson/play-lesson.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { afterAll, expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { readLessons } from '../../../scripts/lesson/course.ts';

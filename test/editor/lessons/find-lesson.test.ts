@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { lessonsFolder, readCourseFile } from '../../../scripts/lesson/course.ts';

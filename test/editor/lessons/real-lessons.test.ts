@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { afterAll, it, vi } from 'vitest';
 import { usualLessonIds } from '../../../scripts/lesson/course.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';

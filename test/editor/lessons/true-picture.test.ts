@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { afterAll, expect, it, vi } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';

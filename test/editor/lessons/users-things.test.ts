@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';

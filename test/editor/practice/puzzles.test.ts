@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import { describe, it, vi } from 'vitest';
 import { drawPuzzle, type Fault } from '../../../src/editor/practice/index.ts';
 import { placeFaults } from '../../../src/editor/practice/puzzle.ts';

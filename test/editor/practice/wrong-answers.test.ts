@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../scripts/lesson/until.ts';
 import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
 import { phaseAt, type Replay } from '../../../src/editor/graph/index.ts';

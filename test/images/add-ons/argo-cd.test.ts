@@ -1,3 +1,4 @@
+// @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { RenderRequest } from '../../../src/kubernetes/api/index.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';

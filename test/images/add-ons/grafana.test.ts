@@ -1,3 +1,4 @@
+// @module-tag core
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { foldersAnnotation } from '../../../src/kubernetes/api/index.ts';
 import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   flagDefaults,

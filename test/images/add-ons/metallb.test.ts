@@ -1,3 +1,4 @@
+// @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Ipv4Range, rangesContain } from '../../../src/formats/index.ts';
 import { allocate } from '../../../src/images/add-ons/metallb/allocator.ts';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { nodeMetrics, podMetrics } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { expect, it } from 'vitest';
 import { createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 

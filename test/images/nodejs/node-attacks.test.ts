@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { heapBytes } from '../../heap.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { execFileSync, spawn } from 'node:child_process';
 import { connect } from 'node:net';
 import { createClient } from '@redis/client';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { expect, it } from 'vitest';
 import { parseDuration } from '../../../src/formats/index.ts';
 import { isQuantity } from '../../../src/kubernetes/api/index.ts';

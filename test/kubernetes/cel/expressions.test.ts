@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CelError, compile, fromJson, parseType, programOf } from '../../../src/kubernetes/cel/index.ts';

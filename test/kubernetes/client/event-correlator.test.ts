@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { expect, it } from 'vitest';
 import type { Event } from '../../../src/kubernetes/api/index.ts';
 import { EventCorrelator } from '../../../src/kubernetes/client/event-correlator.ts';

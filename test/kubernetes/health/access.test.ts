@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Pod, resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import type { Evidence } from '../../../src/kubernetes/health/access/evidence.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../../src/kubernetes/api/index.ts';
 import { type HealthView, reasonOf, repeatedErrorAdvice } from '../../../src/kubernetes/health/index.ts';

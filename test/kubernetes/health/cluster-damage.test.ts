@@ -1,3 +1,4 @@
+// @module-tag rest
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { defaultCorefile } from '../../../src/formats/index.ts';
 import { causesOnPathsOf, isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 // Mistakes in Ingresses, proxies, Services and policies, with which every pod is ready.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';

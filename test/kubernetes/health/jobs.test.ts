@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { jobs } from '../../../src/kubernetes/api/index.ts';
 import { asNew, needsNewObject, withChanges } from '../../../src/kubernetes/health/index.ts';

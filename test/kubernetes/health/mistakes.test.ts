@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { changeFields, stringifyObject } from '../../../src/editor/language/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { tell } from './clinic.ts';
 import { type App, apps } from './mutation/apps.ts';

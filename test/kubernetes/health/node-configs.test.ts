@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { afterAll, afterEach, expect, it } from 'vitest';
 import type { Message } from '../../../src/base/index.ts';
 import { type Deployment, type Event, type Pod, pods, resourceRefs } from '../../../src/kubernetes/api/index.ts';

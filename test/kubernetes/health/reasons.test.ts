@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { faults } from '../../../src/kubernetes/api/index.ts';
 import { viewedResources } from '../../../src/kubernetes/health/index.ts';

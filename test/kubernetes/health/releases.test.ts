@@ -1,3 +1,4 @@
+// @module-tag rest
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { manifestFieldOf } from '../../../src/editor/extension/why/manifest-field.ts';
 import {

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { viewedResources } from '../../../src/kubernetes/health/index.ts';
 import { daemonSet, pod, workload } from '../../conformance/objects.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { parse } from 'yaml';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Clinic, openClinic, tell } from './clinic.ts';
 

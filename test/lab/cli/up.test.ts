@@ -1,3 +1,5 @@
+// @module-tag also-long
+// @module-tag isolated
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, readlinkSync, statSync } from 'node:fs';

@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag also-long
 import { expect, it, onTestFinished } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import type { Outbound } from '../../../src/control-plane/apiserver/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { expect, it, onTestFinished } from 'vitest';
 import {
   daemonSets,

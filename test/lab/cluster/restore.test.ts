@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag isolated
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { folderGroup, foldersOf } from '../../../src/kubernetes/api/index.ts';
 import { ciphers } from '../../../src/control-plane/apiserver/http/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { parseImageReference } from '../../../src/formats/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { expect, it } from 'vitest';
 import { parseRequestCommand } from '../../../src/lab/terminal/request-command.ts';
 

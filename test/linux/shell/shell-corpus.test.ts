@@ -1,3 +1,4 @@
+// @module-tag core
 // Scripts with what real shells made of them. To add one, write it into testdata/shell-corpus.txt, and record on a Linux
 // with dash, bash and busybox: RECORD=1 npx vitest run test/linux/shell/shell-corpus.test.ts
 import { execFileSync, spawnSync } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag long
+// @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { commands, holdMsMax, holdOf, longestHold } from './holds.ts';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { alpineLayer } from '../../../src/images/catalog/base-layers.ts';
 import type { ContainerConfig } from '../../../src/nodes/containers/index.ts';

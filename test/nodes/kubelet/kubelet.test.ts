@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../src/kubernetes/api/index.ts';
 import type { Transport } from '../../../src/kubernetes/client/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type ApiServer, createApiServer } from '../../../src/control-plane/apiserver/index.ts';
 import type { Pod } from '../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag rest
 // Everything that leaves the computer, against a mock resolver and a proxy on loopback.
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';

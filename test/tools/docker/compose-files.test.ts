@@ -1,3 +1,4 @@
+// @module-tag core
 import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @module-tag also-long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildProgram, type Program } from '../kubectl/cluster.ts';
 import { formatTranscript } from '../kubectl/transcript.ts';

@@ -1,3 +1,5 @@
+// @module-tag also-long
+// @module-tag isolated
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';

@@ -1,3 +1,4 @@
+// @module-tag core
 import { expect, it } from 'vitest';
 import type { DockerMachine } from '../../../src/tools/docker/index.ts';
 import { runWorkflowCommand } from '../../../src/tools/workflow/command.ts';

@@ -1,3 +1,4 @@
+// @module-tag also-long
 import {
   cpSync,
   mkdirSync,

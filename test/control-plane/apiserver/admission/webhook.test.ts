@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Harness, type Loose, refusal, refusalStatus, startServerForPods } from '../harness.ts';
 import {

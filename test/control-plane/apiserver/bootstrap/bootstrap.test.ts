@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { reviveStoredValue } from '../../../../src/control-plane/apiserver/index.ts';
 import {

@@ -1,3 +1,4 @@
+// @module-tag rest
 import fc from 'fast-check';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { connect, createServer } from 'node:net';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect as connectTls } from 'node:tls';

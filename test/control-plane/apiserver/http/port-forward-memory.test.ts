@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { connect } from 'node:tls';
 import { expect, it, onTestFinished } from 'vitest';
 import { createDeferred, encodeText } from '../../../../src/base/index.ts';

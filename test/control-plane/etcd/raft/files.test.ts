@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { Raft } from '../../../../src/control-plane/etcd/raft/core/index.ts';
 import { mutatedCore, mutations } from './mutations.ts';

@@ -1,3 +1,4 @@
+// @module-tag rest
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { digestOf, Peer, recording } from './peer.ts';

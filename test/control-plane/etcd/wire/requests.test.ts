@@ -1,3 +1,4 @@
+// @module-tag isolated
 import { expect, it, vi } from 'vitest';
 import { toPut } from '../../../../src/control-plane/etcd/wire/server/requests.ts';
 import { collectGarbage } from '../../../heap.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { compareOnCluster } from './compare.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { mayRestoreNodesOf, restoreNodesAfterAsking } from '../../../../src/editor/extension/break/restore-nodes.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import type { WebviewPanel } from 'vscode';
 import { expect, it, vi } from 'vitest';
 import { Emitter } from '../../../../src/base/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { type Moment, newStatusError } from '../../../../src/kubernetes/api/index.ts';
 import type { ApiRequest } from '../../../../src/kubernetes/client/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../../../src/editor/extension/connection/session.ts';
 import { createLanguageAnswers } from '../../../../src/editor/extension/language/language-answers.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import type { Connection } from 'vscode-languageserver/node';
 import { createStructureProviders } from '../../../../src/editor/extension/language/structure-providers.ts';

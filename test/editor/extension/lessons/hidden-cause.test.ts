@@ -1,3 +1,4 @@
+// @module-tag rest
 import { describe, expect, it } from 'vitest';
 import { message } from '../../../../src/base/index.ts';
 import { readLessons } from '../../../../scripts/lesson/course.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { hasResultInGraph, runStepCommand } from '../../../../src/editor/extension/lessons/lesson-terminal.ts';
 

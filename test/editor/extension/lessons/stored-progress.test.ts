@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { toLessonView } from '../../../../src/editor/extension/lessons/lesson-view.ts';

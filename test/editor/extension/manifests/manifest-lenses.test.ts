@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';

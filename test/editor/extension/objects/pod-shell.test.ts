@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { openExec } from '../../../../src/editor/extension/connection/exec-channel.ts';

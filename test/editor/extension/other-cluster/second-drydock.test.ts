@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { LogOutputChannel } from 'vscode';

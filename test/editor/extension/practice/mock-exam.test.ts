@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { readPracticeCatalog } from '../../../../scripts/lesson/course.ts';

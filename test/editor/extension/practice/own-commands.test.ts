@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { readPracticeCatalog } from '../../../../scripts/lesson/course.ts';
 import { toLessonView } from '../../../../src/editor/extension/lessons/lesson-view.ts';

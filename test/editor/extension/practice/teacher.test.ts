@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { readCourse, readLessonAt, readPracticeCatalog } from '../../../../scripts/lesson/course.ts';

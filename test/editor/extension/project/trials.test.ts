@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, expect, it, vi } from 'vitest';
 import { chooseCause } from '../../../../src/editor/extension/project/trial-cause.ts';
 import type { Reason } from '../../../../src/kubernetes/health/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import * as vscode from 'vscode';
 import { createImageNotes } from '../../../../src/editor/extension/real-cluster/image-notes.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { podToOpen } from '../../../../src/editor/extension/objects/forward-to-browser.ts';

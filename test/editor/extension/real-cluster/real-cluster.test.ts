@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import { describe, expect, it, vi } from 'vitest';
 import { Emitter } from '../../../../src/base/index.ts';
 import { realClusterLink } from '../../../../src/editor/extension/real-cluster/image-lenses.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { Emitter, toDisposable } from '../../../../src/base/index.ts';
 import type { ClusterChange } from '../../../../src/editor/extension/lab/cluster-lifecycle.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { openForEditing } from '../../../../src/editor/extension/terminal/edit-file.ts';
 

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import xterm from '@xterm/headless';
 import { expect, it, vi } from 'vitest';
 import { LabPseudoterminal } from '../../../../src/editor/extension/terminal/lab-pseudoterminal.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { createPanelMemory } from '../../../../src/editor/extension/terminal/panel-memory.ts';
 

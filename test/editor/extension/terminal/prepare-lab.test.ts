@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { prepareLab } from '../../../../src/editor/extension/terminal/prepare-lab.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { beforeEach, expect, it, vi } from 'vitest';
 import { createBytePipe, createDeferred, decodeText, encodeText } from '../../../../src/base/index.ts';
 import { RemoteEdits } from '../../../../src/editor/extension/terminal/remote-edits.ts';

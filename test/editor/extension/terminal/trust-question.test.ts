@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import { trustQuestionNotice } from '../../../../src/editor/extension/terminal/trust-question.ts';
 

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag mocks-vscode
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 /** The terminal's echo waits behind every message that a key in the editor sends to the window. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';

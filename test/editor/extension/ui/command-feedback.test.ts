@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { beforeEach, expect, it, vi } from 'vitest';
 import { fillPlaceholders } from '../../../../src/base/index.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
 import * as vscode from 'vscode';
 import { editorColumn } from '../../../../src/editor/extension/ui/editor-column.ts';

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { connectPage } from '../../../../src/editor/extension/ui/panel.ts';
 

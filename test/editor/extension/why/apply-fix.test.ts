@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { message } from '../../../../src/base/index.ts';
 import { realClock } from '../../../../src/platform/real/index.ts';

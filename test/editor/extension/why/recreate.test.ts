@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import path from 'node:path';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
 import { message } from '../../../../src/base/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { fillPlaceholders } from '../../../../src/base/index.ts';
 import { questionTitle, toGraphHops } from '../../../../src/editor/extension/graph/graph-hops.ts';

@@ -1,3 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { readGolden, runGolden, writeGolden } from './golden.ts';

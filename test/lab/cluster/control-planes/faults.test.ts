@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';
 import type { Member } from '../../../../src/control-plane/etcd/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';
 import { Ensemble } from '../../../../src/lab/cluster/control-planes/etcd-members.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, expect, it } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../../src/base/index.ts';
 import { events, type Pod, pods } from '../../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeText } from '../../../../src/base/index.ts';
 import { deployments, faults, nodes, pods, secrets, services } from '../../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../src/control-plane/etcd/backup/index.ts';

@@ -1,3 +1,5 @@
+// @module-tag core
+// @module-tag cpu-bound
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   certificateSigningRequests,

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { isNodeReady, nodes } from '../../../../src/kubernetes/api/index.ts';
 import { LabDisk } from '../../../../src/nodes/containers/disks/disks.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { osCommands } from '../../../../src/lab/cluster/node-config/os/commands/os-commands.ts';
 import { emptyMachineFiles } from '../../../../src/lab/cluster/node-config/os/default-files.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import {

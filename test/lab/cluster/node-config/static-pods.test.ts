@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { type ByteReader, createBytePipe, decodeText, encodeText } from '../../../../src/base/index.ts';
 import {

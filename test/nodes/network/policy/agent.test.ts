@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { judgeConnection, type KubernetesObject } from '../../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { chartFunctions } from '../../../../src/tools/helm/functions/chart-functions.ts';
 import { nodeChartHost } from '../../../../src/tools/helm/index.ts';
