@@ -169,7 +169,7 @@ async function startHeadless(rest: readonly string[]): Promise<void> {
 
 With the kubectl that is built in, from this folder:
 
-  node dist/cli.js kubectl${named} get nodes
+  node -- dist/cli.js kubectl${named} get nodes
 
 With your own:
 

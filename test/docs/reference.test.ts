@@ -49,7 +49,7 @@ it('The Korean Getting started names commands and buttons as the UI does', () =>
   const labels = ['package.nls.ko.json', 'media/l10n/bundle.l10n.ko.json'].flatMap((file) =>
     Object.values(JSON.parse(read(file)) as Record<string, string>),
   );
-  const notOurLabels = ['실습 환경', '문서 서식', '+', '레슨에서 작성한 파일', '직접 작성한 파일'];
+  const notOurLabels = ['실습 환경', '+', '레슨에서 작성한 파일', '직접 작성한 파일'];
   const bold = matches(read('docs/getting-started.ko.md'), /\*\*(.+?)\*\*/g);
   expect(bold.filter((text) => !labels.includes(text) && !notOurLabels.includes(text))).toEqual([]);
 });
