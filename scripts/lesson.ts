@@ -30,7 +30,7 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
   for (const problem of problems) console.log(`  ✖ ${problem}`);
   process.exitCode = problems.length === 0 ? 0 : 1;
 } else if (verb === 'check' || verb === 'record' || verb === 'resume' || verb === 'added' || verb === 'skip') {
-  const { buildProgram } = await import('../test/tools/kubectl/cluster.ts');
+  const { buildProgram } = await import('../test/support/program.ts');
   const { playLesson } = await import('./lesson/play-lesson.ts');
   const { recordedLessonIds, recordLesson } = await import('./lesson/output/record-lesson.ts');
   const records = verb === 'record';

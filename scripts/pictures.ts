@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { startVsCode } from '../test/browser/walk.ts';
+import { startVsCode } from '../test/support/window/walk.ts';
 import { closeWelcome, launchChromium } from './browser.ts';
 import { exitWithError } from './command.ts';
 import { packageVsix } from './package.ts';

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { buildParts } from './tools/kubectl/cluster.ts';
+import { buildParts } from './support/program.ts';
 
 /** A user without root's rights, with a scratch folder and a copy of Drydock that it can read. */
 export interface OrdinaryUser {

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Lab, createLab } from '../../test/nodes/containers/lab.ts';
-import { buildParts } from '../../test/tools/kubectl/cluster.ts';
+import { buildParts } from '../../test/support/program.ts';
 import { type Row, costRow, middleOf } from './row.ts';
 
 const rounds = 15;

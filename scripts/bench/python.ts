@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { type Lab, createLab } from '../../test/nodes/containers/lab.ts';
-import { buildParts } from '../../test/tools/kubectl/cluster.ts';
 import { copyPythonFiles } from '../python/python-files.ts';
 import { root } from '../root.ts';
+import { buildParts } from '../../test/support/program.ts';
 import { type Row, costRow, middleOf } from './row.ts';
 
 const rounds = 5;

@@ -1,7 +1,7 @@
 import { messageOf } from '../../src/base/index.ts';
 import { type Lesson, portsOf } from '../../src/editor/lessons/index.ts';
-import { buildProgram } from '../../test/tools/kubectl/cluster.ts';
 import { readReplayableLessons, replayInNewLab } from '../lesson/replay.ts';
+import { buildProgram } from '../../test/support/program.ts';
 import { costRow, middleOf, type Row } from './row.ts';
 
 const slowestCount = 5;

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import type { Frame, Locator, Page } from 'playwright-core';
-import { terminalOf } from '../../test/browser/terminal-parts.ts';
-import { startVsCode } from '../../test/browser/walk.ts';
+import { terminalOf } from '../../test/support/window/terminal-parts.ts';
+import { startVsCode } from '../../test/support/window/walk.ts';
 import { closeTab, launchChromium, runCommand, webviewWith } from '../browser.ts';
 import { readLessonAt } from '../lesson/course.ts';
 import { packageVsix } from '../package.ts';

@@ -10,7 +10,7 @@ import { type Lesson, type LessonSummary, readSceneManifests, valueAt } from '..
 import type { ObjectRef } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { stateOf } from '../../src/kubernetes/health/index.ts';
-import { reasonsIn } from '../../test/editor/practice/ask-why.ts';
+import { reasonsIn } from '../../test/support/ask-why.ts';
 import { isRepeatable } from '../../src/editor/extension/replay/player.ts';
 import { inquiryMs } from './learner.ts';
 import { until } from './until.ts';

@@ -4,7 +4,7 @@ import { parseUpOptions } from '../../src/lab/cli/options.ts';
 import { startHost } from '../../src/lab/cluster/index.ts';
 import { createJq } from '../../src/lab/jq/index.ts';
 import { createPackages, createRealWorld, createRepoServer } from '../../src/platform/real/index.ts';
-import type { Program } from '../../test/tools/kubectl/cluster.ts';
+import type { Program } from '../../test/support/program.ts';
 import { learnerEnvironment } from './terminal.ts';
 import type { LabCluster } from './lab.ts';
 

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { type Program, startCluster } from '../../test/tools/kubectl/cluster.ts';
+import { spawnLab } from '../../test/support/spawned-lab.ts';
+import type { Program } from '../../test/support/program.ts';
 import { noteProgress, waitMsMax, withProgress } from './until.ts';
 import { inVirtualTime } from './virtual-time.ts';
 
@@ -16,7 +17,7 @@ export interface LabOptions {
   readonly isOnDisk: boolean;
   readonly emptyMachines?: boolean;
   /** Starts the process of a lab in real time. */
-  readonly start?: typeof startCluster;
+  readonly start?: typeof spawnLab;
 }
 
 /** A lab with a window's connection to it. */
@@ -89,7 +90,7 @@ async function connect({ kubeconfig }: LabCluster, { time }: LabOptions): Promis
 }
 
 async function startProcess(
-  { program, start = startCluster, emptyMachines }: LabOptions,
+  { program, start = spawnLab, emptyMachines }: LabOptions,
   home: string,
   dataFolder: string | undefined,
 ): Promise<LabCluster> {

@@ -18,7 +18,7 @@ import {
 import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
 import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practice/index.ts';
 import { readManifestDocuments, toYaml } from '../../src/formats/index.ts';
-import { runHere } from '../../test/tools/kubectl/run-here.ts';
+import { runHere } from '../../test/support/run-here.ts';
 import { until } from './until.ts';
 
 /** An exercise that is open in a lab, as its learner has it. */

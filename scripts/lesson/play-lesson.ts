@@ -21,7 +21,7 @@ import {
   parseProgress,
   startLessonSession,
 } from '../../src/editor/lessons/index.ts';
-import { expectNoWarning } from '../../test/editor/practice/ask-why.ts';
+import { expectNoWarning } from '../../test/support/ask-why.ts';
 import { assertNoDiagnostics, trySummary } from './check-summary.ts';
 import { assertContents, restingContents } from './cluster-contents.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';

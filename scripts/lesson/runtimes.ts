@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { buildParts, type Program } from '../../test/tools/kubectl/cluster.ts';
 import { copyPostgresFiles } from '../postgres-files.ts';
 import { copyPythonFiles } from '../python/python-files.ts';
+import { buildParts, type Program } from '../../test/support/program.ts';
 import { lessonsFolder, readLessonAt } from './course.ts';
 import { rulesFile } from './output/rules.ts';
 import { recordingFile } from '../../src/editor/book/index.ts';

@@ -1,11 +1,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { sharedCacheFolder } from '../../test/tools/kubectl/cluster.ts';
-import { typeKeys } from '../../test/electron/type-keys.ts';
-import { canRunHere, runHere } from '../../test/tools/kubectl/run-here.ts';
+import { typeKeys } from '../../test/support/type-keys.ts';
+import { canRunHere, runHere } from '../../test/support/run-here.ts';
 import type { Command } from '../../src/editor/extension/replay/learner-script.ts';
 import type { PrintedOutput, Terminal } from '../../src/editor/extension/replay/player-terminals.ts';
+import { sharedCacheFolder } from '../../test/support/program.ts';
 import { attachNodeLogin, type NodeLogin } from './node-login.ts';
 import { noteProgress, waitMsMax } from './until.ts';
 

@@ -8,7 +8,7 @@ import type { GraphPoint } from '../../src/editor/protocol/index.ts';
 import { isSystemNamespace, type Pod, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { isProblem, memberStates, quorumReason, type Reason } from '../../src/kubernetes/health/index.ts';
-import { reasonsIn } from '../../test/editor/practice/ask-why.ts';
+import { reasonsIn } from '../../test/support/ask-why.ts';
 import type { DrawnPod, LiveGraph } from './live-graph.ts';
 import { until } from './until.ts';
 

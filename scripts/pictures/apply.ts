@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { inKorean } from '../../test/browser/korean.ts';
-import { partsOf } from '../../test/browser/walk.ts';
+import { inKorean } from '../../test/support/window/korean.ts';
+import { partsOf } from '../../test/support/window/walk.ts';
 import { runCommand, webviewWith } from '../browser.ts';
 import { Animation } from './animation.ts';
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { terminalOf } from '../../test/browser/terminal-parts.ts';
+import { terminalOf } from '../../test/support/window/terminal-parts.ts';
 import { runCommand, webviewWith } from '../browser.ts';
 
 const files: Readonly<Record<string, string>> = {

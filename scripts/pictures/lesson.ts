@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
-import { goOn, openLesson } from '../../test/browser/take-lesson.ts';
-import { terminalOf } from '../../test/browser/terminal-parts.ts';
+import { goOn, openLesson } from '../../test/support/window/take-lesson.ts';
+import { terminalOf } from '../../test/support/window/terminal-parts.ts';
 import { runCommand, webviewWith } from '../browser.ts';
 import { readLessonAt } from '../lesson/course.ts';
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { partsOf } from '../../test/browser/walk.ts';
+import { partsOf } from '../../test/support/window/walk.ts';
 import { runCommand, webviewWith } from '../browser.ts';
 import { manifest, openBesideGraph } from './apply.ts';
 

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
-import { inKorean } from '../../test/browser/korean.ts';
-import { partsOf } from '../../test/browser/walk.ts';
+import { inKorean } from '../../test/support/window/korean.ts';
+import { partsOf } from '../../test/support/window/walk.ts';
 import { runCommand, webviewWith } from '../browser.ts';
 import { manifest, openBesideGraph } from './apply.ts';
 

@@ -25,7 +25,7 @@ import { insideScenes } from './inside-scenes.ts';
 import { viewsOfLessons } from './lesson-fit.ts';
 import { showItems } from './objects-page.ts';
 import { moments, recordStory } from './past-pictures.ts';
-import type { Walk } from './walk.ts';
+import type { Walk } from '../support/window/walk.ts';
 
 /** Notes axe-core's findings on a page as it is now. `state` names it in the report. */
 type Audit = (page: Page, state: string) => Promise<void>;

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
+import { inKorean as t } from '../support/window/korean.ts';
 import { linkFiles, linkSteps } from './manifest-links.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 const crashing = `apiVersion: apps/v1
 kind: Deployment

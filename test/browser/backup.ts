@@ -4,10 +4,10 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../../scripts/root.ts';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from './korean.ts';
-import { pressNext, takeLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { pressNext, takeLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 import { openTimeLine } from './time-line.ts';
 
 /** A learner who reads Korean backs up and restores, in a folder that is not trusted. */

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { partsOf, setTheme, startVsCode, type Walk } from './walk.ts';
+import { partsOf, setTheme, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** A user who reads Korean changes a template of a chart, and sees its output beside it. */
 export async function chartWalk(walk: Walk): Promise<void> {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { runCommand } from '../../scripts/browser.ts';
-import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** A learner who reads Korean gets the text for a bug report, beside a running lab. */
 export async function checkComputerWalk(options: Walk): Promise<void> {

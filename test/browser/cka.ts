@@ -6,10 +6,10 @@ import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { formatCode, formatExamCode, recipesOfExam } from '../../src/editor/practice/index.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
-import { inKorean } from './korean.ts';
+import { inKorean } from '../support/window/korean.ts';
 import { agree, openPractice, press, reload, startShortExam, storedIn } from './practice.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 
 /** Numbers of the catalog. The first needs no lab of its own. */
 const [ordinary, drain, backUp, stoppedKubelet] = [1, 74, 75, 101];

@@ -8,8 +8,8 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { createHome } from '../editor/extension/other-cluster/home.ts';
 import { addRestrictedUser } from '../editor/extension/other-cluster/restricted-user.ts';
-import { startCluster } from '../tools/kubectl/cluster.ts';
-import { partsOf, setTheme, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { partsOf, setTheme, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 const shop = `apiVersion: apps/v1
 kind: Deployment
@@ -41,7 +41,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
   const [workspace, otherFolder] = [path.join(scratch, 'shop'), path.join(scratch, 'other')] as const;
   for (const folder of [workspace, otherFolder]) mkdirSync(folder);
   writeFileSync(path.join(workspace, 'shop.yaml'), shop);
-  const other = await startCluster({ cliPath: path.join(root, 'dist', 'cli.js'), remove: async () => {} }, otherFolder);
+  const other = await spawnLab({ cliPath: path.join(root, 'dist', 'cli.js'), remove: async () => {} }, otherFolder);
   const admin = await connectSession(other.kubeconfig, waitMsMax, () => undefined);
   const [{ cluster }, { user }] = ['clusters', 'users'].map(
     (list) => parse(readFileSync(other.kubeconfig, 'utf8'))[list][0],

@@ -5,10 +5,10 @@ import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
-import { lessonLabOf, storedLessonLabs } from './lesson-labs.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { lessonLabOf, storedLessonLabs } from '../support/window/lesson-labs.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 
 /** The course map, the glossary, the learner's record and a teacher's lesson, in a window with the sample workspace. */
 export async function courseWalk(options: Walk): Promise<void> {

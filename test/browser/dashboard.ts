@@ -6,7 +6,7 @@ import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/b
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { untilSeries } from './until-series.ts';
-import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from './walk.ts';
+import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 const mine = (title: string) =>
   JSON.stringify({

@@ -4,10 +4,10 @@ import { runCommand } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { redHatYaml } from './stand-ins.ts';
-import { terminalOf } from './terminal-parts.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 import { applyApp, typeApp } from './typing.ts';
 import { inWindow } from './typing-window.ts';
-import { partsOf, type Walk } from './walk.ts';
+import { partsOf, type Walk } from '../support/window/walk.ts';
 
 /** It matches every write, and its Service does not exist. */
 const webhook = `apiVersion: admissionregistration.k8s.io/v1

@@ -6,7 +6,7 @@ import { crowded, podWith, twoBuilds } from '../editor/graph/docker/scenes.ts';
 import { node } from '../editor/graph/items.ts';
 import { type GraphPage, openGraphPage } from './graph-page.ts';
 import { settle } from './objects-page.ts';
-import { screens } from './walk.ts';
+import { screens } from '../support/window/walk.ts';
 
 const apiVersion = 'lab.drydock.dev/v1alpha1';
 const refOf = (name: string) => ({ apiVersion, kind: 'DockerContainer', name });

@@ -3,11 +3,11 @@ import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 import { inWindow, type Window } from './typing-window.ts';
-import { typeText } from './typist.ts';
-import { partsOf, type Walk } from './walk.ts';
+import { typeText } from '../support/window/typist.ts';
+import { partsOf, type Walk } from '../support/window/walk.ts';
 
 const header = (kind: string, name: string): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
 const inNamespace = (name: string, namespace: string): string =>

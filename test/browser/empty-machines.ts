@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** Opens the empty machines, runs init, reloads, starts over and goes back, in Korean on a laptop's screen. */
 export async function emptyMachinesWalk(walk: Walk): Promise<void> {

@@ -3,9 +3,9 @@ import type { Frame } from 'playwright-core';
 import { closeWelcome } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { addPanesLesson } from './layout-by-step.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /** A learner on a slow laptop opens a lesson's file, for which the rows are resized. */
 export async function fileFocusWalk(walk: Walk): Promise<void> {

@@ -3,8 +3,8 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { cleanUp, goOn as leaveStep } from './take-lesson.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { cleanUp, goOn as leaveStep } from '../support/window/take-lesson.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /**
  * The first minute of somebody who has nothing but VS Code: the welcome page, its one button, and then the whole first

@@ -3,8 +3,8 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** A user brings a repository of their own to the cluster with the editor's buttons, and then begins the lesson. */
 export async function gitopsWalk(walk: Walk): Promise<void> {

@@ -4,7 +4,7 @@ import { type GraphPage, openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 import { settle } from './objects-page.ts';
 import { openTimeLine } from './time-line.ts';
-import { partsOf } from './walk.ts';
+import { partsOf } from '../support/window/walk.ts';
 
 /** The graph's share of a 1366×768 screen, beside a lesson and above a terminal. */
 const size = { width: 802, height: 400 };

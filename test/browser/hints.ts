@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { applyInExplorer, partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const files = {
   'web.yaml': `apiVersion: apps/v1

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { type GraphPage, type GraphPageOptions, openGraphPage } from './graph-page.ts';
 import type { GraphScene } from './graph-scenes.ts';
 import { insideScenes } from './inside-scenes.ts';
-import { screens } from './walk.ts';
+import { screens } from '../support/window/walk.ts';
 
 const folder = path.join(screens, 'inside');
 const looks: readonly GraphPageOptions[] = [

@@ -4,7 +4,8 @@ import { apiVersionOf, type KubernetesList, resourceRefs } from '../../src/kuber
 import type { ApiRequest } from '../../src/kubernetes/client/index.ts';
 import type { MemberState } from '../../src/kubernetes/health/index.ts';
 import { recordReplays } from '../editor/traces/record-replay.ts';
-import { deployments, startSmallCluster, webDeployment } from '../editor/traces/small-cluster.ts';
+import { deployments, webDeployment } from '../editor/traces/web-deployment.ts';
+import { bootSimulatedLab } from '../support/simulated-lab.ts';
 import type { GraphScene } from './graph-scenes.ts';
 
 const kinds = ['Node', 'Deployment', 'ReplicaSet', 'Service', 'Pod', 'Fault'] as const;
@@ -28,7 +29,7 @@ const fault = (name: string, spec: object): ApiRequest => ({
 
 /** Runs a cluster in virtual time, sends it groups of requests, and returns what the extension would send then. */
 async function record(nodes: number, ...groups: readonly (readonly ApiRequest[])[]): Promise<GraphScene> {
-  const lab = await startSmallCluster({ nodes, systemPods: true });
+  const lab = await bootSimulatedLab({ nodes, systemPods: true });
   let replay: GraphReplay | undefined;
   recordReplays(lab, (message) => (replay = { ...message, isFresh: false }));
   for (const requests of [[], ...groups]) {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** The page that VS Code shows for a VSIX that was packed without a repository. */
 export async function extensionPageWalk(walk: Walk): Promise<void> {

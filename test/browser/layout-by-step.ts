@@ -6,11 +6,11 @@ import { closeTab, closeWelcome, reloadWindow, runCommand, webviewWith } from '.
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { inKorean } from './korean.ts';
-import { drydockKey, untilStored } from './stored-state.ts';
-import { agree, openLesson, pressNext } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { drydockKey, untilStored } from '../support/window/stored-state.ts';
+import { agree, openLesson, pressNext } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 import { expectLayout, inFront, type Layout, readLayout } from './window-parts.ts';
 
 const title = '창 배치';

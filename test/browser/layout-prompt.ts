@@ -3,9 +3,9 @@ import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { goOn, openLesson, pressNext } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { startVsCode, type Walk } from './walk.ts';
+import { goOn, openLesson, pressNext } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { startVsCode, type Walk } from '../support/window/walk.ts';
 
 const screenOf = (page: Page) => page.locator('.terminal-wrapper:visible .xterm-rows').last();
 const press = (lesson: Frame, name: string) => lesson.getByRole('button', { name, exact: true }).first().click();

@@ -8,10 +8,10 @@ import { root } from '../../scripts/root.ts';
 import { followSteps } from './layout-by-step.ts';
 import { keepPromptInView } from './layout-prompt.ts';
 import { laptopPage } from './lesson-fit.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { untilStored } from './stored-state.ts';
-import { goOn } from './take-lesson.ts';
-import { partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { untilStored } from '../support/window/stored-state.ts';
+import { goOn } from '../support/window/take-lesson.ts';
+import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 import { expectLayout, inFront, type Layout, readLayout } from './window-parts.ts';
 
 const title = 'ReplicationControllers: healing and scaling';

@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { pressNext } from './take-lesson.ts';
-import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { pressNext } from '../support/window/take-lesson.ts';
+import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 
 const podOf = (name: string, image: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: web\n      image: ${image}\n`;

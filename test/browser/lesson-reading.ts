@@ -9,7 +9,7 @@ import { findViolations } from './axe.ts';
 import { settle } from './objects-page.ts';
 import { laptopPage, openLessonPage, viewsOfLessons, widePage } from './lesson-fit.ts';
 import { findHiddenParts, visibleShare } from './lesson-parts.ts';
-import { screens } from './walk.ts';
+import { screens } from '../support/window/walk.ts';
 
 /** With keys only: looks back at a reading from a later step, steps through its picture, and returns. */
 export async function checkLessonReading(browser: Browser): Promise<void> {

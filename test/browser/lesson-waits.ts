@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 const lessonFiles = {
   'lesson.yaml': `id: waits

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** With its path, so that a real minikube on this computer never gets these commands. */
 const minikube = '/usr/bin/minikube';

@@ -3,10 +3,10 @@ import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import { connectToLab, lessonLabOf } from './lesson-labs.ts';
-import { goOn, openLesson } from './take-lesson.ts';
+import { connectToLab, lessonLabOf } from '../support/window/lesson-labs.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { untilSeries } from './until-series.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** A learner who reads Korean takes the lesson on monitoring with the dashboard, in a folder that is not trusted. */
 export async function monitoringWalk(walk: Walk): Promise<void> {

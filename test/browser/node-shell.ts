@@ -1,9 +1,9 @@
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** Opens a node's shell from the tree, the graph and the lab's terminal, in Korean on a laptop's screen. */
 export async function nodeShellWalk(options: Walk): Promise<void> {

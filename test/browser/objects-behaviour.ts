@@ -5,7 +5,7 @@ import { type ObjectItem, toObjectItem } from '../../src/editor/graph/index.ts';
 import { rolloutItems, shopItems } from '../editor/graph/objects/scenes.ts';
 import type { GraphPage, GraphPageOptions } from './graph-page.ts';
 import { findFlaws, noLimits, openObjectsPage, pointAtLine, settle, showItems } from './objects-page.ts';
-import { screens } from './walk.ts';
+import { screens } from '../support/window/walk.ts';
 
 const refOf = ({ apiVersion, kind, namespace = '', name, uid }: ObjectItem) => ({
   apiVersion,

@@ -6,7 +6,7 @@ import { stringify } from 'yaml';
 import { closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { webApp } from '../editor/graph/objects/scenes.ts';
 import { findFlaws, pointAtLine } from './objects-page.ts';
-import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from './walk.ts';
+import { applyInExplorer, partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 import { openTimeLine } from './time-line.ts';
 
 const textOf = (manifests: readonly object[]): string =>

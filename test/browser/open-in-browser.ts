@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome } from '../../scripts/browser.ts';
-import { applyInExplorer, partsOf, startVsCode, waitMsMax, type Walk } from './walk.ts';
+import { applyInExplorer, partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 const manifests = `apiVersion: v1
 kind: Pod

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { helpers, modalKeys, redHatYaml } from './stand-ins.ts';
 import { checkKeys } from './typing.ts';
 import { inWindow, type Window } from './typing-window.ts';
-import { typeText } from './typist.ts';
-import { partsOf, type Walk } from './walk.ts';
+import { typeText } from '../support/window/typist.ts';
+import { partsOf, type Walk } from '../support/window/walk.ts';
 
 /** Keys are typed, but `<Key>` is pressed. `…word` waits for a suggestion, `@3` for a column, `=` for the extension host. */
 type Case = readonly [name: string, before: string, keys: readonly string[], after: string];

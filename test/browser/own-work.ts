@@ -6,9 +6,9 @@ import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { openLesson, pressNext } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { openLesson, pressNext } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 const app = `apiVersion: v1
 kind: Namespace

@@ -10,7 +10,7 @@ import { toGraphPacket } from '../../src/editor/extension/graph/graph-packet.ts'
 import { type GraphItem, toGraphItem } from '../../src/editor/graph/index.ts';
 import { startPacketScene } from '../editor/traces/packet-scene.ts';
 import { openGraphPage } from './graph-page.ts';
-import type { Walk } from './walk.ts';
+import type { Walk } from '../support/window/walk.ts';
 
 /*
  * Takes pictures of NetworkPolicies and of “Follow a packet” in all themes, and uses the keys.

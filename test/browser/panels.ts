@@ -16,7 +16,7 @@ import { checkLessonLook } from './lesson-look.ts';
 import { checkLessonReading } from './lesson-reading.ts';
 import { checkEntryPoints, checkObjectsBehaviour, takeObjectsPictures } from './objects-behaviour.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
-import { screens, type Walk } from './walk.ts';
+import { screens, type Walk } from '../support/window/walk.ts';
 
 /** The panels in pages of their own, without VS Code. */
 export async function panelsWalk({ browser, step }: Walk): Promise<void> {

@@ -7,10 +7,11 @@ import { root } from '../../scripts/root.ts';
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import type { GraphHostMessage, GraphMoment, GraphStory } from '../../src/editor/protocol/index.ts';
 import { gatherRecords, type Story, tellStory } from '../../src/editor/traces/index.ts';
-import { deployments, startSmallCluster, webDeployment } from '../editor/traces/small-cluster.ts';
+import { deployments, webDeployment } from '../editor/traces/web-deployment.ts';
+import { bootSimulatedLab } from '../support/simulated-lab.ts';
 import { openGraphPage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
-import type { Walk } from './walk.ts';
+import type { Walk } from '../support/window/walk.ts';
 import { settle } from './objects-page.ts';
 
 /*
@@ -60,7 +61,7 @@ export const moments: readonly GraphMoment[] = (
 
 /** The story of a Deployment in a simulated cluster, as the extension sends it. */
 export async function recordStory(): Promise<(strings: Readonly<Record<string, string>>) => GraphStory> {
-  const cluster = await startSmallCluster();
+  const cluster = await bootSimulatedLab({ nodes: 3 });
   const { metadata } = await cluster.send<KubernetesObject>({
     verb: 'create',
     ...deployments,

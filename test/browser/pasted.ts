@@ -4,10 +4,10 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { inCp949 } from '../editor/extension/saved-forms.ts';
-import { inKorean as t } from './korean.ts';
+import { inKorean as t } from '../support/window/korean.ts';
 import { installStandIn, redHatYaml } from './stand-ins.ts';
-import { drydockKey, untilStored } from './stored-state.ts';
-import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { drydockKey, untilStored } from '../support/window/stored-state.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /** Longer than the offer takes to appear. */
 const quietMs = 4000;

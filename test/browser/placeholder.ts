@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { applyInExplorer, partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const deployment = (name: string, image: string, variable: string): string => `apiVersion: apps/v1
 kind: Deployment

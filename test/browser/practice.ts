@@ -17,9 +17,9 @@ import {
 } from '../../src/editor/practice/index.ts';
 import { toYaml } from '../../src/formats/index.ts';
 import { exportOfPupil } from './sample-class.ts';
-import { inKorean } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, setTheme, startVsCode, type Step, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, setTheme, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
 
 /** Longer than the views wait before they show a reason. */
 const quietMs = 5000;

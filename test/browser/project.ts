@@ -4,11 +4,11 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
 import { readCourseFile, readLessonAt } from '../../scripts/lesson/course.ts';
-import { inKorean } from './korean.ts';
-import { runningLessonLabs } from './lesson-labs.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { runningLessonLabs } from '../support/window/lesson-labs.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /** The first four milestones, with a wrong targetPort, visits to a lesson, and the app's page after each. */
 export async function projectWalk(walk: Walk): Promise<void> {

@@ -5,7 +5,7 @@ import type { EntryItem, MessageItem } from '../../src/editor/graph/index.ts';
 import { memberRef } from '../../src/kubernetes/health/index.ts';
 import { type MemberChange, membersWith } from '../editor/graph/members.ts';
 import { openGraphPage } from './graph-page.ts';
-import { screens } from './walk.ts';
+import { screens } from '../support/window/walk.ts';
 
 const leader: MemberChange = { role: 'Leader', votedFor: 'etcd-1' };
 const voter: MemberChange = { votedFor: 'etcd-1' };

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const themes = { ko: 'Default Light Modern', en: 'Default Dark Modern' };
 

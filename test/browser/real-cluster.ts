@@ -8,8 +8,8 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createHome } from '../editor/extension/other-cluster/home.ts';
 import { freePorts } from '../long/etcd-members.ts';
 import { addNode, hasKubernetes, startKubernetes } from '../long/kube-apiserver.ts';
-import { inKorean } from './korean.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const shop = `apiVersion: apps/v1
 kind: Deployment

@@ -7,7 +7,7 @@ import { root } from '../../scripts/root.ts';
 import { apps } from '../long/real-node/apps.ts';
 import { checkApp, guestWaitMsMax, retry } from '../long/real-node/check-app.ts';
 import { missingNeeds, type RealNode, runClient, startRealNode } from '../long/real-node/cluster.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** More overload the guest. */
 const appsAtOnce = 3;

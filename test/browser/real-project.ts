@@ -8,8 +8,8 @@ import { startHost } from '../../src/lab/cluster/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { createHome } from '../editor/extension/other-cluster/home.ts';
 import { writeStubPrograms } from '../editor/extension/real-cluster/stub-programs.ts';
-import { inKorean } from './korean.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const files = {
   Dockerfile: 'FROM nginx\nCOPY index.html /usr/share/nginx/html/\n',

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { drydockKey, untilStored } from './stored-state.ts';
-import { openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { drydockKey, untilStored } from '../support/window/stored-state.ts';
+import { openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** What was open comes back after a reload of the window. The tree is hidden, since it would start the cluster. */
 export async function reloadWalk(options: Walk): Promise<void> {

@@ -9,9 +9,9 @@ import { readOpenPorts } from '../../src/editor/extension/lab/lab-folder.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
-import { openLesson, pressNext } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { openLesson, pressNext } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 const ownApp = `apiVersion: v1
 kind: Service

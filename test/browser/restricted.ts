@@ -4,8 +4,8 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { activeWebview, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { inKorean as t } from './korean.ts';
-import { partsOf, screens, startVsCode, type Walk } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { partsOf, screens, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** An app whose program stands in the manifest. */
 const own = `apiVersion: apps/v1

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { launchChromium } from '../../scripts/browser.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
-import { countSteps, type Walk } from './walk.ts';
+import { countSteps, type Walk } from '../support/window/walk.ts';
 import { root } from '../../scripts/root.ts';
 import { chooseWalks } from '../../scripts/test-walks.ts';
 

@@ -3,10 +3,10 @@ import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { activeWebview, closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { partsOf, setTheme, startVsCode, type Walk } from './walk.ts';
+import { partsOf, setTheme, startVsCode, type Walk } from '../support/window/walk.ts';
 import { openTimeLine } from './time-line.ts';
 import { whyFiles, whyWalk } from './why.ts';
-import { goOn } from './take-lesson.ts';
+import { goOn } from '../support/window/take-lesson.ts';
 import { root } from '../../scripts/root.ts';
 
 /** What VS Code itself asks for: its gallery, and its own name for a webview's files. */

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { launchChromium, plainFiles, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { countSteps, screens, waitMsMax } from './walk.ts';
+import { countSteps, screens, waitMsMax } from '../support/window/walk.ts';
 
 /*
  * `npm start` and the README's first steps, as somebody does them who has just cloned this and has no VS Code.

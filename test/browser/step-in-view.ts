@@ -6,7 +6,7 @@ import { stageOf } from '../../src/editor/extension/lessons/lesson-pointer.ts';
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { findHiddenParts, visibleShare } from './lesson-parts.ts';
-import { partsOf, setTheme } from './walk.ts';
+import { partsOf, setTheme } from '../support/window/walk.ts';
 
 /** The panes move and the graph draws a little after the page. What is still hidden after this time is a finding. */
 const settleMsMax = 6000;

@@ -3,10 +3,10 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeTab, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { untilBaseline } from './stored-state.ts';
-import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from './walk.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { untilBaseline } from '../support/window/stored-state.ts';
+import { partsOf, startVsCode, type Step, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /** A teacher's lesson as a release could run it: its second and third buttons type into the container's shell. */
 const teacherFiles = {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
-import { typeText } from './typist.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { typeText } from '../support/window/typist.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 const compose = `services:
   web:

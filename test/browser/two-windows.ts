@@ -3,9 +3,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, runCommand } from '../../scripts/browser.ts';
-import { openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { screens, startVsCode, type VsCode, waitMsMax, type Walk } from './walk.ts';
+import { openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { screens, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** Longer than a window takes to see that the cluster of another one is gone. */
 const quietMs = 3000;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
 import { installStandIn, type StandIn } from './stand-ins.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 export type Window = ReturnType<typeof windowOf> & { readonly name: string };
 

@@ -6,11 +6,11 @@ import { parse } from 'yaml';
 import { openFile, runCommand } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
-import { inKorean } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 import { inWindow, type Window } from './typing-window.ts';
-import { type Habit, typeText } from './typist.ts';
-import { partsOf, type Walk } from './walk.ts';
+import { type Habit, typeText } from '../support/window/typist.ts';
+import { partsOf, type Walk } from '../support/window/walk.ts';
 
 const habits: readonly Habit[] = ['pausing', 'Enter', 'fast', 'Tab'];
 /** A Service, an Ingress, a Deployment and a ConfigMap. */

@@ -1,8 +1,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, reloadWindow, runCommand } from '../../scripts/browser.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** Work on a node that is not on the disk yet, when the window or the lab ends. */
 export async function unsavedWorkWalk(options: Walk): Promise<void> {

@@ -1,9 +1,9 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 const files = {
   Dockerfile: 'FROM alpine\nCOPY greeting.txt /\nCMD cat /greeting.txt\n',

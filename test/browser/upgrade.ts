@@ -8,11 +8,11 @@ import { root } from '../../scripts/root.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { buildRelease } from '../releases/build-release.ts';
-import { untilBaseline } from './stored-state.ts';
-import { swapBuild } from './swap-build.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from './walk.ts';
+import { untilBaseline } from '../support/window/stored-state.ts';
+import { swapBuild } from '../support/window/swap-build.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /** A lesson and the project are begun in the last release that had one lab, and go on after the update. */
 export async function upgradeWalk(walk: Walk): Promise<void> {

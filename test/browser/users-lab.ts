@@ -10,8 +10,8 @@ import { readOpenPorts } from '../../src/editor/extension/lab/lab-folder.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { argoCdManifest } from '../images/add-ons/argo-cd-manifest.ts';
-import { connectToLab } from './lesson-labs.ts';
-import { terminalOf } from './terminal-parts.ts';
+import { connectToLab } from '../support/window/lesson-labs.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 
 /** It refuses every new pod. Other writes pass, so that a lesson's stray write leaves a trace. */
 const webhook = `apiVersion: admissionregistration.k8s.io/v1

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { goOn, openLesson } from './take-lesson.ts';
-import { partsOf, startVsCode, type Walk } from './walk.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** A learner who reads Korean chooses between Node.js and Python, on a laptop. */
 export async function waysWalk(walk: Walk): Promise<void> {

@@ -26,15 +26,15 @@ import {
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
-import { inKorean } from './korean.ts';
-import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from './lesson-labs.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from '../support/window/lesson-labs.ts';
 import { trialsInPanel } from './panel-trials.ts';
-import { agree, cleanUp, openWay, pressNext, typeIntoFile } from './take-lesson.ts';
-import { terminalOf } from './terminal-parts.ts';
+import { agree, cleanUp, openWay, pressNext, typeIntoFile } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
 import { StepInspector } from './step-in-view.ts';
-import { untilBaseline } from './stored-state.ts';
+import { untilBaseline } from '../support/window/stored-state.ts';
 import { fillUsersLab } from './users-lab.ts';
-import { partsOf, startVsCode, type VsCode, type Walk } from './walk.ts';
+import { partsOf, startVsCode, type VsCode, type Walk } from '../support/window/walk.ts';
 import { WindowTerminal } from './window-terminal.ts';
 
 const takesWrongTurns = process.env['WRONG_TURNS'] !== '0';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { applyInExplorer, partsOf, startVsCode, type Walk } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { applyInExplorer, partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 import { prefixIngress, requestSteps } from './why-request.ts';
 
 const pod = `apiVersion: v1

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from './korean.ts';
-import { applyInExplorer, partsOf, type Step } from './walk.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { applyInExplorer, partsOf, type Step } from '../support/window/walk.ts';
 
 /** It passes /shop on to an app that serves only /. */
 export const prefixIngress: string = `apiVersion: networking.k8s.io/v1

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright-core';
-import { waitMsMax } from './walk.ts';
+import { waitMsMax } from '../support/window/walk.ts';
 
 /** What a user sees of the window. In `tabs`, the tab in front has a star, and an unsaved one a dot. */
 export interface Layout {

@@ -5,7 +5,7 @@ import { closeTab, runCommand } from '../../scripts/browser.ts';
 import type { Command } from '../../src/editor/extension/replay/learner-script.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import type { Terminal } from '../../scripts/lesson/terminal.ts';
-import { endsWithPrompt, readXterm, terminalOf, type Xterm } from './terminal-parts.ts';
+import { endsWithPrompt, readXterm, terminalOf, type Xterm } from '../support/window/terminal-parts.ts';
 
 const lookMs = 100;
 /** A node's prompt, a question of kubeadm, or kubectl's notice for a prompt that came before it had attached. */

@@ -4,7 +4,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { partsOf, setTheme, startVsCode, type Walk } from './walk.ts';
+import { partsOf, setTheme, startVsCode, type Walk } from '../support/window/walk.ts';
 
 /** A user who reads Korean runs a workflow: before and after trusting its folder, with a mistake, and without an end. */
 export async function workflowWalk(walk: Walk): Promise<void> {

@@ -26,7 +26,8 @@ import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type Program, type RunningCluster, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
+import { type Program, buildProgram } from '../support/program.ts';
 
 const namespace = 'default';
 const pod: V1Pod = {
@@ -38,7 +39,7 @@ const pod: V1Pod = {
 
 describe('@kubernetes/client-node over the kubeconfig', () => {
   let program: Program;
-  let cluster: RunningCluster;
+  let cluster: LabProcess;
   let folder: string;
   const config = new KubeConfig();
   let core: CoreV1Api;
@@ -48,7 +49,7 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-client-node-'));
-    cluster = await startCluster(program, folder);
+    cluster = await spawnLab(program, folder);
     config.loadFromFile(cluster.kubeconfig);
     core = config.makeApiClient(CoreV1Api);
     await core.createNamespacedPod({ namespace, body: pod });

@@ -1,17 +1,10 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { openScriptShell } from '../control-plane/controllers/script-shell.ts';
-import {
-  type ConformanceCluster,
-  type Loose,
-  namesOf,
-  refusal,
-  type Resource,
-  startConformanceCluster,
-  strategic,
-} from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, namesOf, refusal, type Resource, strategic } from '../support/resource.ts';
 import { daemonSet, pod, workload } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 let deployments: Resource;
 let replicaSets: Resource;
@@ -19,7 +12,7 @@ let controllers: Resource;
 let pods: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => cluster.stop());
 

@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { certificate, janeRequest } from '../control-plane/controllers/certificate-requests.ts';
-import { type ConformanceCluster, namesOf, refusal, startConformanceCluster, strategic } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf, refusal, strategic } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
 });
 afterAll(() => cluster.stop());
 

@@ -1,11 +1,11 @@
 // @module-tag cpu-bound
 // Upstream's tests of autoscaling, by their names. They are not part of the conformance suite.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
 
-let lab: ConformanceCluster;
+let lab: SimulatedLab;
 beforeAll(async () => {
-  lab = await startConformanceCluster(2);
+  lab = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => lab.stop());
 

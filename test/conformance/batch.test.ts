@@ -1,14 +1,15 @@
 // @module-tag cpu-bound
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
-import { type ConformanceCluster, type Loose, namesOf, type Resource, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, namesOf, type Resource } from '../support/resource.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let jobs: Resource;
 let cronJobs: Resource;
 let pods: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => cluster.stop());
 beforeEach(async () => {

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, namesOf, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf } from '../support/resource.ts';
 import { podTemplate } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
 });
 afterAll(() => cluster.stop());
 

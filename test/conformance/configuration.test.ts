@@ -1,19 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  type ConformanceCluster,
-  namesOf,
-  refusal,
-  type Resource,
-  startConformanceCluster,
-  strategic,
-} from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf, refusal, type Resource, strategic } from '../support/resource.ts';
 import { podTemplate } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
 });
 afterAll(() => cluster.stop());
 

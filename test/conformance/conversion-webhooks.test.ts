@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Outbound } from '../../src/control-plane/apiserver/index.ts';
 import { answered } from '../control-plane/apiserver/simulated-outbound.ts';
-import { type ConformanceCluster, type Loose, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import type { Loose } from '../support/resource.ts';
 import { customResourceDefinition } from './custom-resource.ts';
 
 interface ConversionReview {
@@ -33,10 +34,10 @@ const converter: Outbound = {
   },
 };
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0, converter);
+  cluster = await startSimulatedLab({ nodes: 0, outbound: () => converter });
 });
 afterAll(() => cluster.stop());
 

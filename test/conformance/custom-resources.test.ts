@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, namesOf, refusal, type Resource, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf, refusal, type Resource } from '../support/resource.ts';
 import { customResourceDefinition } from './custom-resource.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let definitions: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
   definitions = cluster.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions');
 });
 afterAll(() => cluster.stop());

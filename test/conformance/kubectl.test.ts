@@ -6,8 +6,9 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { anyKubectl, kubectlCall, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 import { pod, workload } from './objects.ts';
 
 interface Result {
@@ -18,7 +19,7 @@ interface Result {
 
 describe('with kubectl', () => {
   let program: Program;
-  let cluster: RunningCluster;
+  let cluster: LabProcess;
   let folder: string;
   let binary: string;
   let environment: NodeJS.ProcessEnv;
@@ -26,7 +27,7 @@ describe('with kubectl', () => {
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-conformance-'));
-    cluster = await startCluster(program, folder);
+    cluster = await spawnLab(program, folder);
     const found = await anyKubectl(folder);
     binary = found.path;
     environment = kubectlEnvironment(found, folder, cluster.kubeconfig);

@@ -1,12 +1,13 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, refusal, type Resource, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { refusal, type Resource } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespaces: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(1);
+  cluster = await startSimulatedLab({ nodes: 1 });
   namespaces = cluster.resource('v1', 'namespaces');
 });
 afterAll(() => cluster.stop());

@@ -1,24 +1,18 @@
 // @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  type ConformanceCluster,
-  type Loose,
-  namesOf,
-  refusal,
-  type Resource,
-  startConformanceCluster,
-} from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, namesOf, refusal, type Resource } from '../support/resource.ts';
 import { pod } from './objects.ts';
 import { tryOperations } from './operations.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 let services: Resource;
 let endpoints: Resource;
 let slices: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => cluster.stop());
 

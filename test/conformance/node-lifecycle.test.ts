@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Loose, strategic } from './cluster.ts';
+import { type Loose, strategic } from '../support/resource.ts';
 import { agnhost, scene, sh, useScenes } from './pod-scene.ts';
 
 useScenes();

@@ -1,22 +1,15 @@
 // @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  type ConformanceCluster,
-  type Loose,
-  namesOf,
-  refusal,
-  type Resource,
-  startConformanceCluster,
-  strategic,
-} from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, namesOf, refusal, type Resource, strategic } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 let pods: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => cluster.stop());
 

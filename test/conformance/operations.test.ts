@@ -1,12 +1,12 @@
 // @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
 import { type OperationsSpec, tryOperations } from './operations.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
 });
 afterAll(() => cluster.stop());
 

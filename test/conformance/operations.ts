@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import { type ConformanceCluster, type Loose, merge, namesOf, refusal } from './cluster.ts';
+import type { SimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, merge, namesOf, refusal } from '../support/resource.ts';
 
 /** A resource of which every operation is tried. */
 export interface OperationsSpec {
@@ -22,7 +23,7 @@ export interface OperationsSpec {
  * Create, get, list (in a namespace, in all, by label), watch, patch, update, status, delete and delete as a collection, as upstream's
  * tests of "API operations" do for nearly every kind. Whatever is answered must also be read and be watched.
  */
-export async function tryOperations(cluster: ConformanceCluster, spec: OperationsSpec): Promise<void> {
+export async function tryOperations(cluster: SimulatedLab, spec: OperationsSpec): Promise<void> {
   const { groupVersion, plural, kind, status } = spec;
   const namespace = spec.clusterScoped === true ? undefined : await cluster.namespace();
   const resource = cluster.resource(groupVersion, plural, namespace);

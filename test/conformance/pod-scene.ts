@@ -1,18 +1,19 @@
 import { afterAll, beforeAll } from 'vitest';
 import { createBytePipe } from '../../src/base/index.ts';
 import { readText } from '../nodes/containers/lab.ts';
-import { type ConformanceCluster, type Loose, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import type { Loose } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 export const sh = (script: string) => ['sh', '-c', script];
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 /** Starts the cluster of one node for the scenes of a test file. */
 export function useScenes(): void {
   beforeAll(async () => {
-    cluster = await startConformanceCluster(1);
+    cluster = await startSimulatedLab({ nodes: 1 });
   });
   afterAll(() => cluster.stop());
 }

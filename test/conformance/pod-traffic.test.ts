@@ -5,14 +5,15 @@ import { startHttpServer } from '../../src/control-plane/apiserver/http/index.ts
 import { version } from '../../src/lab/cluster/version.ts';
 import { testCertificates } from '../control-plane/apiserver/http/harness.ts';
 import { openScriptShell, type ScriptShell } from '../control-plane/controllers/script-shell.ts';
-import { admin, type ConformanceCluster, type Loose, type Resource, startConformanceCluster } from './cluster.ts';
+import { admin, type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import type { Loose, Resource } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
 const image = 'registry.k8s.io/e2e-test-images/agnhost:2.39';
 const nodeIps = ['172.18.0.2', '172.18.0.3'];
 const netexec = ['netexec', '--http-port=8080', '--udp-port=8081'];
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let shell: ScriptShell;
 let server: Awaited<ReturnType<typeof startHttpServer>>;
 let namespace: string;
@@ -20,7 +21,7 @@ let pods: Resource;
 let services: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2, undefined, { systemPods: true });
+  cluster = await startSimulatedLab({ systemPods: true });
   shell = await openScriptShell(cluster);
   const { apiServer, kubelets, network: dialer } = cluster.cluster;
   const certificates = await testCertificates();

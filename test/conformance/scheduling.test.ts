@@ -1,20 +1,14 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import {
-  type ConformanceCluster,
-  type Loose,
-  namesOf,
-  refusal,
-  type Resource,
-  startConformanceCluster,
-} from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { type Loose, namesOf, refusal, type Resource } from '../support/resource.ts';
 import { pod, workload } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 let pods: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
 });
 afterAll(() => cluster.stop());
 beforeEach(async () => {

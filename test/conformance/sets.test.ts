@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { isPodReady, type Pod } from '../../src/kubernetes/api/index.ts';
 import { openScriptShell, type ScriptShell } from '../control-plane/controllers/script-shell.ts';
-import { type ConformanceCluster, namesOf, type Resource, startConformanceCluster, strategic } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf, type Resource, strategic } from '../support/resource.ts';
 import { daemonSet, pod, workload } from './objects.ts';
 
 const [oldImage, newImage] = ['httpd:2.4.38-alpine', 'httpd:2.4.39-alpine'];
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let shell: ScriptShell;
 let namespace: string;
 let daemonSets: Resource;
@@ -14,7 +15,7 @@ let revisions: Resource;
 let pods: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(2);
+  cluster = await startSimulatedLab({ nodes: 2 });
   shell = await openScriptShell(cluster);
 });
 afterAll(async () => {

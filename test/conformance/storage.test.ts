@@ -1,12 +1,13 @@
 // @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, namesOf, refusal, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import { namesOf, refusal } from '../support/resource.ts';
 import { pod } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(1);
+  cluster = await startSimulatedLab({ nodes: 1 });
 });
 afterAll(() => cluster.stop());
 

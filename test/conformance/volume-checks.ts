@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, expect } from 'vitest';
 import { quantityValue } from '../../src/kubernetes/api/index.ts';
 import { decodeText } from '../../src/base/index.ts';
-import { type ConformanceCluster, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
 import { pod } from './objects.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 
 /** Starts the cluster for the checks in this file. Where upstream runs `agnhost mounttest`, they run the shell. */
 export function useCluster(): void {
   beforeAll(async () => {
-    cluster = await startConformanceCluster(1);
+    cluster = await startSimulatedLab({ nodes: 1 });
   });
   afterAll(() => cluster.stop());
 }

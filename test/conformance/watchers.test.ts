@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type ConformanceCluster, type Resource, startConformanceCluster } from './cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../support/simulated-lab.ts';
+import type { Resource } from '../support/resource.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let configMaps: Resource;
 
 beforeAll(async () => {
-  cluster = await startConformanceCluster(0);
+  cluster = await startSimulatedLab({ nodes: 0 });
 });
 afterAll(() => cluster.stop());
 

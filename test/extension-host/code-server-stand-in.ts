@@ -9,7 +9,7 @@ import path from 'node:path';
 import { format } from 'node:util';
 import { launchChromium, plainFiles } from '../../scripts/browser.ts';
 import { ensureCodeServer, startCodeServer } from '../../scripts/code-server.ts';
-import { quietSettings } from '../browser/walk.ts';
+import { quietSettings } from '../support/window/walk.ts';
 
 /** The whole suite takes far less; a hang must not hold everything up. */
 const suiteMsMax = 240_000;

@@ -9,7 +9,7 @@ import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import type * as Library from '../../src/lab/library/library.d.ts';
-import { buildParts } from '../tools/kubectl/cluster.ts';
+import { buildParts } from '../support/program.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'drydock-library-'));
 const run = (args: readonly string[], env = process.env) =>

@@ -11,14 +11,15 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { type Terminal, createTerminal } from '../../scripts/lesson/terminal.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { root } from '../../scripts/root.ts';
-import { type Program, type RunningCluster, buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
+import { type Program, buildParts, buildProgram } from '../support/program.ts';
 import { type Project, dockerfileOf, nodeStage, projects, writeProject } from './build-projects.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 
 let home: string;
 let program: Program;
-let cluster: RunningCluster;
+let cluster: LabProcess;
 let terminal: Terminal;
 beforeAll(async () => {
   home = mkdtempSync(path.join(tmpdir(), 'drydock-apps-'));
@@ -26,7 +27,7 @@ beforeAll(async () => {
   const postgres = path.join(path.dirname(program.cliPath), 'postgres');
   await buildParts(['postgres/postgres-engine'], postgres);
   await copyPostgresFiles(postgres);
-  cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')], {
+  cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')], {
     npm_config_userconfig: path.join(homedir(), '.npmrc'),
     ...process.env,
     XDG_CACHE_HOME: path.join(root, '.vscode-test', 'cache'),

@@ -9,8 +9,9 @@ import { root } from '../../scripts/root.ts';
 import { findViolations } from '../browser/axe.ts';
 import { argoCdManifest } from '../images/add-ons/argo-cd-manifest.ts';
 import { deployment, manifest, service } from '../images/add-ons/manifests.ts';
-import { buildProgram, sharedCacheFolder, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { startGitServer } from '../tools/repo-server/git-server.ts';
+import { buildProgram, sharedCacheFolder } from '../support/program.ts';
 
 const hostile = `"'></textarea><img src=x onerror=alert(1)>`;
 const axeSource = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
@@ -37,7 +38,7 @@ async function install() {
   onTestFinished(program.remove);
   const folder = path.join(git.folder, '.git', 'lab');
   mkdirSync(folder);
-  const cluster = await startCluster(program, folder, ['--memory'], {
+  const cluster = await spawnLab(program, folder, ['--memory'], {
     ...git.network,
     XDG_CACHE_HOME: sharedCacheFolder,
   });

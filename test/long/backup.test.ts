@@ -4,8 +4,9 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readBackup, statusOfBackup } from '../../src/control-plane/etcd/backup/index.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { fileOf, noPause, plain, sampleContents } from '../control-plane/etcd/backup-samples.ts';
+import { buildProgram } from '../support/program.ts';
 import { etcdctl, isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
@@ -70,7 +71,7 @@ describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etc
     const [file, data] = [path.join(folder, 'lab.db'), path.join(folder, 'restored')];
     const up = async (name: string, ...flags: string[]) => {
       const lab = path.join(folder, name);
-      const cluster = await startCluster(program, folder, ['--data-dir', lab, ...flags]);
+      const cluster = await spawnLab(program, folder, ['--data-dir', lab, ...flags]);
       onTestFinished(async () => void (await cluster.stop()));
       const env = { HOME: folder, DRYDOCK_KUBECONFIG: cluster.kubeconfig, DRYDOCK_LAB: lab };
       return (words: string) =>

@@ -6,7 +6,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../scripts/bench/terminal-process.ts';
 import { root } from '../../scripts/root.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram } from '../support/program.ts';
 
 /** What a reader types when a command shows this text. */
 const replies: readonly (readonly [command: RegExp, shown: string, keys: string])[] = [
@@ -51,7 +52,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
     const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-docs-'));
     const [labFolder, workspace] = [path.join(folder, 'lab'), path.join(folder, 'work')];
     fillWorkspace(workspace);
-    const cluster = await startCluster(program, folder, ['--data-dir', labFolder]);
+    const cluster = await spawnLab(program, folder, ['--data-dir', labFolder]);
     const settings = { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' } as const;
     const place = { workspaceFolders: [workspace], kubeconfig: cluster.kubeconfig };
     const env = { PATH: process.env['PATH'], HOME: folder };

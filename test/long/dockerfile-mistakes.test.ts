@@ -2,7 +2,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { copyPythonFiles } from '../../scripts/python/python-files.ts';
 import { canPlay, playDocker } from '../tools/docker/play-docker.ts';
-import { buildParts, buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildParts, buildProgram } from '../support/program.ts';
 
 const build = (lines: string, flags = '') =>
   `cat > Dockerfile <<'END'\n${lines}\nEND\ndocker build -q ${flags} -t app . > /dev/null && docker run --rm app`;

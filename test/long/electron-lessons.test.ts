@@ -7,7 +7,7 @@ import { readLessons } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { electronNodeRanges, installNode } from '../electron/node-versions.ts';
 import { realElectron, writeStandIn } from '../electron/stand-in.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 import { sampleOf } from './sample.ts';
 
 const program = await buildProgram();

@@ -8,15 +8,16 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { terminalShell } from '../../src/editor/extension/terminal/terminal-shell.ts';
 import { writeStandIn } from '../electron/stand-in.ts';
-import { type Exchange, typeKeys } from '../electron/type-keys.ts';
+import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram } from '../support/program.ts';
 
 describe.runIf(process.platform === 'linux')("the tools in the system's terminal, on Electron", async () => {
   const program = await buildProgram();
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
   const lab = path.join(folder, 'lab');
-  const cluster = await startCluster(program, folder, ['--data-dir', lab]);
+  const cluster = await spawnLab(program, folder, ['--data-dir', lab]);
   afterAll(async () => {
     await cluster.stop();
     await Promise.all([program.remove(), rm(folder, { recursive: true, force: true, maxRetries: 3 })]);

@@ -11,7 +11,8 @@ import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { realElectron, type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
-import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildParts, buildProgram } from '../support/program.ts';
 
 const program = await buildProgram();
 const programs = path.dirname(program.cliPath);
@@ -48,7 +49,7 @@ async function computerWith(options: StandInOptions = {}) {
     });
   const drydock = async (line: string, ...more: readonly string[]) => (await run([...line.split(' '), ...more])).output;
   const up = async () => {
-    const cluster = await startCluster({ ...program, executable: code }, home, ['--data-dir', lab, '--nodes', '1']);
+    const cluster = await spawnLab({ ...program, executable: code }, home, ['--data-dir', lab, '--nodes', '1']);
     onTestFinished(async () => void (await cluster.stop()));
     return cluster;
   };

@@ -2,8 +2,9 @@ import { execFile, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { eventually } from '../control-plane/etcd/wire/served-etcd.ts';
+import { buildProgram } from '../support/program.ts';
 import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
 
 const outputOf = (program: string, args: readonly string[], env: object, input = '') =>
@@ -22,7 +23,7 @@ const outputOf = (program: string, args: readonly string[], env: object, input =
 async function startLab(count: number) {
   const [program, folder] = [await buildProgram(), newFolder()];
   const data = ['--data-dir', path.join(folder, 'lab')];
-  const cluster = await startCluster(program, folder, [...data, '--nodes', '1', '--control-planes', String(count)]);
+  const cluster = await spawnLab(program, folder, [...data, '--nodes', '1', '--control-planes', String(count)]);
   onTestFinished(async () => void (await Promise.all([cluster.stop(), program.remove()])));
   const env = JSON.parse(
     await outputOf(process.execPath, [program.cliPath, 'etcd-env', ...data, '--shell', 'json'], {}),

@@ -3,16 +3,17 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 
 // Backup and restore as the page "Operating etcd clusters for Kubernetes" and CKA exercises do them, on node-1.
 const folder = mkdtempSync(path.join(tmpdir(), 'drydock-node-etcd-'));
 const lab = path.join(folder, 'lab');
 let program: Program;
-let cluster: RunningCluster;
+let cluster: LabProcess;
 beforeAll(async () => {
   program = await buildProgram();
-  cluster = await startCluster(program, folder, ['--data-dir', lab, '--nodes', '2']);
+  cluster = await spawnLab(program, folder, ['--data-dir', lab, '--nodes', '2']);
 }, 300_000);
 afterAll(async () => {
   await cluster.stop();

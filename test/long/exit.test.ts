@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createLab } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
-import { buildParts } from '../tools/kubectl/cluster.ts';
+import { buildParts } from '../support/program.ts';
 
 /** Exits while the compiler's thread has work and the heap is over its limit. Plain Node.js 24 mostly hangs then. */
 const program = `setImmediate(() => {

@@ -12,7 +12,8 @@ import { grafanaObjects, labelled, password } from '../images/add-ons/grafana-ma
 import { manifest } from '../images/add-ons/manifests.ts';
 import { freePort } from '../images/prometheus/real-prometheus.ts';
 import { stack } from '../monitoring/lab.ts';
-import { buildParts, buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildParts, buildProgram } from '../support/program.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 const hostile = `"'></title></textarea><img src=x onerror=alert(1)>`;
@@ -53,7 +54,7 @@ beforeAll(async () => {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-grafana-'));
   const program = await buildProgram();
   await buildParts(['dashboard-site'], path.dirname(program.cliPath));
-  const cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')]);
+  const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')]);
   terminal = createTerminal(home, program.cliPath, cluster.kubeconfig);
   browser = await launchChromium();
   const port = await freePort();

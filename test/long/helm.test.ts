@@ -5,8 +5,9 @@ import { findProgram } from '../../src/editor/extension/terminal/find-program.ts
 import { playRepositories, repositoryScript, serveRepository } from '../tools/helm/commands/chart-server.ts';
 import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
 import { firstTurns, releasesIn, saveLine, starterObjects } from '../tools/helm/commands/stored.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { runCommand } from '../tools/kubectl/transcript.ts';
+import { buildProgram } from '../support/program.ts';
 
 // Uses Helm 4 from the PATH, and Helm 3 from the path in HELM3.
 const helm4 = await findProgram('helm', process.env['PATH'] ?? '');
@@ -19,7 +20,7 @@ afterAll(program.remove);
 /** A new lab, in which the helms take turns: each command of helm is run by the next one, as in Drydock's terminals. */
 async function openLab(...helms: readonly (string | undefined)[]) {
   const folder = copyCharts();
-  const cluster = await startCluster(program, folder, ['--memory', '--nodes', '1']);
+  const cluster = await spawnLab(program, folder, ['--memory', '--nodes', '1']);
   onTestFinished(async () => void (await cluster.stop()));
   const env = { HOME: folder, TZ: 'UTC', DRYDOCK_KUBECONFIG: cluster.kubeconfig, HELM_KUBECONTEXT: 'production' };
   let turn = 0;

@@ -8,7 +8,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
 import { createTerminal, type Terminal } from '../../scripts/lesson/terminal.ts';
 import { outsideAddresses } from '../../src/kubernetes/health/index.ts';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 const squatters = [80, 443].map((port) =>
@@ -19,7 +20,7 @@ const squatters = [80, 443].map((port) =>
 
 let home: string;
 let program: Program;
-let cluster: RunningCluster;
+let cluster: LabProcess;
 let terminal: Terminal;
 let browser: Browser;
 beforeAll(async () => {
@@ -27,7 +28,7 @@ beforeAll(async () => {
   cpSync(path.join(import.meta.dirname, 'testdata/ingress'), home, { recursive: true });
   cpSync(path.join(import.meta.dirname, '../examples/guestbook.yaml'), path.join(home, 'guestbook.yaml'));
   program = await buildProgram();
-  cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')]);
+  cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')]);
   terminal = createTerminal(home, program.cliPath, cluster.kubeconfig);
   browser = await launchChromium();
 });

@@ -6,8 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
-import { buildParts, buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
-import { connectTo, podsPath } from './lab.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { connectTo, podsPath } from '../support/load-client.ts';
+import { buildParts, buildProgram, type Program } from '../support/program.ts';
 
 /** KILLS=20 npm run test:long kills-of-volumes */
 const kills = Number(process.env['KILLS'] ?? 4);
@@ -72,7 +73,7 @@ afterAll(async () => {
 it(`keeps what sh, Node.js, Redis and PostgreSQL have stored on claims, over ${kills} kills and a normal stop`, async () => {
   const stored = new Map<string, number>();
   for (let round = 0; round <= kills + 1; round++) {
-    const cluster = await startCluster(program, folder, ['--data-dir', path.join(folder, 'data'), '--nodes', '2']);
+    const cluster = await spawnLab(program, folder, ['--data-dir', path.join(folder, 'data'), '--nodes', '2']);
     const client = await connectTo(cluster.kubeconfig);
     try {
       if (round === 0) await createCounters(cluster.kubeconfig);
@@ -100,7 +101,7 @@ it(`keeps what sh, Node.js, Redis and PostgreSQL have stored on claims, over ${k
 
 it('warns on the claim whose journal is damaged', async () => {
   const data = path.join(folder, 'damaged');
-  const start = () => startCluster(program, folder, ['--data-dir', data, '--nodes', '1']);
+  const start = () => spawnLab(program, folder, ['--data-dir', data, '--nodes', '1']);
   const journals = async () =>
     (await readdir(data, { recursive: true })).filter((name) => /claim-\w+\.journal$/.test(name));
   const first = await start();

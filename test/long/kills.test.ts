@@ -3,8 +3,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ConfigMap } from '../../src/kubernetes/api/index.ts';
-import { buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
-import { configMaps, connectTo } from './lab.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { configMaps, connectTo } from '../support/load-client.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 
 /** KILLS=20 npm run test:long kills */
 const kills = Number(process.env['KILLS'] ?? 200);
@@ -38,7 +39,7 @@ it.each([1, 3])(`keeps every acknowledged write over ${kills} kills, with %i of 
   let turn = 0;
   let acknowledgedWrites = 0;
   for (let round = 1; round <= kills; round++) {
-    const cluster = await startCluster(program, folder, flags);
+    const cluster = await spawnLab(program, folder, flags);
     const client = await connectTo(cluster.kubeconfig);
     const { items } = (await client.send('GET', configMaps)) as { items: readonly ConfigMap[] };
     const found = new Map(items.map(({ metadata, data }) => [metadata.name, Number(data?.['turn'])]));

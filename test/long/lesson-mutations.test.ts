@@ -4,7 +4,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { stepLabels, sweepSteps } from '../editor/lessons/mutation/sweep-lesson.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 
 const program = await buildProgram();
 afterAll(program.remove);

@@ -11,11 +11,11 @@ import { needsRealTime } from '../../scripts/lesson/runtimes.ts';
 import { packageVsix } from '../../scripts/package.ts';
 import { isReplayable } from '../../src/editor/extension/lab/lab-ids.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
-import { cleanUp, takeLesson } from '../browser/take-lesson.ts';
-import { startVsCode } from '../browser/walk.ts';
+import { cleanUp, takeLesson } from '../support/window/take-lesson.ts';
+import { startVsCode } from '../support/window/walk.ts';
 import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
+import { buildProgram } from '../support/program.ts';
 import { sampleOf } from './sample.ts';
 
 // SAMPLE=all plays every lesson in each way. The walk whole-course always plays all of them in VS Code.

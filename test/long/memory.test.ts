@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { comeAndGo, configMaps, type LongLab, mergePatch, startLab } from './lab.ts';
+import { comeAndGo, configMaps, mergePatch } from '../support/load-client.ts';
+import { type LongLab, startLab } from './lab.ts';
 
 interface Load {
   readonly deployments: number;

@@ -2,7 +2,8 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { comeAndGo, configMaps, connectTo, type LongLab, mergePatch, podsPath, startLab } from './lab.ts';
+import { comeAndGo, configMaps, connectTo, mergePatch, podsPath } from '../support/load-client.ts';
+import { type LongLab, startLab } from './lab.ts';
 
 /** MINUTES=4 npm run test:long mixed */
 const minutes = Number(process.env['MINUTES'] ?? 20);

@@ -20,8 +20,9 @@ import { sendManifest, targetIn } from '../../src/editor/extension/manifests/sen
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { builtInDashboards } from '../../src/editor/protocol/index.ts';
 import { dashboardOf } from '../editor/dashboard/small-prometheus.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { freePort } from '../images/prometheus/real-prometheus.ts';
+import { buildProgram } from '../support/program.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const folder = mkdtempSync(path.join(tmpdir(), 'monitoring-'));
@@ -31,7 +32,7 @@ let session: Awaited<ReturnType<typeof connectSession>>;
 
 beforeAll(async () => {
   const program = await buildProgram();
-  const cluster = await startCluster(program, folder);
+  const cluster = await spawnLab(program, folder);
   session = store.add(await connectSession(cluster.kubeconfig, 30_000, () => undefined));
   const files = [
     'media/monitoring/stack.yaml',

@@ -13,7 +13,7 @@ import { milestoneId, readSceneManifests } from '../../src/editor/lessons/index.
 import { MilestoneLab } from '../editor/lessons/mutation/milestone-lab.ts';
 import { type Mutant, mutantsOf } from '../editor/lessons/mutation/mutants.ts';
 import { sweep } from '../editor/lessons/mutation/sweep.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 
 const program = await buildProgram();
 afterAll(program.remove);

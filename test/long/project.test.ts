@@ -14,8 +14,9 @@ import { setCordon, trialLabel } from '../../src/editor/extension/project/trial-
 import { milestoneId } from '../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createHome, kubeconfigOf } from '../editor/extension/other-cluster/home.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
+import { buildProgram } from '../support/program.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
 const program = await buildProgram();
@@ -50,7 +51,7 @@ it('has manifests that Kubernetes’ own API server accepts with strict validati
 async function startProject() {
   const folder = mkdtempSync(path.join(tmpdir(), 'drydock-project-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  const cluster = await startCluster(program, folder);
+  const cluster = await spawnLab(program, folder);
   onTestFinished(async () => void (await cluster.stop()));
   const session = await connectSession(cluster.kubeconfig, 60_000, () => undefined);
   onTestFinished(() => session.dispose());

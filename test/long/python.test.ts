@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { filesMount } from '../nodes/containers/lab.ts';
 import { usePython } from '../images/python/python-lab.ts';
-import { buildParts } from '../tools/kubectl/cluster.ts';
+import { buildParts } from '../support/program.ts';
 
 const flaskApp = `cat > app.py <<'END'
 import time

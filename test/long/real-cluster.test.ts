@@ -4,10 +4,10 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { apply, open } from '../editor/extension/other-cluster/any-server.ts';
 import { startLabServer } from '../editor/extension/other-cluster/lab-server.ts';
 import { describeAnyTarget } from '../editor/extension/real-cluster/any-target.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 import { addNode, hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
-vi.mock('vscode', () => import('../editor/extension/real-cluster/fake-vscode.ts'));
+vi.mock('vscode', () => import('../support/fake-vscode.ts'));
 
 const patient = { timeout: 60_000, interval: 1000 };
 

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { canPlay, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
-import { buildProgram, type Program } from '../tools/kubectl/cluster.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 
 // Recorded with docker 28.2, Compose 2.40 and skopeo from the PATH. UPDATE=1 records again; read the diff.
 const [docker, compose, skopeo] = await Promise.all(

@@ -6,9 +6,10 @@ import { messageOf } from '../../src/base/index.ts';
 import { openRemoteStore } from '../../src/control-plane/etcd/remote/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { describeStore, putNow } from '../control-plane/etcd/store-conformance.ts';
-import { buildProgram, type Program, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram, type Program } from '../support/program.ts';
 import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
-import { connectTo } from './lab.ts';
+import { connectTo } from '../support/load-client.ts';
 
 const patience = { timeout: 60_000, interval: 200 };
 
@@ -73,7 +74,7 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
     const up = async (etcd: RealEtcd, name: string, ...flags: string[]) => {
       const folder = path.join(etcd.folder, name);
       await mkdir(folder, { recursive: true });
-      const cluster = await startCluster(program, folder, ['--data-dir', folder, ...etcd.flags, ...flags]);
+      const cluster = await spawnLab(program, folder, ['--data-dir', folder, ...etcd.flags, ...flags]);
       const client = await connectTo(cluster.kubeconfig);
       const stop = async (signal: NodeJS.Signals = 'SIGTERM') => {
         client.close();

@@ -6,7 +6,7 @@ import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder } from '../../scripts/lesson/course.ts';
 import { recordLesson } from '../../scripts/lesson/output/record-lesson.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();

@@ -5,7 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import { releases } from '../releases/releases.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 
 const today = await buildProgram();
 afterAll(today.remove);

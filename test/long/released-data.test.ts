@@ -26,7 +26,7 @@ import { StoredLab } from '../releases/stored-lab.ts';
 import { beginLesson, begunLessons } from '../releases/teachers-pack.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 
 const isRecording = process.env['UPDATE'] === '1';
 const today = await buildProgram();

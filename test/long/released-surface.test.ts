@@ -6,13 +6,13 @@ import { expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import { recordedFile, releases } from '../releases/releases.ts';
 import { formatSurface, readSurface } from '../releases/surface.ts';
-import { startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 
 it.for(releases)('the recorded surface is that of %s', async (release, { skip, onTestFinished }) => {
   skip(!hasReleases, 'this clone lacks the released commits');
   const program = buildRelease(release);
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-surface-'));
-  const cluster = await startCluster(program, home);
+  const cluster = await spawnLab(program, home);
   onTestFinished(async () => {
     await cluster.stop();
     rmSync(home, { recursive: true, force: true });

@@ -5,7 +5,7 @@ import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { readReplayableLessons, replayInNewLab } from '../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { root } from '../../scripts/root.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 import { seed } from './sample.ts';
 
 // SEED draws the step and the button. LESSONS=pods,rbac chooses lessons.

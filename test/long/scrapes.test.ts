@@ -6,7 +6,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { freePort } from '../images/prometheus/real-prometheus.ts';
-import { type LongLab, mergePatch, startLab } from './lab.ts';
+import { mergePatch } from '../support/load-client.ts';
+import { type LongLab, startLab } from './lab.ts';
 
 const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', import.meta.url), 'utf8');
 const patience = { timeout: 90_000, interval: 1000 };

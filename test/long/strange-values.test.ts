@@ -4,7 +4,7 @@ import { startCluster } from '../../src/lab/cluster/index.ts';
 import { openMemoryStore, type Store } from '../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { deleteRaw, putRaw, sharedStore } from '../control-plane/apiserver/shared-store.ts';
-import { tokenSigner } from '../simulation/lab.ts';
+import { tokenSigner } from '../support/simulated-lab.ts';
 
 // An error that nobody catches would end the real process. Here it fails the run.
 

@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { type Exchange, typeKeys } from '../electron/type-keys.ts';
+import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram } from '../support/program.ts';
 
 const node = findWindowsNode();
 
@@ -15,7 +16,7 @@ describe.skipIf(node === undefined)('drydock shell on Windows (needs Wine and a 
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
   const workspace = path.join(folder, '김철수 kim');
   await mkdir(workspace);
-  const cluster = await startCluster(program, folder);
+  const cluster = await spawnLab(program, folder);
   afterAll(async () => {
     await cluster.stop();
     await Promise.all([program.remove(), rm(folder, { recursive: true, force: true, maxRetries: 3 })]);

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildParts } from '../tools/kubectl/cluster.ts';
+import { buildParts } from '../support/program.ts';
 import { type LongLab, startLab } from './lab.ts';
 
 const hasRealTools =

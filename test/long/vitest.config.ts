@@ -11,7 +11,7 @@ const lessons = {
   name: 'lessons',
   include: findTestFiles().filter((file) => file.startsWith('test/long/') && hasTag(file, 'isolated')),
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  setupFiles: ['test/compile-cache.ts', 'test/resolve-sources.ts'],
+  setupFiles: ['test/compile-cache.ts', 'test/resolve-sources.ts', 'test/support/setup.ts'],
   pool: 'forks',
 };
 
@@ -20,6 +20,7 @@ const long = {
   name: 'long',
   include: ['test/long/**/*.test.ts'],
   exclude: lessons.include,
+  setupFiles: ['test/support/setup.ts'],
   pool: 'threads',
 };
 
@@ -29,7 +30,7 @@ const slow = {
   name: 'slow',
   include: findTestFiles().filter((file) => isInLongSuite(file) && !file.startsWith('test/long/')),
   env: { ...common.env, DRYDOCK_DOWNLOADS: 'off' },
-  setupFiles: 'test/fixed-seed.ts',
+  setupFiles: ['test/fixed-seed.ts', 'test/support/setup.ts'],
   expect: { poll: { timeout: 40_000, interval: 20 } },
   pool: 'forks',
 };

@@ -5,7 +5,7 @@ import type { ClusterSpec } from '../../src/lab/cluster/index.ts';
 import { readText } from '../nodes/containers/lab.ts';
 import { testCertificates } from '../control-plane/apiserver/http/harness.ts';
 import { newTestCertificate } from '../control-plane/apiserver/http/outbound/tls-server.ts';
-import { startConformanceCluster } from '../conformance/cluster.ts';
+import { type LabState, startSimulatedLab } from '../support/simulated-lab.ts';
 import { openScriptShell } from '../control-plane/controllers/script-shell.ts';
 
 export const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', import.meta.url), 'utf8');
@@ -13,10 +13,7 @@ export const stack = readFileSync(new URL('../../media/monitoring/stack.yaml', i
 export type MonitoringLab = Awaited<ReturnType<typeof startMonitoringLab>>;
 
 /** A cluster of two nodes in virtual time, whose pods reach the API server, and can be called by it. */
-export async function startMonitoringLab(
-  more: Partial<ClusterSpec> = {},
-  stored?: Parameters<typeof startConformanceCluster>[3],
-) {
+export async function startMonitoringLab(more: Partial<ClusterSpec> = {}, stored?: LabState) {
   const { authority, server } = await testCertificates();
   const apiPort = 6443;
   const frontProxy = await newTestCertificate(['front-proxy-client']);
@@ -28,7 +25,7 @@ export async function startMonitoringLab(
     outbound: (dialer) => simulatedOutbound(() => fixture.world, dialer, frontProxy),
     ...more,
   };
-  const fixture = await startConformanceCluster(2, undefined, spec, stored);
+  const fixture = await startSimulatedLab(spec, stored);
   const { world, cluster } = fixture;
   const side = { identity: server };
   const listener = await world.sockets.listen(apiPort, (plain) => {

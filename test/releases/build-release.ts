@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../../scripts/root.ts';
-import type { Program } from '../tools/kubectl/cluster.ts';
+import type { Program } from '../support/program.ts';
 import { type Release, releases } from './releases.ts';
 
 /** False in a shallow clone, or without git. */

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
 import { canPlay, playDocker } from '../tools/docker/play-docker.ts';
+import { buildProgram } from '../support/program.ts';
 
 // What 0.3.0 showed for alpine:3.20.
 const inPod = 'alpine@sha256:65f95a450b67cf09ed94452dfc8da0c6fc500ab364685658d7def6e9b744a9ee';

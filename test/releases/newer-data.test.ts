@@ -5,7 +5,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { NewerLabError } from '../../src/editor/extension/lab/cluster-process.ts';
 import { openOrSalvageLab } from '../../src/editor/extension/lab/salvage-lab.ts';
 import { formatProgressFile, NewerLessonError, parseProgressFile, readLesson } from '../../src/editor/lessons/index.ts';
-import { buildParts, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildParts } from '../support/program.ts';
 
 const home = await mkdtemp(path.join(tmpdir(), 'drydock-newer-'));
 await buildParts(['cli', 'yaml', 're2js'], path.join(home, 'dist'));
@@ -33,7 +34,7 @@ describe('a data folder', { timeout: 60_000 }, () => {
   ])('with a later format in %s is refused and stays unchanged, with the flags %j', async (file, flags) => {
     const lab = await labWith(file, '3\n');
     const before = await changeTimes(lab);
-    await expect(startCluster(program, home, ['--data-dir', lab, ...flags])).rejects.toThrow(
+    await expect(spawnLab(program, home, ['--data-dir', lab, ...flags])).rejects.toThrow(
       new Error(
         "drydock up ended with 1: The cluster's data was made by a newer Drydock, nothing was changed. It has format 3, and this Drydock reads up to format 2. Update Drydock, or choose another folder with --data-dir\n",
       ),
@@ -55,10 +56,10 @@ describe('a data folder', { timeout: 60_000 }, () => {
 
   it('whose version is no number is damaged, and --salvage writes it anew', async () => {
     const lab = await labWith('format-version', '"\n');
-    await expect(startCluster(program, home, ['--data-dir', lab])).rejects.toThrow(
+    await expect(spawnLab(program, home, ['--data-dir', lab])).rejects.toThrow(
       "The cluster's data is damaged: the file format-version must hold a number.",
     );
-    await (await startCluster(program, home, ['--data-dir', lab, '--nodes=1', '--salvage'])).stop();
+    await (await spawnLab(program, home, ['--data-dir', lab, '--nodes=1', '--salvage'])).stop();
     expect(await readFile(path.join(lab, 'format-version'), 'utf8')).toBe('2\n');
   });
 });

@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { carryOver, parseProgress, parseProgressFile } from '../../src/editor/lessons/index.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 import { checkNodeConfig, checkObjects, checkPastAndBackup, checkPod, checkTools } from './check-lab.ts';
 import { hasNodeConfig, type Release, recordedFile, releasesSince } from './releases.ts';
 import { StoredLab } from './stored-lab.ts';

@@ -3,8 +3,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { type Program, type RunningCluster, sharedCacheFolder, startCluster } from '../tools/kubectl/cluster.ts';
-import { homeVariables } from '../portable.ts';
+import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
+import { homeVariables } from '../support/portable.ts';
+import { type Program, sharedCacheFolder } from '../support/program.ts';
 import { type Release, recordedFile } from './releases.ts';
 
 /** A folder with a lab's data in `lab`, on which any release can be started. It is deleted when the test ends. */
@@ -12,7 +13,7 @@ export class StoredLab {
   readonly home = mkdtempSync(path.join(tmpdir(), 'drydock-stored-'));
   /** Whose kubectl, docker, helm and etcdctl are used. */
   tools: Program;
-  private running: RunningCluster | undefined;
+  private running: LabProcess | undefined;
 
   constructor(tools: Program) {
     this.tools = tools;
@@ -34,10 +35,10 @@ export class StoredLab {
   }
 
   /** Stops the release that runs, and starts this one. */
-  async start(program: Program, dataFolder = this.file('lab'), emptyMachines = false): Promise<RunningCluster> {
+  async start(program: Program, dataFolder = this.file('lab'), emptyMachines = false): Promise<LabProcess> {
     await this.stop();
     const args = ['--data-dir', dataFolder, ...(emptyMachines ? ['--empty-machines'] : [])];
-    return (this.running = await startCluster(program, this.home, args));
+    return (this.running = await spawnLab(program, this.home, args));
   }
 
   async stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<void> {

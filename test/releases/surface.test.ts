@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { buildProgram, startCluster } from '../tools/kubectl/cluster.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { buildProgram } from '../support/program.ts';
 import { recordedFile, releases } from './releases.ts';
 import { lostSince, readSurface, type Surface } from './surface.ts';
 
@@ -11,7 +12,7 @@ let today: Surface;
 beforeAll(async () => {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-surface-'));
   const program = await buildProgram();
-  const cluster = await startCluster(program, home);
+  const cluster = await spawnLab(program, home);
   try {
     today = await readSurface(root, cluster.kubeconfig);
   } finally {

@@ -8,7 +8,7 @@ import { labIdOf } from '../../src/editor/extension/lab/lab-ids.ts';
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
 import { type Lesson, noProgress, startLessonSession } from '../../src/editor/lessons/index.ts';
 import { installSmallCourse, openLibrary } from '../editor/extension/open-library.ts';
-import { buildProgram } from '../tools/kubectl/cluster.ts';
+import { buildProgram } from '../support/program.ts';
 import { StoredLab } from './stored-lab.ts';
 import { begunLessons } from './teachers-pack.ts';
 

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { chooseWalks, findWalks, quickWalks } from '../../scripts/test-walks.ts';
 import longConfig from '../long/vitest.config.ts';
-import { readSourceFiles } from '../tidy/source-files.ts';
+import { readSourceFiles } from '../support/source-files.ts';
 
 const node = (...args: string[]) => spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
 const glob = (patterns: string[]) => globSync(patterns, { cwd: root }).map((file) => file.replaceAll(path.sep, '/'));

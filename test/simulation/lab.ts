@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { decodeText } from '../../src/base/index.ts';
-import type { TokenSigner } from '../../src/control-plane/apiserver/index.ts';
 import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
 import { type Cluster, startCluster } from '../../src/lab/cluster/index.ts';
 import { openDiskStore, type Store } from '../../src/control-plane/etcd/index.ts';
@@ -11,20 +10,12 @@ import {
   type SimulatedDisk,
   type SimulatedWorld,
 } from '../../src/platform/simulated/index.ts';
+import { tokenSigner } from '../support/simulated-lab.ts';
+import { passUntil } from '../support/pass-until.ts';
 import { Admin } from './admin.ts';
 import { FaultyNetwork } from './faulty-transport.ts';
 import { Observer } from './observer.ts';
 import { StoreModel } from './store-model.ts';
-
-/** Tokens that anybody could forge, and that are the same in every run. */
-export const tokenSigner: TokenSigner = {
-  issuer: 'https://kubernetes.default.svc.cluster.local',
-  sign: (claims) => `simulated.${btoa(JSON.stringify(claims))}`,
-  verify: (token) =>
-    token.startsWith('simulated.')
-      ? { done: true, claims: JSON.parse(atob(token.slice(10))) as Record<string, unknown> }
-      : undefined,
-};
 
 export interface LabOptions {
   readonly seed: number;
@@ -84,18 +75,8 @@ export class Lab {
   }
 
   /** Lets time pass until the promise settles. */
-  async passUntil<T>(promise: Promise<T>, limitMs = 60_000): Promise<T> {
-    let isSettled = false;
-    promise.then(
-      () => {
-        isSettled = true;
-      },
-      () => {
-        isSettled = true;
-      },
-    );
-    await this.world.clock.advanceUntil(() => isSettled, limitMs);
-    return promise;
+  passUntil<T>(promise: Promise<T>, limitMs?: number): Promise<T> {
+    return passUntil(this.world.clock, promise, limitMs);
   }
 
   /** Time passes until the condition holds; throws once it should have. */

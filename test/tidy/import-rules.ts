@@ -1,4 +1,4 @@
-import type { SourceFile } from './source-files.ts';
+import type { SourceFile } from '../support/source-files.ts';
 
 const ground = ['base', 'platform', 'formats', 'kubernetes'];
 

@@ -11,8 +11,8 @@ import {
   serverKeySuffix,
 } from '../../src/base/index.ts';
 import { korean } from '../../src/base/korean.ts';
-import { messageKeys, undeclaredHints } from './message-keys.ts';
-import { readSourceFiles } from './source-files.ts';
+import { messageKeys, undeclaredHints } from '../support/message-keys.ts';
+import { readSourceFiles } from '../support/source-files.ts';
 
 /** Where our own words stay English. docs/terminal.md says so. */
 const englishPaths: Readonly<Record<string, RegExp>> = {

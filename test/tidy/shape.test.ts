@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readSourceFiles, type SourceFile, type SourceImport } from './source-files.ts';
+import { readSourceFiles, type SourceFile, type SourceImport } from '../support/source-files.ts';
 
 /** Wholes whose parts point back to them. Only imports of their types may close a circle. */
 const wholes = [

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
 import { sourceFolders, wrongImports } from './import-rules.ts';
-import { readSourceFiles, type SourceFile } from './source-files.ts';
+import { readSourceFiles, type SourceFile } from '../support/source-files.ts';
 
 /** Folders that may use Node's own modules. */
 const mayUseNode = [

@@ -17,7 +17,7 @@ import { createNodeMachine } from '../../src/tools/shared/index.ts';
 import { findProxy } from '../../src/platform/real/outbound/index.ts';
 import { base64, createHome } from '../editor/extension/other-cluster/home.ts';
 import { createFakeMachine } from './kubectl/fake-machine.ts';
-import './kubectl/run-here.ts';
+import '../support/run-here.ts';
 
 const world = createRealWorld('/nonexistent');
 const authority = await createAuthority('test', world);

@@ -2,7 +2,7 @@ import { mkdtemp } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { quantityMilliValue } from '../../../src/kubernetes/api/index.ts';
-import { connectTo, type LoadClient } from '../../../test/long/lab.ts';
+import { connectTo, type LoadClient } from '../../../test/support/load-client.ts';
 import { buildProgram } from '../built-cluster.ts';
 import { createLab } from '../control-plane/lab.ts';
 import { costRow, middleOf, type Row, rateRow } from '../row.ts';

@@ -1,5 +1,5 @@
 import { get } from 'node:http';
-import { configMaps, type LoadClient, mergePatch, podsPath } from '../../../test/long/lab.ts';
+import { configMaps, type LoadClient, mergePatch, podsPath } from '../../../test/support/load-client.ts';
 import { untilAccepted } from '../control-plane/contender.ts';
 
 /** A script that floods its container's log. */

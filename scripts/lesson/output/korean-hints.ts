@@ -1,7 +1,7 @@
 import { createServerTranslator, isServerKey, serverKeySuffix } from '../../../src/base/index.ts';
 import { korean } from '../../../src/base/korean.ts';
-import { messageKeys } from '../../../test/tidy/message-keys.ts';
-import { readSourceFiles } from '../../../test/tidy/source-files.ts';
+import { messageKeys } from '../../../test/support/message-keys.ts';
+import { readSourceFiles } from '../../../test/support/source-files.ts';
 
 const translateServerTexts = createServerTranslator(korean);
 let translateToolMessage: ((line: string) => string) | undefined;

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import type { RenderRequest } from '../../../src/kubernetes/api/index.ts';
 import { answer } from '../../../src/tools/repo-server/answer.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../tools/kubectl/transcript.ts';
 import { createRepository } from '../../tools/repo-server/repository.ts';
 import { openScriptShell } from './script-shell.ts';
@@ -28,7 +28,7 @@ for (const name of readdirSync(folder))
         return { value: await answered, dispose: () => void waiting.delete(onChange) };
       },
     };
-    const cluster = await startConformanceCluster(1, undefined, { repoServer });
+    const cluster = await startSimulatedLab({ nodes: 1, repoServer });
     const shell = await openScriptShell(cluster);
     const run = async (command: string): Promise<string> => {
       const [first = '', ...lines] = command.split('\n');

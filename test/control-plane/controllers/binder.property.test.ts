@@ -1,7 +1,8 @@
 // @module-tag cpu-bound
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Loose, startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
+import type { Loose } from '../../support/resource.ts';
 
 const shape = fc.record({
   size: fc.integer({ min: 1, max: 4 }),
@@ -22,7 +23,7 @@ const fits = ({ spec: has }: Loose, { spec: wants }: Loose) =>
 it('binds one claim to one fitting volume, never again to another, and leaves no pair that fits', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
-      const cluster = await startConformanceCluster(1);
+      const cluster = await startSimulatedLab({ nodes: 1 });
       const [volumes, claims] = [
         cluster.resource('v1', 'persistentvolumes'),
         cluster.resource('v1', 'persistentvolumeclaims', 'default'),

@@ -1,10 +1,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { type ConformanceCluster, startConformanceCluster } from '../../conformance/cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../../support/simulated-lab.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let namespace: string;
 beforeEach(async () => {
-  cluster = await startConformanceCluster(1);
+  cluster = await startSimulatedLab({ nodes: 1 });
   namespace = await cluster.namespace();
 });
 afterEach(() => cluster.stop());

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from './script-shell.ts';
 
 const label = 'kubectl label namespace kube-system lab.drydock.dev/gateway-api';
@@ -19,7 +19,7 @@ spec: {policyName: closed, validationActions: [Deny]}
 EOF`;
 
 it('is named by kubectl, and makes the class beside a policy that denies its definitions', async () => {
-  const cluster = await startConformanceCluster(1);
+  const cluster = await startSimulatedLab({ nodes: 1 });
   const { run, close } = await openScriptShell(cluster);
   expect(await run('kubectl get gatewayclass')).toMatch(`${label}=on`);
   await run(`${label}=on\nsleep 5s\n${label}-`);

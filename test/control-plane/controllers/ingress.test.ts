@@ -2,10 +2,10 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { encodeBase64, encodeText } from '../../../src/base/index.ts';
 import { outsideAddresses } from '../../../src/kubernetes/health/index.ts';
-import { type ConformanceCluster, startConformanceCluster } from '../../conformance/cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell, type ScriptShell } from './script-shell.ts';
 
-let cluster: ConformanceCluster;
+let cluster: SimulatedLab;
 let shell: ScriptShell;
 
 /** Answers with its name and with what it was told. */
@@ -16,7 +16,7 @@ const server = (name: string) => `server {
 }`;
 
 beforeEach(async () => {
-  cluster = await startConformanceCluster(1);
+  cluster = await startSimulatedLab({ nodes: 1 });
   shell = await openScriptShell(cluster);
   for (const name of ['a', 'b']) await runApp(name, name === 'a' ? 2 : 1);
   await shell.run('kubectl run client --image=curlimages/curl --command -- sleep infinity');

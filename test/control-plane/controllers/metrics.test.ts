@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from './script-shell.ts';
 
 it('the scheduler and the controllers count their work, and both hold their Lease', async () => {
-  const cluster = await startConformanceCluster(3);
+  const cluster = await startSimulatedLab({ nodes: 3 });
   const shell = await openScriptShell(cluster);
   await shell.run(`kubectl create job once --image=busybox -- true
 kubectl run large --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'
@@ -59,7 +59,7 @@ sleep 10s`);
 });
 
 it('the metrics follow a failing Job, an ephemeral volume and a node that dies', async () => {
-  const cluster = await startConformanceCluster(3);
+  const cluster = await startSimulatedLab({ nodes: 3 });
   const shell = await openScriptShell(cluster);
   await shell.run(`kubectl create -f - <<EOF
 {apiVersion: batch/v1, kind: Job, metadata: {name: fails}, spec: {backoffLimit: 1, ttlSecondsAfterFinished: 5, template: {spec: {restartPolicy: Never, containers: [{name: c, image: busybox, command: ['false']}]}}}}
@@ -119,7 +119,7 @@ sleep 400s`);
 });
 
 it('a zone has a counter of evictions only while it has nodes', async () => {
-  const cluster = await startConformanceCluster(3);
+  const cluster = await startSimulatedLab({ nodes: 3 });
   const shell = await openScriptShell(cluster);
   await shell.run(`sleep 10s
 kubectl label node node-2 --overwrite topology.kubernetes.io/zone=zone-x

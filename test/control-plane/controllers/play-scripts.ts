@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { ClusterSpec } from '../../../src/lab/cluster/index.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../tools/kubectl/transcript.ts';
 import { openScriptShell } from './script-shell.ts';
 
@@ -14,7 +14,7 @@ export function playScripts(folder: URL, spec: Partial<ClusterSpec> = {}): void 
     it(name, async () => {
       const script = read(name);
       const { comment, exchanges } = parseTranscript(script);
-      const cluster = await startConformanceCluster(3, undefined, spec);
+      const cluster = await startSimulatedLab({ nodes: 3, ...spec });
       const shell = await openScriptShell(cluster, manifests);
       const played: Exchange[] = [];
       try {

@@ -9,8 +9,9 @@ import { version } from '../../../src/lab/cluster/version.ts';
 import { createHttpClient } from '../../../src/tools/shared/node/http-client.ts';
 import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
 import { testCertificates } from '../apiserver/http/harness.ts';
-import { admin, type ConformanceCluster, type Loose } from '../../conformance/cluster.ts';
+import { admin, type SimulatedLab } from '../../support/simulated-lab.ts';
 import { createFakeMachine } from '../../tools/kubectl/fake-machine.ts';
+import type { Loose } from '../../support/resource.ts';
 
 /** Runs the commands of golden scripts. docs/testing.md lists them. */
 export interface ScriptShell {
@@ -29,7 +30,7 @@ const kubeconfig = JSON.stringify({
 
 /** Our kubectl reaches the cluster over HTTP in memory, so that the seed still decides everything. So do the other programs. */
 export async function openScriptShell(
-  fixture: ConformanceCluster,
+  fixture: SimulatedLab,
   files: Readonly<Record<string, string>> = {},
   programs: Readonly<Record<string, typeof runKubectl>> = {},
 ): Promise<ScriptShell> {
@@ -144,7 +145,7 @@ export async function openScriptShell(
 }
 
 /** Collects each new or repeated event with the time at which it was written. */
-function followEvents({ apiServer, world }: ConformanceCluster) {
+function followEvents({ apiServer, world }: SimulatedLab) {
   const startMs = world.clock.nowMs();
   const seen: { readonly event: Loose; readonly atMs: number }[] = [];
   const watch = apiServer.watch(
@@ -175,7 +176,7 @@ function followEvents({ apiServer, world }: ConformanceCluster) {
 }
 
 /** Numbers the pods that have random names. Otherwise one more use of chance anywhere would change every script. */
-function numberPods({ apiServer }: ConformanceCluster) {
+function numberPods({ apiServer }: SimulatedLab) {
   const numbered = new Map<string, string>();
   const real = new Map<string, string>();
   const counts = new Map<string, number>();

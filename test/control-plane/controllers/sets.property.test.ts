@@ -4,8 +4,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { controllerOf, isPodReady, type Pod } from '../../../src/kubernetes/api/index.ts';
 import type { Transport } from '../../../src/kubernetes/client/index.ts';
-import { type ConformanceCluster, namesOf, startConformanceCluster, strategic } from '../../conformance/cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../../support/simulated-lab.ts';
 import { daemonSet, workload } from '../../conformance/objects.ts';
+import { namesOf, strategic } from '../../support/resource.ts';
 
 const numRuns = Number(process.env['RUNS'] ?? 6);
 const nodeCount = 4;
@@ -25,8 +26,8 @@ const troubles = fc.array(
 type ValueOf<T> = T extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Plays on a cluster whose controllers get their news late: that of pods at another time than the rest. */
-async function withLateNews(lags: ValueOf<typeof lagsMs>, play: (cluster: ConformanceCluster) => Promise<void>) {
-  let started: ConformanceCluster | undefined;
+async function withLateNews(lags: ValueOf<typeof lagsMs>, play: (cluster: SimulatedLab) => Promise<void>) {
+  let started: SimulatedLab | undefined;
   const late = (transport: Transport): Transport => ({
     request: (request) => transport.request(request),
     watch: (request, sink) =>
@@ -39,7 +40,8 @@ async function withLateNews(lags: ValueOf<typeof lagsMs>, play: (cluster: Confor
         },
       }),
   });
-  started = await startConformanceCluster(nodeCount, undefined, {
+  started = await startSimulatedLab({
+    nodes: nodeCount,
     overTransport: (transport, { name }) => (name === 'system:kube-controller-manager' ? late(transport) : transport),
   });
   try {
@@ -50,7 +52,7 @@ async function withLateNews(lags: ValueOf<typeof lagsMs>, play: (cluster: Confor
 }
 
 /** A set called `set` in the namespace default. */
-function setOn(cluster: ConformanceCluster, plural: string) {
+function setOn(cluster: SimulatedLab, plural: string) {
   const sets = cluster.resource('apps/v1', plural, 'default');
   const pods = cluster.resource('v1', 'pods', 'default');
   const change = (spec: object) => sets.patch('set', { spec }, strategic);
@@ -167,7 +169,7 @@ describe('with random rollouts, scalings and failures, and caches that are behin
 it.each(['OrderedReady', 'Parallel'])(
   'a StatefulSet of a million pods stops when the nodes are full: %s',
   async (policy) => {
-    const cluster = await startConformanceCluster(1);
+    const cluster = await startSimulatedLab({ nodes: 1 });
     const large = { container: { resources: { requests: { cpu: '1' } } } };
     const { sets, members } = setOn(cluster, 'statefulsets');
     await sets.create(workload('StatefulSet', 'set', 1_000_000, { podManagementPolicy: policy }, large));

@@ -1,7 +1,7 @@
 /** As much of `vscode` as the library of lessons needs. */
-import { workspace as base } from './real-cluster/fake-vscode.ts';
+import { workspace as base } from '../../support/fake-vscode.ts';
 
-export { l10n, Uri } from './real-cluster/fake-vscode.ts';
+export { l10n, Uri } from '../../support/fake-vscode.ts';
 
 const listen = () => ({ dispose: () => undefined });
 

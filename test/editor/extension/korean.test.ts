@@ -3,8 +3,8 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 import { isServerKey } from '../../../src/base/index.ts';
-import { messageKeys } from '../../tidy/message-keys.ts';
-import { readSourceFiles } from '../../tidy/source-files.ts';
+import { messageKeys } from '../../support/message-keys.ts';
+import { readSourceFiles } from '../../support/source-files.ts';
 
 /**
  * Words that stay English in Korean texts: names of products and programs, what kubectl and manifests call things, and

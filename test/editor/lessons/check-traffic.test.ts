@@ -6,7 +6,7 @@ import { shellOptionsOf } from '../../../scripts/lesson/play-lesson.ts';
 import { createLessonReach, runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { PlayerTerminals } from '../../../src/editor/extension/replay/player-terminals.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 const program = await buildProgram();

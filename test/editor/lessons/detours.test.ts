@@ -9,7 +9,7 @@ import { etcdRequestMark } from '../../../src/base/index.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
 import { act, answerStep, type Desk, solveStep, waitForStep } from '../../../src/editor/extension/replay/player.ts';
 import { needsInquiry } from '../../../src/editor/lessons/poll-checks.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonsFolder } from '../../../scripts/lesson/course.ts';
 import { createOrdinaryUser } from '../../ordinary-user.ts';
-import { programParts } from '../../tools/kubectl/cluster.ts';
+import { programParts } from '../../support/program.ts';
 
 // gitops edits and commits files; Git's objects are read-only.
 it.for(['gitops'])(

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 const [nodePath = '', lesson = ''] = process.argv.slice(2);
 // Root gives up its rights only after the imports, because the user may not be allowed to read the checkout.

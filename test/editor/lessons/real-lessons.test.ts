@@ -4,7 +4,7 @@ import { afterAll, it, vi } from 'vitest';
 import { usualLessonIds } from '../../../scripts/lesson/course.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { needsRealTime } from '../../../scripts/lesson/runtimes.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 const program = await buildProgram();

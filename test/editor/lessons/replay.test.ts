@@ -12,8 +12,8 @@ import { root } from '../../../scripts/root.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
 import { portsOf } from '../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { isWindows } from '../../portable.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { isWindows } from '../../support/portable.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();

@@ -12,13 +12,14 @@ import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension
 import { createLessonReach } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-scene.ts';
 import { type LessonProgress, noProgress, parseLesson, startLessonSession } from '../../../src/editor/lessons/index.ts';
-import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram } from '../../support/program.ts';
 
 const timeout = 90_000;
 vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-converts-'));
 const program = await buildProgram();
-const running = await startCluster(program, home);
+const running = await spawnLab(program, home);
 const cluster = await connectSession(running.kubeconfig, timeout, () => undefined);
 afterAll(async () => {
   cluster.dispose();

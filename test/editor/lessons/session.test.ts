@@ -13,12 +13,13 @@ import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-
 import { SceneError } from '../../../src/editor/extension/lessons/scene-error.ts';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
-import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram } from '../../support/program.ts';
 
 const timeout = 90_000;
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-lessons-'));
 const program = await buildProgram();
-const running = await startCluster(program, home);
+const running = await spawnLab(program, home);
 const cluster = await connectSession(running.kubeconfig, timeout, () => undefined);
 afterAll(async () => {
   cluster.dispose();

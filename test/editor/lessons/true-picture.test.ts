@@ -7,7 +7,7 @@ import { expectTruePicture } from '../../../scripts/lesson/true-picture.ts';
 import { messageOf } from '../../../src/base/index.ts';
 import { type LessonStep, noProgress } from '../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 const program = await buildProgram();

@@ -15,7 +15,7 @@ import { supplyEarlierWork } from '../../../src/editor/extension/project/supply.
 import { startFirstApp } from '../../../src/editor/extension/welcome/first-app.ts';
 import type { Lesson } from '../../../src/editor/lessons/index.ts';
 import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();

@@ -8,7 +8,7 @@ import { readLessons } from '../../../scripts/lesson/course.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { needsRealTime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();

@@ -12,7 +12,7 @@ import {
 } from '../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { admin } from '../../conformance/cluster.ts';
+import { admin } from '../../support/simulated-lab.ts';
 import { type NodeLab, startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 
 const minuteMs = 60_000;

@@ -11,7 +11,7 @@ import {
   type Recipe,
   seedCount,
 } from '../../../src/editor/practice/index.ts';
-import { buildProgram } from '../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../support/program.ts';
 
 /** Makes exercises, and plays each in a new lab. */
 export interface PracticeLab {

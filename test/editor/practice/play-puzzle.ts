@@ -1,7 +1,7 @@
 import { draftPuzzle, placeFaults, type PuzzleRecipe, symptomOf } from '../../../src/editor/practice/puzzle.ts';
 import { toExercise } from '../../../src/editor/practice/exercise.ts';
 import type { PracticeLab } from './lab.ts';
-import { expectNoProblem, expectReason } from './ask-why.ts';
+import { expectNoProblem, expectReason } from '../../support/ask-why.ts';
 
 /** A healthy app answers within this time, so a broken one has to stay silent longer. */
 const silenceMs = 6000;

@@ -1,5 +1,5 @@
 import { restoreNodes } from '../../../src/editor/extension/lessons/lesson-nodes.ts';
-import { expectReason } from './ask-why.ts';
+import { expectReason } from '../../support/ask-why.ts';
 import type { Task } from '../../../src/editor/practice/index.ts';
 import type { PracticeLab } from './lab.ts';
 

@@ -7,10 +7,10 @@ import {
 } from '../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../src/kubernetes/client/index.ts';
 import { askForPacket } from '../../../src/editor/extension/graph/graph-packet.ts';
-import { type SmallCluster, startSmallCluster } from './small-cluster.ts';
+import { type SimulatedLab, bootSimulatedLab } from '../../support/simulated-lab.ts';
 
 /** Pods on three nodes, a Service, and a policy that lets only `customer` in. */
-export interface PacketScene extends SmallCluster {
+export interface PacketScene extends SimulatedLab {
   readonly client: Client;
   ask(spec: PacketTrace['spec']): Promise<PacketTrace>;
 }
@@ -32,7 +32,7 @@ const manifests = [
 
 /** Starts the scene in virtual time. */
 export async function startPacketScene(): Promise<PacketScene> {
-  const small = await startSmallCluster();
+  const small = await bootSimulatedLab({ nodes: 3 });
   const client = createClient({ ...small.cluster.adminTransport, request: (request) => small.send(request) });
   await small.world.clock.advance(2000);
   for (const text of manifests) {

@@ -1,13 +1,13 @@
 import { ReplayFeed } from '../../../src/editor/extension/graph/graph-replay.ts';
 import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
 import type { Disposable } from '../../../src/base/index.ts';
-import type { SmallCluster } from './small-cluster.ts';
+import type { SimulatedLab } from '../../support/simulated-lab.ts';
 
 const viewer = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 /** Feeds the view *Inside* from a cluster, as the extension does. */
 export function recordReplays(
-  { world, cluster }: SmallCluster,
+  { world, cluster }: SimulatedLab,
   post: (message: GraphReplay) => void,
   revision?: string,
   sinceMs = 0,

@@ -4,8 +4,9 @@ import { inEnglish, say } from '../../../src/base/index.ts';
 import { phaseAt, type Replay } from '../../../src/editor/graph/index.ts';
 import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
 import type { ApiRequest } from '../../../src/kubernetes/client/index.ts';
+import { bootSimulatedLab } from '../../support/simulated-lab.ts';
 import { recordReplays } from './record-replay.ts';
-import { deployments, startSmallCluster, webDeployment } from './small-cluster.ts';
+import { deployments, webDeployment } from './web-deployment.ts';
 
 const core = { group: '', version: 'v1', namespace: 'default' } as const;
 const createWeb = (replicas: number, image?: string): ApiRequest => ({
@@ -30,7 +31,7 @@ const createService: ApiRequest = {
 
 /** A cluster with the view open. `run` sends requests at once, lets a minute pass, and returns the latest replay. */
 async function openView() {
-  const lab = await startSmallCluster();
+  const lab = await bootSimulatedLab({ nodes: 3 });
   await lab.world.clock.advance(10_000);
   const messages: GraphReplay[] = [];
   recordReplays(lab, (message) => messages.push(message));

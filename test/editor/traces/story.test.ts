@@ -3,7 +3,8 @@ import type { Message } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import type { ApiRequest } from '../../../src/kubernetes/client/index.ts';
 import { gatherRecords, tellStory, type Story } from '../../../src/editor/traces/index.ts';
-import { deployments, type SmallCluster, startSmallCluster, webDeployment } from './small-cluster.ts';
+import { type SimulatedLab, bootSimulatedLab } from '../../support/simulated-lab.ts';
+import { deployments, webDeployment } from './web-deployment.ts';
 
 const textOf = ({ text, values = [] }: Message) =>
   text
@@ -12,7 +13,7 @@ const textOf = ({ text, values = [] }: Message) =>
     .replace(/web-[0-9a-z-]+/, 'web-X');
 
 /** Sends a write, lets a minute pass, and tells its story. */
-async function storyOf({ world, send }: SmallCluster, request: ApiRequest): Promise<Story> {
+async function storyOf({ world, send }: SimulatedLab, request: ApiRequest): Promise<Story> {
   const { metadata } = await send<KubernetesObject>(request);
   await world.clock.advance(60_000);
   const records = await gatherRecords({ request: send }, metadata.resourceVersion ?? '');
@@ -26,7 +27,7 @@ const outside = ({ stops }: Story) =>
 
 describe('the story of a request', () => {
   it('is the same after a thousand other requests', async () => {
-    const { world, send } = await startSmallCluster();
+    const { world, send } = await bootSimulatedLab({ nodes: 3 });
     const { metadata } = await send({ verb: 'create', ...deployments, body: webDeployment(1) });
     const tell = async () => {
       const records = await gatherRecords({ request: send }, metadata.resourceVersion ?? '');
@@ -39,7 +40,7 @@ describe('the story of a request', () => {
   });
 
   it('leads from kubectl create deployment to a pod that gets requests', async () => {
-    const cluster = await startSmallCluster();
+    const cluster = await bootSimulatedLab({ nodes: 3 });
     const service = {
       metadata: { name: 'web' },
       spec: { selector: { app: 'web' }, ports: [{ port: 80 }] },
@@ -82,7 +83,7 @@ describe('the story of a request', () => {
   });
 
   it('shows what a new image changed, and which pods came of it', async () => {
-    const cluster = await startSmallCluster();
+    const cluster = await bootSimulatedLab({ nodes: 3 });
     await cluster.send({ verb: 'create', ...deployments, body: webDeployment(2) });
     await cluster.world.clock.advance(10_000);
     const story = await storyOf(cluster, {
@@ -105,7 +106,7 @@ describe('the story of a request', () => {
   });
 
   it('ends where somebody changes the same object again', async () => {
-    const { world, send } = await startSmallCluster();
+    const { world, send } = await bootSimulatedLab({ nodes: 3 });
     const created = await send<KubernetesObject>({ verb: 'create', ...deployments, body: webDeployment(1) });
     await world.clock.advance(10_000);
     const body = { spec: { replicas: 3 } };
@@ -132,7 +133,7 @@ describe('the story of a request', () => {
       ['kubectl sends one object (-)', 'etcd stores it (pods)'],
     ],
   ] as const)('does not call a running pod newly ready after %j', async (change, stops) => {
-    const cluster = await startSmallCluster();
+    const cluster = await bootSimulatedLab({ nodes: 3 });
     await cluster.send({ verb: 'create', ...deployments, body: webDeployment(1) });
     await cluster.world.clock.advance(10_000);
     const pods = { group: '', version: 'v1', resource: 'pods', namespace: 'default' };
@@ -142,7 +143,7 @@ describe('the story of a request', () => {
   });
 
   it('ends with the deleted pods if there are too many', async () => {
-    const cluster = await startSmallCluster();
+    const cluster = await bootSimulatedLab({ nodes: 3 });
     await cluster.send({ verb: 'create', ...deployments, body: webDeployment(3) });
     await cluster.world.clock.advance(10_000);
     const story = await storyOf(cluster, {

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buildParts } from '../../tools/kubectl/cluster.ts';
+import { buildParts } from '../../support/program.ts';
 
 /** The preload as the build makes it, and a folder for the files of Node.js programs. dispose() removes both. */
 export async function buildPreload(): Promise<{

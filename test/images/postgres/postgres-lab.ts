@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { copyPostgresFiles } from '../../../scripts/postgres-files.ts';
-import { buildParts } from '../../tools/kubectl/cluster.ts';
 import { containerConfig, createLab, filesMount } from '../../nodes/containers/lab.ts';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { buildParts } from '../../support/program.ts';
 
 /** Runs a PostgreSQL for the tests of one file. */
 export function usePostgres() {

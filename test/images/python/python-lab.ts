@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { copyPythonFiles } from '../../../scripts/python/python-files.ts';
 import { createPackages } from '../../../src/platform/real/index.ts';
-import { buildParts } from '../../tools/kubectl/cluster.ts';
 import { createLab } from '../../nodes/containers/lab.ts';
+import { buildParts } from '../../support/program.ts';
 
 /** A lab that runs Python, for the tests of one file. With an environment, its pip downloads as that says. */
 export function usePython(environment?: NodeJS.ProcessEnv) {

@@ -9,15 +9,16 @@ import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';
-import { reasonsIn } from '../../editor/practice/ask-why.ts';
+import { reasonsIn } from '../../support/ask-why.ts';
 import { freePort } from '../../tools/docker/play-docker.ts';
-import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
-import { runHere } from '../../tools/kubectl/run-here.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { runHere } from '../../support/run-here.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 });
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-docker-'));
 const program = await buildProgram();
-const startLab = () => startCluster(program, home, ['--data-dir', path.join(home, 'lab'), '--nodes', '1']);
+const startLab = () => spawnLab(program, home, ['--data-dir', path.join(home, 'lab'), '--nodes', '1']);
 let lab = await startLab();
 const env = {
   HOME: home,

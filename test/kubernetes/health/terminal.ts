@@ -16,7 +16,7 @@ import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
 import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
 import type { Machine } from '../../../src/tools/shared/index.ts';
 import { createNodeFiles } from '../../../src/tools/shared/node/files.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 import { readText, say, tell } from './clinic.ts';
 
@@ -58,12 +58,7 @@ export async function openTerminal(
   state = { world: createSimulatedWorld(1), store: openMemoryStore() },
 ): Promise<Terminal> {
   const { clock, disk } = state.world;
-  const fixture = await startConformanceCluster(
-    2,
-    undefined,
-    { systemPods: true, volumesDisk: subDisk(disk, 'volumes') },
-    state,
-  );
+  const fixture = await startSimulatedLab({ systemPods: true, volumesDisk: subDisk(disk, 'volumes') }, state);
   const { kubelets, adminTransport } = fixture.cluster;
   const ssh = async (machine: Machine, [node = '', ...words]: readonly string[]): Promise<number> => {
     const writer = { write: (bytes: Uint8Array) => machine.output.write(decodeText(bytes)), end() {}, abort() {} };

@@ -3,7 +3,8 @@ import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from '
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { buildParts, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildParts } from '../../support/program.ts';
 
 const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-busy-')));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -13,7 +14,7 @@ const busyLog = path.join(folder, 'busy.log');
 
 async function start(home: string, ...args: string[]) {
   const lab = path.join(home, 'lab');
-  const cluster = await startCluster(program, home, ['--data-dir', lab, ...args], {
+  const cluster = await spawnLab(program, home, ['--data-dir', lab, ...args], {
     DRYDOCK_DOWNLOADS: 'off',
     NODE_OPTIONS: `--require ${JSON.stringify(path.join(import.meta.dirname, 'busy-once.cjs'))}`,
     BUSY_FOLDER: home,

@@ -5,12 +5,13 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
-import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram } from '../../support/program.ts';
 
 it('a pod that writes to its claim while it stops is replaced, and the next one has the data', async () => {
   const program = await buildProgram();
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-claims-'));
-  const cluster = await startCluster(program, folder, ['--data-dir', path.join(folder, 'data')]);
+  const cluster = await spawnLab(program, folder, ['--data-dir', path.join(folder, 'data')]);
   const kubectl = async (...args: string[]) => {
     const line = [program.cliPath, 'kubectl', '--kubeconfig', cluster.kubeconfig, ...args];
     return (await promisify(execFile)(process.execPath, line, { timeout: 40_000 })).stdout;

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildParts } from '../../tools/kubectl/cluster.ts';
+import { buildParts } from '../../support/program.ts';
 
 /** Stands for the cluster: lets time pass a hundred times faster, and says when its bytecode is saved. */
 const cluster = `

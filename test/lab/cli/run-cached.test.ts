@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { runCached } from '../../../src/lab/cli/run-cached.ts';
-import { shownMode } from '../../portable.ts';
+import { shownMode } from '../../support/portable.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'drydock-cached-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createHttpsTransport, type HttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
-import { buildProgram, type RunningCluster, startCluster } from '../../tools/kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram } from '../../support/program.ts';
 
 const target = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
 const configMaps = 500;
@@ -12,9 +13,9 @@ const configMaps = 500;
 it('refuses a log with one flipped bit, and drydock up --salvage brings back all but one write', async () => {
   const program = await buildProgram();
   const folder = await mkdtemp(path.join(tmpdir(), 'drydock-salvage-'));
-  let last: RunningCluster | undefined;
+  let last: LabProcess | undefined;
   const start = async (...flags: string[]) => {
-    last = await startCluster(program, folder, ['--data-dir', folder, '--nodes', '1', ...flags]);
+    last = await spawnLab(program, folder, ['--data-dir', folder, '--nodes', '1', ...flags]);
     return last;
   };
   try {
@@ -59,7 +60,7 @@ it('refuses a log with one flipped bit, and drydock up --salvage brings back all
   }
 });
 
-async function connect({ kubeconfig }: RunningCluster): Promise<HttpsTransport> {
+async function connect({ kubeconfig }: LabProcess): Promise<HttpsTransport> {
   const transport = createHttpsTransport(parseCredentials(await readFile(kubeconfig, 'utf8')));
   onTestFinished(() => transport.dispose());
   return transport;

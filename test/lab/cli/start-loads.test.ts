@@ -6,7 +6,8 @@ import { createHttpsTransport } from '../../../src/editor/extension/connection/h
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { cronJobs, isPodReady, pods } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { buildParts, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildParts } from '../../support/program.ts';
 
 /** The first start parses all of it. To make room, add to scripts/split/not-at-start.ts. */
 const mainBytesMax = 2_000_000;
@@ -25,7 +26,7 @@ it.each([
 ])('starts a cluster and a pod of %s with only %j', { timeout: 60_000 }, async (image, files) => {
   const home = mkdtempSync(path.join(folder, 'home-'));
   const program = { cliPath: path.join(folder, 'cli.js'), remove: async () => undefined };
-  const cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')], {
+  const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')], {
     DRYDOCK_DOWNLOADS: 'off',
   });
   onTestFinished(async () => void (await cluster.stop()));
@@ -49,7 +50,7 @@ it.each([
 it('ends with one line if an update has removed a controller that it needs', { timeout: 60_000 }, async () => {
   const home = mkdtempSync(path.join(folder, 'home-'));
   for (const name of ['cli.js', 'drydock.js']) copyFileSync(path.join(folder, name), path.join(home, name));
-  const cluster = await startCluster({ cliPath: path.join(home, 'cli.js'), remove: async () => undefined }, home);
+  const cluster = await spawnLab({ cliPath: path.join(home, 'cli.js'), remove: async () => undefined }, home);
   onTestFinished(async () => void (await cluster.stop()));
   const transport = createHttpsTransport(parseCredentials(readFileSync(cluster.kubeconfig, 'utf8')));
   onTestFinished(() => transport.dispose());

@@ -12,9 +12,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { startHost } from '../../../src/lab/cluster/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
-import { type Program, buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
 import { anyKubectl, kubectlEnvironment, kubectlOutput } from '../../tools/kubectl/kubectl.ts';
-import { homeVariables, shownMode, tempVariables } from '../../portable.ts';
+import { homeVariables, shownMode, tempVariables } from '../../support/portable.ts';
+import { type Program, buildProgram } from '../../support/program.ts';
 
 const namespace = 'default';
 
@@ -66,7 +67,7 @@ describe('drydock up', () => {
   });
 
   it('with --untrusted, starts no Node.js program, and says why', async () => {
-    const cluster = await startCluster(program, await newHome(), ['--memory', '--nodes=1', '--untrusted']);
+    const cluster = await spawnLab(program, await newHome(), ['--memory', '--nodes=1', '--untrusted']);
     try {
       const core = coreOf(cluster.kubeconfig);
       const spec = { restartPolicy: 'Never', containers: [{ name: 'kubia', image: 'luksa/kubia' }] };
@@ -98,7 +99,7 @@ describe('drydock up', () => {
   });
 
   it('says in one JSON line where it is ready, and ends well on SIGTERM', async () => {
-    const cluster = await startCluster(program, await newHome());
+    const cluster = await spawnLab(program, await newHome());
     expect(cluster.readyLine).toEqual({
       ready: true,
       server: expect.stringMatching(/^https:\/\/127\.0\.0\.1:\d+$/) as string,
@@ -115,10 +116,10 @@ describe('drydock up', () => {
     await writeFile(path.join(home, '.kube', 'config'), 'mine');
     const kubeconfig = path.join(home, 'kubeconfig');
     await writeFile(kubeconfig, 'old', { mode: 0o644 });
-    const cluster = await startCluster(program, home);
+    const cluster = await spawnLab(program, home);
     expect(statSync(kubeconfig).mode & 0o777).toBe(shownMode(0o600));
     expect(await cluster.stop()).toBe(0);
-    expect(await (await startCluster(program, home)).stop()).toBe(0);
+    expect(await (await spawnLab(program, home)).stop()).toBe(0);
     const copies = readdirSync(home).filter((name) => name.startsWith('kubeconfig.before-drydock-'));
     expect(copies.map((name) => readFileSync(path.join(home, name), 'utf8'))).toEqual(['old']);
     expect(readdirSync(path.join(home, '.kube'))).toEqual(['config']);
@@ -129,7 +130,7 @@ describe('drydock up', () => {
     const home = await newHome();
     const kubeconfig = path.join(home, '.drydock', 'lab', 'kubeconfig');
     await mkdir(path.dirname(kubeconfig), { recursive: true });
-    const cluster = await startCluster(program, home, ['--memory', '--kubeconfig', kubeconfig]);
+    const cluster = await spawnLab(program, home, ['--memory', '--kubeconfig', kubeconfig]);
     const nodes = { code: 0, stdout: 'node/node-1\nnode/node-2\nnode/node-3\n', stderr: '' };
     expect(await run(['kubectl', 'get', 'nodes', '-o', 'name'], home)).toEqual(nodes);
     expect(await run(['kubectl', 'get', 'nodes', '-o', 'name'], home)).toEqual(nodes); // from the cache
@@ -155,7 +156,7 @@ describe('drydock up', () => {
   });
 
   it.skipIf(process.platform === 'win32')('opens no debugger, whoever asks for it', async () => {
-    const cluster = await startCluster(program, await newHome(), ['--memory']);
+    const cluster = await spawnLab(program, await newHome(), ['--memory']);
     cluster.process.kill('SIGUSR1');
     await coreOf(cluster.kubeconfig).listNode();
     expect(await cluster.stop()).toBe(0);
@@ -164,7 +165,7 @@ describe('drydock up', () => {
 
   // Only Linux tells of a process's sockets without more tools.
   it.skipIf(!existsSync('/proc/self/net/tcp'))('listens on 127.0.0.1 and nowhere else', async () => {
-    const cluster = await startCluster(program, await newHome());
+    const cluster = await spawnLab(program, await newHome());
     const core = coreOf(cluster.kubeconfig);
     await core.createNamespacedService({
       namespace,
@@ -223,7 +224,7 @@ describe('drydock up', () => {
   it('refuses a data folder that is in use, in one line that names it', async () => {
     const home = await newHome();
     const dataFolder = path.join(home, 'data');
-    const cluster = await startCluster(program, home, ['--data-dir', dataFolder]);
+    const cluster = await spawnLab(program, home, ['--data-dir', dataFolder]);
     const { code, stdout, stderr } = await run(['up', '--data-dir', dataFolder], home);
     expect([code, stdout, stderr.trimEnd().split('\n').length]).toEqual([1, '', 1]);
     expect(stderr).toContain(dataFolder);
@@ -270,7 +271,7 @@ fs.rmSync = (file, options) => {
 };
 require(${JSON.stringify(program.cliPath)});`,
     );
-    const cluster = await startCluster({ ...program, cliPath: refusing }, home);
+    const cluster = await spawnLab({ ...program, cliPath: refusing }, home);
     expect([stuck, ofOtherContainer].map(existsSync)).toEqual([true, true]);
     expect(await cluster.stop()).toBe(0);
   });
@@ -278,7 +279,7 @@ require(${JSON.stringify(program.cliPath)});`,
   it('still has everything that it acknowledged before kill -9, at the same address', async () => {
     const home = await newHome();
     const args = ['--data-dir', path.join(home, 'data')];
-    const first = await startCluster(program, home, args);
+    const first = await spawnLab(program, home, args);
     const binary = await anyKubectl(home);
     const env = kubectlEnvironment(binary, home, first.kubeconfig);
     const kubectl = (line: string) => kubectlOutput(binary, line.split(' '), { cwd: home, env });
@@ -306,7 +307,7 @@ require(${JSON.stringify(program.cliPath)});`,
     expect(await exit).toBe(null);
     await Promise.all(writers);
 
-    const second = await startCluster(program, home, args);
+    const second = await spawnLab(program, home, args);
     expect(second.server).toBe(first.server);
     const again = coreOf(second.kubeconfig);
     const names = new Set(
@@ -321,7 +322,7 @@ require(${JSON.stringify(program.cliPath)});`,
     );
     expect(await second.stop()).toBe(0);
 
-    const third = await startCluster(program, home, args);
+    const third = await spawnLab(program, home, args);
     expect((await coreOf(third.kubeconfig).listNamespacedConfigMap({ namespace })).items).toHaveLength(names.size);
     expect(await third.stop()).toBe(0);
   }, 60_000);

@@ -2,9 +2,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram, type Program, type RunningCluster } from '../../tools/kubectl/cluster.ts';
+import type { LabProcess } from '../../support/spawned-lab.ts';
 import { kubectlEnvironment, ourKubectl } from '../../tools/kubectl/kubectl.ts';
 import { runCommand } from '../../tools/kubectl/transcript.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 import { findWindowsNode, startOnWindows } from './windows-host.ts';
 
 /** Prints what differs between Windows and Linux, through CommonJS and ES modules. */
@@ -32,7 +33,7 @@ const node = findWindowsNode();
 describe.skipIf(node === undefined)('drydock up as a Windows process', () => {
   let program: Program;
   let folder: string;
-  const started: RunningCluster[] = [];
+  const started: LabProcess[] = [];
   const start = async (args: readonly string[]) => {
     const cluster = await startOnWindows(node as string, program, folder, args);
     started.push(cluster);

@@ -5,7 +5,7 @@ import { decodeText, encodeText } from '../../../src/base/index.ts';
 import type { Outbound } from '../../../src/control-plane/apiserver/index.ts';
 import { allKeys, openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { createSeededRandom, createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 import { type Damage, deletions, policy, quota, randomDamage, redirectedApi, webhook } from './cluster-damage.ts';
 
@@ -31,7 +31,7 @@ async function openLab() {
   // The clock stands still until the API answers, so a start that waits for a webhook never ends.
   const start = async () => {
     const spec = { systemPods: true, log: (line: string) => log.push(line) };
-    const fixture = await startConformanceCluster(2, outbound, spec, { world, store });
+    const fixture = await startSimulatedLab({ outbound: () => outbound, ...spec }, { world, store });
     expect(await Promise.race([fixture.cluster.ready, 'not ready'])).toBeUndefined();
     return { fixture, shell: await openScriptShell(fixture) };
   };

@@ -3,7 +3,8 @@ import type { Node, Pod } from '../../../src/kubernetes/api/index.ts';
 import type { Outbound } from '../../../src/control-plane/apiserver/index.ts';
 import { encodeText } from '../../../src/base/index.ts';
 import { mayBeDrained } from '../../../src/lab/controllers/autoscaler/scale-down.ts';
-import { refusal, startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
+import { refusal } from '../../support/resource.ts';
 
 const safe = (value: string) => ({ annotations: { 'cluster-autoscaler.kubernetes.io/safe-to-evict': value } });
 const requests = (resources: object) => ({ containers: [{ name: 'app', resources: { requests: resources } }] });
@@ -34,7 +35,7 @@ it("an APIService gives the autoscaler the metrics of the user's own server, but
       return { done: true, code: 200, headers: {}, body };
     },
   };
-  const lab = await startConformanceCluster(1, outbound);
+  const lab = await startSimulatedLab({ nodes: 1, outbound: () => outbound });
   const create = (apiVersion: string, plural: string, spec: object) =>
     lab.resource(apiVersion, plural, 'default').create({ metadata: { name: 'web' }, spec });
   const labels = { app: 'web' };

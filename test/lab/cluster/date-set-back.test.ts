@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 
 const hourMs = 3_600_000;
 
@@ -11,7 +11,7 @@ async function startAhead() {
   const date = { aheadMs: 9 * hourMs };
   const world = { ...right, clock: { ...right.clock, nowMs: () => right.clock.nowMs() + date.aheadMs } };
   const home = { world, store: openMemoryStore() };
-  const start = () => startConformanceCluster(1, undefined, { clockDisk: world.disk }, home);
+  const start = () => startSimulatedLab({ nodes: 1, clockDisk: world.disk }, home);
   let lab = await start();
   onTestFinished(() => lab.stop());
   const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox' }] } };

@@ -18,8 +18,9 @@ import { Writable } from 'node:stream';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { janeRequest } from '../../control-plane/controllers/certificate-requests.ts';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../../tools/kubectl/cluster.ts';
-import { homeVariables } from '../../portable.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
+import { homeVariables } from '../../support/portable.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 
 const namespace = 'default';
 const text = 'Your own programs run once you trust this folder';
@@ -27,13 +28,13 @@ const text = 'Your own programs run once you trust this folder';
 describe('A window whose folder is not trusted', () => {
   let program: Program;
   let home: string;
-  let cluster: RunningCluster | undefined;
+  let cluster: LabProcess | undefined;
   let admin: KubeConfig;
   let stranger: KubeConfig;
 
   const start = async () => {
     const data = path.join(home, 'lab');
-    cluster = await startCluster(program, home, ['--data-dir', data, '--nodes', '1']);
+    cluster = await spawnLab(program, home, ['--data-dir', data, '--nodes', '1']);
     admin = new KubeConfig();
     admin.loadFromFile(cluster.kubeconfig);
     const args = [program.cliPath, 'kubeconfig', '--folder', 'shop', '--data-dir', data];

@@ -8,13 +8,13 @@ import { applicationDefinition } from '../../../src/control-plane/controllers/ap
 import { defaultCorefile } from '../../../src/formats/index.ts';
 import { portabilityRules } from '../../../src/lab/cluster/portability-rules.ts';
 import { applications, builtinResources, labDriver } from '../../../src/kubernetes/api/index.ts';
-import { startConformanceCluster } from '../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell, type ScriptShell } from '../../control-plane/controllers/script-shell.ts';
 
-let cluster: Awaited<ReturnType<typeof startConformanceCluster>>;
+let cluster: Awaited<ReturnType<typeof startSimulatedLab>>;
 let shell: ScriptShell;
 beforeAll(async () => {
-  cluster = await startConformanceCluster(1);
+  cluster = await startSimulatedLab({ nodes: 1 });
   shell = await openScriptShell(cluster);
   await shell.run(`kubectl create -f - <<EOF\n${JSON.stringify(applicationDefinition)}\nEOF`);
   await shell.run('kubectl create namespace argocd');

@@ -8,14 +8,15 @@ import { decodeText, encodeBase64, encodeText } from '../../../src/base/index.ts
 import type { ClusterSpec } from '../../../src/lab/cluster/cluster-spec.ts';
 import { allKeys, type Command, type Etcd, type KeyValue, StoreError } from '../../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { admin, type Loose, merge, namesOf, refusal, startConformanceCluster } from '../../conformance/cluster.ts';
+import { admin, startSimulatedLab } from '../../support/simulated-lab.ts';
 import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
+import { type Loose, merge, namesOf, refusal } from '../../support/resource.ts';
 
 const lab = 'lab.drydock.dev/v1alpha1';
 const forFolder: UserInfo = { ...admin, groups: [...admin.groups, folderGroup('downloads')] };
 
 async function startLab(nodes = 2, spec: Partial<ClusterSpec> = {}) {
-  const fixture = await startConformanceCluster(nodes, undefined, spec);
+  const fixture = await startSimulatedLab({ nodes, ...spec });
   const { cluster, resource, eventually, advance } = fixture;
   /** Lets time pass until a promise is settled. */
   const settled = async <T>(promise: Promise<T>): Promise<T> => {

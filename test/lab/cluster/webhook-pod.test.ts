@@ -10,7 +10,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { newTestCertificate, type TestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
-import { buildProgram, type Program, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 
 /** Labels every object, and serves metrics.k8s.io. */
 const webhookProgram = `
@@ -37,7 +38,7 @@ https.createServer({ key: fs.readFileSync('/certs/tls.key'), cert: fs.readFileSy
 describe('a Node.js pod behind a Service', () => {
   let program: Program;
   let folder: string;
-  let cluster: Awaited<ReturnType<typeof startCluster>> | undefined;
+  let cluster: Awaited<ReturnType<typeof spawnLab>> | undefined;
   let config: KubeConfig;
   let core: CoreV1Api;
   let certificate: TestCertificate;
@@ -46,7 +47,7 @@ describe('a Node.js pod behind a Service', () => {
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-webhook-'));
-    cluster = await startCluster(program, folder);
+    cluster = await spawnLab(program, folder);
     config = new KubeConfig();
     config.loadFromFile(cluster.kubeconfig);
     core = config.makeApiClient(CoreV1Api);

@@ -9,14 +9,15 @@ import { dockerEngines } from '../../../src/kubernetes/api/index.ts';
 import { issueClientCertificate, loadOrCreateCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
-import { buildProgram, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram } from '../../support/program.ts';
 
 /** A lab on disk, in a process of its own, with clients for its Docker. */
 export async function startEngineLab() {
   const home = mkdtempSync(path.join(tmpdir(), 'drydock-engine-'));
   const program = await buildProgram();
   const start = async () => {
-    const cluster = await startCluster(program, home, ['--data-dir', path.join(home, 'lab')]);
+    const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')]);
     const session = await connectSession(cluster.kubeconfig, 30_000, () => undefined);
     const { status } = await session.client.resource(dockerEngines).get({ name: 'local' });
     return { cluster, session, port: new URL(status.host).port };

@@ -27,7 +27,7 @@ import { FileSystem, Volume } from '../../../src/linux/kernel/index.ts';
 import { untrustedText } from '../../../src/linux/kernel/process/trust.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
-import { shownMode } from '../../portable.ts';
+import { shownMode } from '../../support/portable.ts';
 
 const lab = await startEngineLab();
 afterAll(lab.stop);

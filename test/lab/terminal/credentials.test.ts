@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { buildProgram, sharedCacheFolder } from '../../tools/kubectl/cluster.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 const program = await buildProgram();
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-credentials-')));

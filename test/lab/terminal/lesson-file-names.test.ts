@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { buildProgram, sharedCacheFolder } from '../../tools/kubectl/cluster.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 const program = await buildProgram();
 const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: { name: one }\n';

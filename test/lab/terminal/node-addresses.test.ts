@@ -9,7 +9,8 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { createAuthority } from '../../../src/control-plane/apiserver/http/index.ts';
 import { realClock, realRandom } from '../../../src/platform/real/index.ts';
-import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 const program = await buildProgram();
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-node-addresses-')));
@@ -22,7 +23,7 @@ const install = (name: string, line: string) =>
 for (const name of 'scp ssh sftp rsync ping psql dig git ansible kubectl systemctl'.split(' '))
   install(name, 'echo ran');
 
-const cluster = await startCluster(program, folder, ['--data-dir', labFolder]);
+const cluster = await spawnLab(program, folder, ['--data-dir', labFolder]);
 const execArgv = ['--require', path.join(import.meta.dirname, '../../platform/outbound/mock-network.cjs')];
 const env = { PATH: bin, HOME: folder, XDG_CACHE_HOME: sharedCacheFolder };
 const terminal = new TerminalProcess(

@@ -6,7 +6,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 let requests: string[] = [];
 const production = createServer((request, response) => {
@@ -19,7 +20,7 @@ const server = `http://127.0.0.1:${(production.address() as AddressInfo).port}`;
 const program = await buildProgram();
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-other-')));
 const labFolder = path.join(folder, 'lab');
-const cluster = await startCluster(program, folder, ['--data-dir', labFolder, '--nodes', '1']);
+const cluster = await spawnLab(program, folder, ['--data-dir', labFolder, '--nodes', '1']);
 const place = { workspaceFolders: [folder], kubeconfig: cluster.kubeconfig };
 const openTerminal = () =>
   new TerminalProcess(

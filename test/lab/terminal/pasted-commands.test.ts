@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { buildParts } from '../../tools/kubectl/cluster.ts';
+import { buildParts } from '../../support/program.ts';
 
 const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-pasted-'));
 const workspace = path.join(folder, 'workspace');

@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import type { WindowAction, WindowOutcome } from '../../../src/formats/messages/index.ts';
 import { isAlive } from '../../../src/platform/real/index.ts';
-import { buildParts, buildProgram, sharedCacheFolder, startCluster } from '../../tools/kubectl/cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { buildParts, buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 const program = await buildProgram();
 const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-terminal-')));
@@ -16,7 +17,7 @@ const [labFolder, workspace, bin] = ['lab', '내 project', 'bin'].map((name) => 
   string,
 ];
 for (const made of [workspace, bin]) fs.mkdirSync(made);
-const cluster = await startCluster(program, folder, ['--data-dir', labFolder]);
+const cluster = await spawnLab(program, folder, ['--data-dir', labFolder]);
 const env = { PATH: bin, HOME: folder, XDG_CACHE_HOME: sharedCacheFolder };
 const place = { workspaceFolders: [workspace], kubeconfig: cluster.kubeconfig };
 const settings = { labFolder, ownFolder: path.join(folder, 'own'), language: 'en' } as const;

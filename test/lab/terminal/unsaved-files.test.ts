@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { buildProgram, sharedCacheFolder } from '../../tools/kubectl/cluster.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 
 const program = await buildProgram();
 const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-unsaved-'));

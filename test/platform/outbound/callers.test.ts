@@ -17,7 +17,7 @@ import { createPackages, realClock } from '../../../src/platform/real/index.ts';
 import { downloadNode } from '../../../src/platform/real/packages/download-node.ts';
 import { openPythonIndex } from '../../../src/platform/real/packages/python-index.ts';
 import { createHttpClient, createNodeMachine, downloadUrl, type Machine } from '../../../src/tools/shared/index.ts';
-import { buildProgram, sharedCacheFolder } from '../../tools/kubectl/cluster.ts';
+import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { login, startSchoolProxy } from './school-proxy.ts';
 
 const program = await buildProgram();

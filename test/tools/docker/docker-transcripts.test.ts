@@ -1,7 +1,7 @@
 // @module-tag also-long
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram, type Program } from '../kubectl/cluster.ts';
 import { formatTranscript } from '../kubectl/transcript.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 import { canPlay, dockerTranscripts, playDocker } from './play-docker.ts';
 
 const transcriptMsMax = 180_000;

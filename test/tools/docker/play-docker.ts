@@ -8,9 +8,10 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
-import { type Program, sharedCacheFolder, startCluster } from '../kubectl/cluster.ts';
-import { runLineHere, type Shell } from '../kubectl/run-here.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { runLineHere, type Shell } from '../../support/run-here.ts';
 import { type Exchange, normalise, parseTranscript, runCommand } from '../kubectl/transcript.ts';
+import { type Program, sharedCacheFolder } from '../../support/program.ts';
 
 /** The paths of the real programs. */
 export interface RealDocker {
@@ -35,7 +36,7 @@ export async function playDocker(
   real?: RealDocker,
 ): Promise<readonly Exchange[]> {
   const home = await realpath(await mkdtemp(path.join(tmpdir(), 'drydock-docker-')));
-  const cluster = await startCluster(program, home, ['--memory', '--nodes', '1']);
+  const cluster = await spawnLab(program, home, ['--memory', '--nodes', '1']);
   try {
     const shell = await openShell(program, home, cluster.kubeconfig, real);
     const port = await freePort(); // takes the place of the documents' 8888

@@ -7,19 +7,20 @@ import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
 import { runKubectl } from '../../../src/tools/kubectl/index.ts';
 import { canPlay } from '../docker/play-docker.ts';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { createFakeMachine } from '../kubectl/fake-machine.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 
 // UPDATE=1 rewrites the scripts.
 describe.skipIf(!canPlay)('kubectl and helm in containers', () => {
   const home = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-in-container-')));
   const lab = path.join(home, 'lab');
   let program: Program;
-  let cluster: RunningCluster;
+  let cluster: LabProcess;
   beforeAll(async () => {
     program = await buildProgram();
-    cluster = await startCluster(program, home, ['--nodes', '1', '--data-dir', lab]);
+    cluster = await spawnLab(program, home, ['--nodes', '1', '--data-dir', lab]);
     await writeTerminalFiles(path.join(root, 'media', 'terminal'), path.join(home, 'bin'));
   }, 120_000);
   afterAll(async () => {

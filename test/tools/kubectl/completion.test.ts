@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { buildProgram, type Program } from './cluster.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 import { type InvocationServer, startInvocationServer } from './invocation-server.ts';
 import { kubectlEnvironment, ourKubectl } from './kubectl.ts';
 

@@ -2,8 +2,8 @@ import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { findOnPath } from '../../../src/platform/real/systems/index.ts';
-import { homeVariables } from '../../portable.ts';
-import { buildParts, type Program } from './cluster.ts';
+import { homeVariables } from '../../support/portable.ts';
+import { buildParts, type Program } from '../../support/program.ts';
 
 /** The versions that may stand side by side. */
 const versions = ['1.27', '1.28', '1.29', '1.30', '1.31', '1.32', '1.33', '1.34'] as const;

@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { type Program, type RunningCluster, buildProgram, startCluster } from './cluster.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
+import { type Program, buildProgram } from '../../support/program.ts';
 import { kubectlCall, kubectlEnvironment, kubectlOutput, ourKubectl } from './kubectl.ts';
 
 const kubia = `apiVersion: v1
@@ -32,7 +33,7 @@ spec:
 
 describe('the course, typed into our kubectl', () => {
   let program: Program;
-  let cluster: RunningCluster;
+  let cluster: LabProcess;
   let folder: string;
   let place: { cwd: string; env: NodeJS.ProcessEnv };
   const run = (line: string, ...more: string[]) =>
@@ -41,7 +42,7 @@ describe('the course, typed into our kubectl', () => {
   beforeAll(async () => {
     program = await buildProgram();
     folder = await mkdtemp(path.join(tmpdir(), 'drydock-kubia-'));
-    cluster = await startCluster(program, folder);
+    cluster = await spawnLab(program, folder);
     const cwd = path.join(folder, 'work');
     await mkdir(cwd);
     await writeFile(path.join(cwd, 'kubia-rc.yaml'), kubia);

@@ -4,12 +4,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { buildProgram, type Program, type RunningCluster, startCluster } from './cluster.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 import { ourKubectl } from './kubectl.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'drydock-time-'));
 let program: Program;
-let cluster: RunningCluster;
+let cluster: LabProcess;
 async function kubectl(line: string): Promise<string> {
   const env = { HOME: folder, KUBECONFIG: cluster.kubeconfig };
   const { stdout } = await promisify(execFile)(process.execPath, [ourKubectl(program).path, ...line.split(' ')], {
@@ -20,7 +21,7 @@ async function kubectl(line: string): Promise<string> {
 
 beforeAll(async () => {
   program = await buildProgram();
-  cluster = await startCluster(program, folder);
+  cluster = await spawnLab(program, folder);
 });
 afterAll(async () => {
   await cluster.stop();

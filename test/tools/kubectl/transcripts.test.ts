@@ -8,9 +8,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
-import { type Program, buildProgram, startCluster } from './cluster.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { type Program, buildProgram } from '../../support/program.ts';
 import { findKubectls, kubectlEnvironment, ourKubectl } from './kubectl.ts';
-import { runLineHere } from './run-here.ts';
+import { runLineHere } from '../../support/run-here.ts';
 import { type Exchange, formatTranscript, normalise, parseTranscript, runCommand } from './transcript.ts';
 
 const testdata = fileURLToPath(new URL('testdata/', import.meta.url));
@@ -118,7 +119,7 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
   async function play(version: string, exchanges: readonly Exchange[]): Promise<readonly string[]> {
     const kubectl = found.find((item) => item.version === version) ?? ourKubectl(program);
     const folder = await mkdtemp(path.join(tmpdir(), 'drydock-transcript-'));
-    const cluster = await startCluster(program, folder);
+    const cluster = await spawnLab(program, folder);
     try {
       const cwd = path.join(folder, 'work');
       await mkdir(cwd);

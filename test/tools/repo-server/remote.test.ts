@@ -11,7 +11,7 @@ import { createRepoServer, openDownload } from '../../../src/platform/real/index
 import { answer, readServerStamp } from '../../../src/tools/repo-server/answer.ts';
 import { isPublicAddress } from '../../../src/tools/repo-server/remote/public-address.ts';
 import { packed } from '../helm/commands/chart-server.ts';
-import { buildParts } from '../kubectl/cluster.ts';
+import { buildParts } from '../../support/program.ts';
 import { startGitServer } from './git-server.ts';
 
 const named = (name: string) => ({ 'k8s/map.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}` });

@@ -9,13 +9,14 @@ import { connectSession } from '../../../src/editor/extension/connection/session
 import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';
-import { buildProgram, startCluster } from '../kubectl/cluster.ts';
-import { runHere } from '../kubectl/run-here.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { runHere } from '../../support/run-here.ts';
+import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-'));
 const program = await buildProgram();
-const lab = await startCluster(program, home);
+const lab = await spawnLab(program, home);
 afterAll(async () => {
   await lab.stop();
   await program.remove();

@@ -16,8 +16,9 @@ import { addRuntime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
 import { canPlay } from '../docker/play-docker.ts';
-import { buildProgram, type Program, type RunningCluster, startCluster } from '../kubectl/cluster.ts';
+import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
+import { buildProgram, type Program } from '../../support/program.ts';
 
 const here = path.join(root, 'test', 'tools', 'workflow');
 
@@ -28,11 +29,11 @@ const start = `commit() { git add . && git -c user.name=Me -c user.email=me@exam
 describe.skipIf(!canPlay)('drydock workflow run', () => {
   const home = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-workflows-')));
   let program: Program;
-  let cluster: RunningCluster;
+  let cluster: LabProcess;
   beforeAll(async () => {
     program = await buildProgram();
     if (process.env['LONG'] === '1') await addRuntime(program, 'python');
-    cluster = await startCluster(program, home, ['--nodes', '1']);
+    cluster = await spawnLab(program, home, ['--nodes', '1']);
     await writeTerminalFiles(path.join(root, 'media', 'terminal'), path.join(home, 'bin'));
   });
   afterAll(async () => {

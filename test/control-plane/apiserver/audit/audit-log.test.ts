@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openAuditLog } from '../../../../src/control-plane/apiserver/http/audit-log.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
-import { shownMode } from '../../../portable.ts';
+import { shownMode } from '../../../support/portable.ts';
 
 describe('the audit log', () => {
   let folder: string;

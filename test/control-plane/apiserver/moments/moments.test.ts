@@ -4,7 +4,8 @@ import type { Moment } from '../../../../src/kubernetes/api/index.ts';
 import { Journal } from '../../../../src/control-plane/apiserver/moments/index.ts';
 import { encodeText } from '../../../../src/base/index.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
-import { deployments, startSmallCluster, webDeployment } from '../../../editor/traces/small-cluster.ts';
+import { deployments, webDeployment } from '../../../editor/traces/web-deployment.ts';
+import { bootSimulatedLab } from '../../../support/simulated-lab.ts';
 
 /** Type, what, and the number of ready pods. */
 const show = ({ spec }: Moment) =>
@@ -12,7 +13,7 @@ const show = ({ spec }: Moment) =>
 
 describe('moments', () => {
   it('are the changes by people, the steps of the pods, and trouble', async () => {
-    const { cluster, world, send, moments } = await startSmallCluster();
+    const { cluster, world, send, moments } = await bootSimulatedLab({ nodes: 3 });
     await send({ verb: 'create', ...deployments, body: webDeployment(2), command: 'kubectl create' });
     await world.clock.advance(60_000);
     const body = { spec: { replicas: 1 } };
@@ -43,7 +44,7 @@ describe('moments', () => {
   });
 
   it('leave out the Secrets in which Helm keeps its releases', async () => {
-    const { send, moments } = await startSmallCluster();
+    const { send, moments } = await bootSimulatedLab({ nodes: 3 });
     for (const name of ['sh.helm.release.v1.shop.v1', 'password'])
       await send({ verb: 'create', ...deployments, group: '', resource: 'secrets', body: { metadata: { name } } });
     expect((await moments()).map(show)).toEqual(['Start 0 ready', 'Change password 0 ready']);
@@ -51,12 +52,12 @@ describe('moments', () => {
 
   it('are known after a restart, as far as the past goes back', async () => {
     const world = createSimulatedWorld(1);
-    const first = await startSmallCluster({ world, momentsDisk: world.disk });
+    const first = await bootSimulatedLab({ nodes: 3, momentsDisk: world.disk }, { world });
     await first.send({ verb: 'create', ...deployments, body: webDeployment(2), command: 'kubectl create' });
     await world.clock.advance(10_000);
     const before = await first.moments();
     await first.cluster.stop();
-    const second = await startSmallCluster({ world, store: first.store, momentsDisk: world.disk });
+    const second = await bootSimulatedLab({ nodes: 3, momentsDisk: world.disk }, { world, store: first.store });
     await world.clock.advance(5_000);
     expect((await second.moments()).slice(0, before.length).map(show)).toEqual(before.map(show));
     expect((await second.moments()).filter(({ spec }) => spec.type === 'Trouble').map(show)).toEqual([]); // nothing crashed

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { annotationInitialEventsEnd } from '../../../../src/kubernetes/api/index.ts';
 import type { WatchEvent } from '../../../../src/kubernetes/client/index.ts';
-import { startSmallCluster } from '../../../editor/traces/small-cluster.ts';
+import { bootSimulatedLab } from '../../../support/simulated-lab.ts';
 
 const person = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
 
 it.each(['moments', 'trafficflows'])(
   'a watch of %s says when the objects that are there are complete',
   async (resource) => {
-    const { cluster, world } = await startSmallCluster();
+    const { cluster, world } = await bootSimulatedLab({ nodes: 3 });
     const events: WatchEvent[] = [];
     const watch = cluster.apiServer.watch(
       person,

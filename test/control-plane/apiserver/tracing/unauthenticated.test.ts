@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { type KubernetesList, type RequestTrace, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
-import { startSmallCluster } from '../../../editor/traces/small-cluster.ts';
 import { openDoor } from '../http/harness.ts';
+import { bootSimulatedLab } from '../../../support/simulated-lab.ts';
 
 it('leaves a trace of a request whose token is refused', async () => {
-  const { cluster, send } = await startSmallCluster();
+  const { cluster, send } = await bootSimulatedLab({ nodes: 3 });
   const door = await openDoor(cluster.apiServer);
   await door.call('GET', '/api/v1/pods', { client: 'none', headers: { authorization: 'Bearer wrong' } });
   await door.server.close();

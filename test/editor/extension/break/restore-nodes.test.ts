@@ -5,7 +5,7 @@ import { mayRestoreNodesOf, restoreNodesAfterAsking } from '../../../../src/edit
 import { answerQuestionsWith } from '../../../../src/editor/extension/ui/ask.ts';
 import { startNodeLab } from '../../../lab/cluster/node-config/harness.ts';
 
-vi.mock('vscode', () => import('../real-cluster/fake-vscode.ts'));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 it('asks before a clean-up restores files of a node that is not the lesson’s own', async () => {
   const [lab, lesson] = await Promise.all([startNodeLab(), readLessonAt('join-node', 'en')]);

@@ -21,7 +21,7 @@ import { formatProgressFile } from '../../../../src/editor/lessons/progress-file
 import { readPupil } from '../../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { realClock, realSockets } from '../../../../src/platform/real/index.ts';
-import { buildProgram } from '../../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../../support/program.ts';
 
 vi.mock('vscode', () => ({
   CancellationError: class extends Error {},

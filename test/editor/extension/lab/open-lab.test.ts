@@ -6,8 +6,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { type ClusterProcess, startClusterProcess } from '../../../../src/editor/extension/lab/cluster-process.ts';
 import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
 import { openOrSalvageLab } from '../../../../src/editor/extension/lab/salvage-lab.ts';
-import { buildProgram, type Program } from '../../../tools/kubectl/cluster.ts';
-import { tempVariables } from '../../../portable.ts';
+import { tempVariables } from '../../../support/portable.ts';
+import { buildProgram, type Program } from '../../../support/program.ts';
 
 describe('the windows of one lab', { timeout: 60_000 }, () => {
   let program: Program;

@@ -10,7 +10,7 @@ import {
   startLessonSession,
 } from '../../../../src/editor/lessons/index.ts';
 
-vi.mock('vscode', () => import('../real-cluster/fake-vscode.ts'));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 const beforeRecap = ['guess', 'wrong-home', 'job', 'parallel', 'failing', 'cron'];
 

@@ -7,7 +7,7 @@ import { sendManifest, targetIn } from '../../../../src/editor/extension/manifes
 import { changeLive } from '../../../../src/editor/extension/why/change-live.ts';
 import { annotationLastApplied } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
-import { runHere } from '../../../tools/kubectl/run-here.ts';
+import { runHere } from '../../../support/run-here.ts';
 import type { AnyServer } from '../other-cluster/any-server.ts';
 import { kubeconfigOf } from '../other-cluster/home.ts';
 import { itFindsChanges } from './changes-law.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rowPixels, rowPixelsMax } from '../../../../src/editor/extension/manifests/fit-links.ts';
 import { manifestLinks } from '../../../../src/editor/extension/manifests/manifest-links.ts';
-import { inKorean } from '../../../browser/korean.ts';
+import { inKorean } from '../../../support/window/korean.ts';
 
 const inEnglish = (text: string, ...values: readonly (string | number)[]): string =>
   text.replace(/\{(\d)\}/g, (_, at: string) => String(values[Number(at)]));

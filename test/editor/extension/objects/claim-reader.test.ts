@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../../src/kubernetes/client/index.ts';
 import { openClaimReader } from '../../../../src/editor/extension/objects/claim-reader.ts';
-import { startConformanceCluster } from '../../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../../support/simulated-lab.ts';
 import { pod } from '../../../conformance/objects.ts';
 import { openScriptShell } from '../../../control-plane/controllers/script-shell.ts';
 
 it('reads the files of a claim on the node that has it, changes nothing, and leaves no pod', async () => {
-  const cluster = await startConformanceCluster(3);
+  const cluster = await startSimulatedLab({ nodes: 3 });
   const shell = await openScriptShell(cluster);
   const client = createClient(cluster.cluster.adminTransport);
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };

@@ -16,7 +16,7 @@ import { readUserKubeconfig } from '../../../../src/editor/extension/other-clust
 import { createLoginClient } from '../../../../src/editor/extension/other-cluster/login-client.ts';
 import { createLogin, type LoginOptions } from '../../../../src/editor/extension/other-cluster/login.ts';
 import { createRealWorld } from '../../../../src/platform/real/index.ts';
-import { isWindows, skipWithoutLinks } from '../../../portable.ts';
+import { isWindows, skipWithoutLinks } from '../../../support/portable.ts';
 import { base64, createHome, kubeconfigOf } from './home.ts';
 
 const world = createRealWorld('/nonexistent');

@@ -15,7 +15,7 @@ import {
   taskInExam,
 } from '../../../../src/editor/practice/index.ts';
 
-vi.mock('vscode', () => import('../real-cluster/fake-vscode.ts'));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 vi.mock('../../../../src/editor/extension/lessons/lesson-workplace.ts', () => ({}));
 vi.mock('../../../../src/editor/extension/lessons/start-over.ts', () => ({}));
 

@@ -18,7 +18,7 @@ import { recordedFile } from '../../../releases/releases.ts';
 
 const showQuickPick = vi.hoisted(() => vi.fn<(items: { task?: object; picked: boolean }[]) => unknown>());
 vi.mock('vscode', async () => ({
-  ...(await import('../real-cluster/fake-vscode.ts')),
+  ...(await import('../../../support/fake-vscode.ts')),
   QuickPickItemKind: {},
   window: { showQuickPick },
 }));

@@ -13,11 +13,11 @@ import { loadApiSchema } from '../../../../src/editor/language/schema/api-schema
 import { createLanguageWorkspace } from '../../../../src/editor/language/workspace.ts';
 import { type Deployment, type Pod, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { freePorts } from '../../../long/etcd-members.ts';
-import { runHere } from '../../../tools/kubectl/run-here.ts';
+import { runHere } from '../../../support/run-here.ts';
 import { apply, configMap, open } from '../other-cluster/any-server.ts';
 import type { Entry } from '../other-cluster/home.ts';
 import type { startLabServer } from '../other-cluster/lab-server.ts';
-import { CancellationError, screen, workspace } from './fake-vscode.ts';
+import { CancellationError, screen, workspace } from '../../../support/fake-vscode.ts';
 
 type Lab = Awaited<ReturnType<typeof startLabServer>>;
 

@@ -6,7 +6,7 @@ import { createImageNotes } from '../../../../src/editor/extension/real-cluster/
 const { listen, set } = vi.hoisted(() => ({ listen: () => ({ dispose() {} }), set: vi.fn() }));
 
 vi.mock('vscode', async () => {
-  const fake = await import('./fake-vscode.ts');
+  const fake = await import('../../../support/fake-vscode.ts');
   const document = { languageId: 'dockerfile', uri: fake.Uri.file('/Dockerfile'), getText: () => 'FROM openjdk' };
   return {
     ...fake,

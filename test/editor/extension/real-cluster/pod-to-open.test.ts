@@ -5,7 +5,7 @@ import { podToOpen } from '../../../../src/editor/extension/objects/forward-to-b
 import type { Pod } from '../../../../src/kubernetes/api/index.ts';
 import { recordingFile } from '../../../long/real-node/check-app.ts';
 
-vi.mock('vscode', () => import('./fake-vscode.ts'));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 const recordedPod = (app: string): Pod =>
   JSON.parse(readFileSync(recordingFile(app), 'utf8')).objects.find(({ kind }: Pod) => kind === 'Pod');

@@ -10,11 +10,11 @@ import { findRealProgram, realEnvironment } from '../../../../src/editor/extensi
 import { webPortsIn } from '../../../../src/editor/extension/real-cluster/run-compose.ts';
 import type { Deployment } from '../../../../src/kubernetes/api/index.ts';
 import { platform } from '../../../../src/platform/real/systems/index.ts';
-import { buildParts } from '../../../tools/kubectl/cluster.ts';
 import { apply } from '../other-cluster/any-server.ts';
 import type { Entry } from '../other-cluster/home.ts';
+import { buildParts } from '../../../support/program.ts';
 import { deployment, openWindow, refOf } from './any-target.ts';
-import { CancellationError, screen, Uri, workspace } from './fake-vscode.ts';
+import { CancellationError, screen, Uri, workspace } from '../../../support/fake-vscode.ts';
 import { writeStubPrograms } from './stub-programs.ts';
 
 const object = (kind: string, name: string, more: object = {}) => ({

@@ -8,10 +8,10 @@ import { setupGuide } from '../../../../src/editor/extension/real-cluster/setup-
 import { tellOfLabTerminal } from '../../../../src/editor/extension/status-bar/cluster-notices.ts';
 import { startLabServer } from '../other-cluster/lab-server.ts';
 import { describeAnyTarget } from './any-target.ts';
-import { screen, Uri } from './fake-vscode.ts';
+import { screen, Uri } from '../../../support/fake-vscode.ts';
 import { describeProjects } from './projects.ts';
 
-vi.mock('vscode', () => import('./fake-vscode.ts'));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 const lab = await startLabServer();
 const { home } = lab;

@@ -5,12 +5,12 @@ import type { HttpsTransport } from '../../../../src/editor/extension/connection
 import { firstAppOf, startFirstApp } from '../../../../src/editor/extension/welcome/first-app.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
 import type { Reason } from '../../../../src/kubernetes/health/index.ts';
-import { startSmallCluster } from '../../traces/small-cluster.ts';
+import { bootSimulatedLab } from '../../../support/simulated-lab.ts';
 
 const manifest = 'lessons/first-app/files/hello-app.yaml';
 
 it('comes onto the time line with its command', async () => {
-  const { send, moments, cluster } = await startSmallCluster();
+  const { send, moments, cluster } = await bootSimulatedLab({ nodes: 3 });
   const session = {
     transport: { request: send } as unknown as HttpsTransport,
     async resourceOf({ kind }: { readonly kind: string }) {

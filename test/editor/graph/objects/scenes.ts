@@ -7,7 +7,8 @@ import {
   type ResourceRef,
 } from '../../../../src/kubernetes/api/index.ts';
 import { drawnKinds, type ObjectItem, toObjectItem } from '../../../../src/editor/graph/index.ts';
-import { apply, type ConformanceCluster, type Loose, startConformanceCluster } from '../../../conformance/cluster.ts';
+import { type SimulatedLab, startSimulatedLab } from '../../../support/simulated-lab.ts';
+import { apply, type Loose } from '../../../support/resource.ts';
 
 const refs: Readonly<Record<string, ResourceRef<KubernetesObject> | undefined>> = Object.fromEntries(
   builtinResources.map((resource) => [resource.kind, resource]),
@@ -16,13 +17,13 @@ const refs: Readonly<Record<string, ResourceRef<KubernetesObject> | undefined>> 
 export const shopText = readFileSync(new URL('shop.yaml', import.meta.url), 'utf8');
 
 /** A whole cluster in virtual time, as the view *Objects* sees it. */
-export interface Scene extends Pick<ConformanceCluster, 'advance' | 'stop'> {
+export interface Scene extends Pick<SimulatedLab, 'advance' | 'stop'> {
   apply(manifests: readonly object[], namespace?: string): Promise<void>;
   items(): Promise<readonly ObjectItem[]>;
 }
 
 export async function startScene(nodes = 3): Promise<Scene> {
-  const cluster = await startConformanceCluster(nodes);
+  const cluster = await startSimulatedLab({ nodes });
   return {
     advance: cluster.advance,
     stop: cluster.stop,

@@ -7,7 +7,7 @@ import { isServing, TrialRun } from '../../../../src/editor/extension/project/tr
 import { type Lesson, type LessonStep, noProgress, startLessonSession } from '../../../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
-import { expectNoWarning } from '../../practice/ask-why.ts';
+import { expectNoWarning } from '../../../support/ask-why.ts';
 import { observeBehaviour } from './behaviour.ts';
 import { type Outcome, unexplainedChecks } from './sweep.ts';
 

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../../src/editor/extension/replay/learner-script.ts';
 import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
-import { buildProgram } from '../../../tools/kubectl/cluster.ts';
+import { buildProgram } from '../../../support/program.ts';
 import { actionsOf, editsYaml, stepLabels, sweepSteps } from './sweep-lesson.ts';
 import { sweep, type SweepReport } from './sweep.ts';
 

@@ -1,12 +1,12 @@
 import type { RaftMember } from '../../../../src/kubernetes/api/index.ts';
 import type { ClusterSpec } from '../../../../src/lab/cluster/index.ts';
-import { startConformanceCluster } from '../../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../../support/simulated-lab.ts';
 
 const lab = 'lab.drydock.dev/v1alpha1';
 
 /** A cluster in virtual time, and what tests of its control planes need. */
 export async function startLab(controlPlanes: number, more: Partial<ClusterSpec> = {}) {
-  const fixture = await startConformanceCluster(2, undefined, { controlPlanes, ...more });
+  const fixture = await startSimulatedLab({ controlPlanes, ...more });
   const { resource, eventually, advance } = fixture;
   const memberObjects = resource(lab, 'raftmembers');
   const count = resource(lab, 'controlplanes');

@@ -7,7 +7,7 @@ import type { ClusterSpec } from '../../../../src/lab/cluster/cluster-spec.ts';
 import { type Cluster, startCluster } from '../../../../src/lab/cluster/index.ts';
 import { subDisk } from '../../../../src/platform/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../../../src/platform/simulated/index.ts';
-import { tokenSigner } from '../../../simulation/lab.ts';
+import { tokenSigner } from '../../../support/simulated-lab.ts';
 
 /** A cluster in virtual time, on a disk that outlives it. */
 export class NodeLab {

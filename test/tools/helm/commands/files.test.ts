@@ -5,8 +5,9 @@ import { runHelm } from '../../../../src/tools/helm/commands/run-helm.ts';
 import type { Machine, ProgramCall } from '../../../../src/tools/shared/machine.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { createNodeMachine } from '../../../../src/tools/shared/node/node-machine.ts';
-import { buildProgram, type Program, startCluster } from '../../kubectl/cluster.ts';
+import { spawnLab } from '../../../support/spawned-lab.ts';
 import { createFakeMachine } from '../../kubectl/fake-machine.ts';
+import { buildProgram, type Program } from '../../../support/program.ts';
 import { copyCharts } from './play.ts';
 
 /** Runs helm in a folder. Resolves with all that it prints. */
@@ -60,7 +61,7 @@ beforeAll(async () => {
 
 it("pushes to the lab's registry and pulls from it, and leads an installed helm there", async () => {
   const folder = copyCharts();
-  const cluster = await startCluster(program, folder, ['--memory', '--nodes', '1']);
+  const cluster = await spawnLab(program, folder, ['--memory', '--nodes', '1']);
   onTestFinished(async () => void (await cluster.stop()));
   const { connect } = createNodeMachine();
   const environment = { KUBECONFIG: cluster.kubeconfig, DRYDOCK_LAB: folder };

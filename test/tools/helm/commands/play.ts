@@ -6,7 +6,7 @@ import { toDisposable } from '../../../../src/base/index.ts';
 import { runHelm } from '../../../../src/tools/helm/commands/run-helm.ts';
 import type { Machine } from '../../../../src/tools/shared/machine.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
-import { startConformanceCluster } from '../../../conformance/cluster.ts';
+import { startSimulatedLab } from '../../../support/simulated-lab.ts';
 import { openScriptShell, type ScriptShell } from '../../../control-plane/controllers/script-shell.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../kubectl/transcript.ts';
 
@@ -22,7 +22,7 @@ export function copyCharts(): string {
 
 /** Our helm and kubectl on a new cluster in virtual time, until the test ends. */
 export async function openHelmShell(folder: string): Promise<ScriptShell> {
-  const cluster = await startConformanceCluster(1);
+  const cluster = await startSimulatedLab({ nodes: 1 });
   const helm = (machine: Machine, args: readonly string[], more: Partial<Machine> = {}) => {
     const disk = createNodeFiles(folder);
     const files = { ...disk, read: (file: string) => (file === '/none' ? machine.files : disk).read(file) };

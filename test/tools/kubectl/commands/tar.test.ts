@@ -8,7 +8,7 @@ import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { createTarReader, type TarEntry, writeEntry } from '../../../../src/formats/tar.ts';
 import path from 'node:path';
 import { tarEnd } from '../../../../src/formats/tar-header.ts';
-import { isWindows, skipWithoutLinks } from '../../../portable.ts';
+import { isWindows, skipWithoutLinks } from '../../../support/portable.ts';
 
 // The tar of Git for Windows copies files instead of linking them.
 const hasTar = !isWindows && String(spawnSync('tar', ['--version']).stdout).includes('GNU tar');

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { _electron, type ElectronApplication, type Page } from 'playwright-core';
-import { ended } from '../../scripts/command.ts';
-import { installInDesktopCode } from '../../scripts/desktop-code.ts';
+import { ended } from '../../../scripts/command.ts';
+import { installInDesktopCode } from '../../../scripts/desktop-code.ts';
 
 /** The profile and the environment of a desktop VS Code. */
 export interface DesktopOptions {

@@ -1,16 +1,16 @@
 import { createRequire } from 'node:module';
 import { Readable } from 'node:stream';
 import type { ReadStream } from 'node:tty';
-import { inEnglish, toDisposable } from '../../../src/base/index.ts';
-import { realClock } from '../../../src/platform/real/index.ts';
-import { createDockerMachine } from '../../../src/tools/docker/node/docker-machine.ts';
-import { runDocker } from '../../../src/tools/docker/run-docker.ts';
-import { runEtcdctl } from '../../../src/tools/etcdctl/run-etcdctl.ts';
-import { runHelm } from '../../../src/tools/helm/commands/run-helm.ts';
-import type { ProgramCall } from '../../../src/tools/shared/machine.ts';
-import { createNodeFiles } from '../../../src/tools/shared/node/files.ts';
-import { toInput } from '../../../src/tools/shared/node/terminal.ts';
-import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
+import { inEnglish, toDisposable } from '../../src/base/index.ts';
+import { realClock } from '../../src/platform/real/index.ts';
+import { createDockerMachine } from '../../src/tools/docker/node/docker-machine.ts';
+import { runDocker } from '../../src/tools/docker/run-docker.ts';
+import { runEtcdctl } from '../../src/tools/etcdctl/run-etcdctl.ts';
+import { runHelm } from '../../src/tools/helm/commands/run-helm.ts';
+import type { ProgramCall } from '../../src/tools/shared/machine.ts';
+import { createNodeFiles } from '../../src/tools/shared/node/files.ts';
+import { toInput } from '../../src/tools/shared/node/terminal.ts';
+import { runKubectl } from '../../src/tools/kubectl/run-kubectl.ts';
 
 /** Where a command runs. */
 export interface Shell {

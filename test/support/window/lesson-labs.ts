@@ -1,9 +1,9 @@
 import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
-import { inquiryMs } from '../../scripts/lesson/learner.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
-import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { inquiryMs } from '../../../scripts/lesson/learner.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { connectSession, type LabSession } from '../../../src/editor/extension/connection/session.ts';
+import { isAlive, lockHolder } from '../../../src/platform/real/index.ts';
 import { waitMsMax } from './walk.ts';
 
 /** The data folder of a lesson's lab. The project's id is `_project`. */

@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import manifest from '../../package.json' with { type: 'json' };
-import { plainFiles } from '../../scripts/browser.ts';
-import { ensureCodeServer, startCodeServer } from '../../scripts/code-server.ts';
-import { namedDesktopCode } from '../../scripts/desktop-code.ts';
-import { root } from '../../scripts/root.ts';
+import manifest from '../../../package.json' with { type: 'json' };
+import { plainFiles } from '../../../scripts/browser.ts';
+import { ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
+import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
+import { root } from '../../../scripts/root.ts';
 import { type DesktopOptions, desktopPages, prepareDesktop, type Windows } from './desktop.ts';
 
 /** Each step leaves a picture here. Git ignores the folder. */

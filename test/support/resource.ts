@@ -1,9 +1,6 @@
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
-import type { ApiServer, Outbound, TokenSigner, UserInfo } from '../../src/control-plane/apiserver/index.ts';
+import type { ApiServer, UserInfo } from '../../src/control-plane/apiserver/index.ts';
 import type { ApiRequest, RequestQuery, WatchEvent } from '../../src/kubernetes/client/index.ts';
-import { type Cluster, type ClusterSpec, startCluster } from '../../src/lab/cluster/index.ts';
-import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
-import { createSimulatedWorld, type SimulatedWorld } from '../../src/platform/simulated/index.ts';
 
 /** Plain objects: what comes back is looked at whole. */
 export type Loose = KubernetesObject & { readonly [key: string]: any };
@@ -20,18 +17,6 @@ export const merge: Patch = 'application/merge-patch+json';
 export const strategic: Patch = 'application/strategic-merge-patch+json';
 export const jsonPatch: Patch = 'application/json-patch+json';
 export const apply: Patch = 'application/apply-patch+yaml';
-
-export const admin: UserInfo = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] };
-
-/** Signs nothing: tokens that anybody could forge. */
-const tokenSigner: TokenSigner = {
-  issuer: 'https://kubernetes.default.svc.cluster.local',
-  sign: (claims) => `unsigned.${btoa(JSON.stringify(claims))}`,
-  verify: (token) =>
-    token.startsWith('unsigned.')
-      ? { done: true, claims: JSON.parse(atob(token.slice(9))) as Record<string, unknown> }
-      : undefined,
-};
 
 /** One resource, in one namespace or in all, through the API server's public door: bodies are decoded and checked as over HTTPS. */
 export interface Resource {
@@ -60,76 +45,6 @@ export interface Watched {
   stop(): void;
 }
 
-/** A whole cluster in virtual time, and its administrator. */
-export interface ConformanceCluster {
-  readonly world: SimulatedWorld;
-  readonly apiServer: ApiServer;
-  readonly cluster: Cluster;
-  /** e.g. ('apps/v1', 'deployments', 'ns'); without a namespace: cluster-wide. */
-  resource(groupVersion: string, plural: string, namespace?: string, user?: UserInfo): Resource;
-  /** A new namespace that has its default service account. */
-  namespace(): Promise<string>;
-  /** Lets time pass until the function returns something truthy, and answers that. */
-  eventually<T>(
-    what: string,
-    find: () => T | Promise<T>,
-    limitMs?: number,
-  ): Promise<Exclude<T, false | null | undefined>>;
-  advance(ms: number): Promise<void>;
-  stop(): Promise<void>;
-}
-
-export async function startConformanceCluster(
-  nodes = 2,
-  outbound?: Outbound,
-  more: Partial<ClusterSpec> = {},
-  { world = createSimulatedWorld(1), store = openMemoryStore() } = {},
-): Promise<ConformanceCluster> {
-  const cluster = await startCluster({
-    world,
-    store,
-    spec: {
-      nodes,
-      systemPods: false,
-      tokenSigner,
-      authorityPem: 'the authority',
-      ...(outbound === undefined ? {} : { outbound: () => outbound }),
-      ...more,
-    },
-  });
-  const { apiServer } = cluster;
-  let namespaces = 0;
-  const fixture: ConformanceCluster = {
-    world,
-    apiServer,
-    cluster,
-    resource: (groupVersion, plural, namespace, user = admin) =>
-      resourceOf(apiServer, user, groupVersion, plural, namespace),
-    async namespace() {
-      const name = `e2e-${++namespaces}`;
-      await fixture.resource('v1', 'namespaces').create({ metadata: { name } });
-      await fixture.eventually(
-        'the default service account',
-        async () => (await fixture.resource('v1', 'serviceaccounts', name).list()).items.length > 0,
-      );
-      return name;
-    },
-    async eventually(what, find, limitMs = 60_000) {
-      for (let waitedMs = 0; ; waitedMs += 200) {
-        const found = await find();
-        if (found !== undefined && found !== null && found !== false)
-          return found as Exclude<typeof found, false | null | undefined>;
-        if (waitedMs >= limitMs) throw new Error(`${what}: not within ${limitMs / 1000} s of virtual time`);
-        await world.clock.advance(200);
-      }
-    },
-    advance: (ms) => world.clock.advance(ms),
-    stop: () => cluster.stop(),
-  };
-  await world.clock.advance(5_000);
-  return fixture;
-}
-
 /** What the refusal says: code, reason, message. */
 export async function refusal(promise: Promise<unknown>): Promise<string> {
   try {
@@ -148,7 +63,7 @@ export async function refusal(promise: Promise<unknown>): Promise<string> {
 export const namesOf = ({ items }: { readonly items: readonly Loose[] }): readonly (string | undefined)[] =>
   items.map(({ metadata }) => metadata.name);
 
-function resourceOf(
+export function resourceOf(
   apiServer: ApiServer,
   user: UserInfo,
   groupVersion: string,

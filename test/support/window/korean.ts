@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { root } from '../../scripts/root.ts';
-import { withParticles } from '../../src/base/index.ts';
+import { root } from '../../../scripts/root.ts';
+import { withParticles } from '../../../src/base/index.ts';
 
 const korean = JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json'), 'utf8')) as Readonly<
   Record<string, string>

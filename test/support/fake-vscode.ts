@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { relative, sep } from 'node:path';
-import { Emitter, fillPlaceholders } from '../../../../src/base/index.ts';
+import { Emitter, fillPlaceholders } from '../../src/base/index.ts';
 
 /** What the fake window has and shows. Tests set and read it. */
 export const screen = {

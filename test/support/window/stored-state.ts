@@ -2,9 +2,9 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import type { Page } from 'playwright-core';
-import { namedDesktopCode } from '../../scripts/desktop-code.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { parseProgress } from '../../src/editor/lessons/index.ts';
+import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { parseProgress } from '../../../src/editor/lessons/index.ts';
 
 /** The key of Drydock's global and workspace state. */
 export const drydockKey = 'drydock.drydock';

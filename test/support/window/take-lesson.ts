@@ -2,14 +2,20 @@ import assert from 'node:assert/strict';
 import { statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { lessonsFolder, readCourse, readCourseFile, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
-import { type Action, parseLearnerScript, textAfter } from '../../src/editor/extension/replay/learner-script.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import type { ClusterSession } from '../../src/editor/extension/connection/session.ts';
-import { fillIn } from '../../src/editor/lessons/fill-in.ts';
-import { type Lesson, type LessonCheck, valueAt, variantsOf } from '../../src/editor/lessons/index.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import {
+  lessonsFolder,
+  readCourse,
+  readCourseFile,
+  readLessonAt,
+  readLessons,
+} from '../../../scripts/lesson/course.ts';
+import { type Action, parseLearnerScript, textAfter } from '../../../src/editor/extension/replay/learner-script.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { setSpeed } from '../../../src/editor/extension/break/break-choices.ts';
+import type { ClusterSession } from '../../../src/editor/extension/connection/session.ts';
+import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
+import { type Lesson, type LessonCheck, valueAt, variantsOf } from '../../../src/editor/lessons/index.ts';
 import { connectToLab, lessonLabOf } from './lesson-labs.ts';
 import { untilBaseline } from './stored-state.ts';
 import { terminalOf } from './terminal-parts.ts';

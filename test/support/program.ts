@@ -1,0 +1,68 @@
+import { type BuildOptions, build, type OutputFile } from 'esbuild';
+import { copyFile, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { bundles } from '../../scripts/build.ts';
+import { root } from '../../scripts/root.ts';
+
+/** As XDG_CACHE_HOME, it lets all programs that tests start share their compiled code. */
+export const sharedCacheFolder = path.join(root, '.vscode-test', 'cache');
+
+/** The program as it is shipped, built into a folder of its own so that dist is nobody's but the build's. */
+export interface Program {
+  readonly cliPath: string;
+  /** A stand-in for Electron that runs it. Default: this Node.js. */
+  readonly executable?: string;
+  remove(): Promise<void>;
+}
+
+/** The bundles of buildProgram. */
+export const programParts: readonly string[] = [
+  'cli',
+  'kubectl',
+  'helm',
+  'container-tools',
+  'docker',
+  'workflow',
+  'repo-server',
+  'etcdctl',
+  'shell',
+  'why',
+  'korean',
+  'yaml',
+  're2js',
+  'edit',
+  'pod-preload',
+];
+
+/** Bundles `drydock` and what the pods' own processes load. */
+export async function buildProgram(): Promise<Program> {
+  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-program-'));
+  await buildParts(programParts, folder);
+  return { cliPath: path.join(folder, 'cli.js'), remove: () => rm(folder, { recursive: true, force: true }) };
+}
+
+/** Test files that share a process bundle each program only once. */
+const built = new Map<BuildOptions, readonly OutputFile[]>();
+
+/** Bundles the programs of these names into a folder. npm test has just built them, and says where they are. */
+export async function buildParts(names: readonly string[], folder: string): Promise<void> {
+  const parts = bundles.filter(({ entryPoints }) => names.some((name) => name in (entryPoints as object)));
+  await mkdir(folder, { recursive: true });
+  const dist = process.env['DRYDOCK_TEST_DIST'];
+  for (const options of parts) {
+    if (dist !== undefined) {
+      for (const name of Object.keys(options.entryPoints as object)) {
+        const { dir, base } = path.parse(path.join(dist, name));
+        for (const file of await readdir(dir))
+          if (file.startsWith(`${base}.`) && file.endsWith('.js'))
+            await copyFile(path.join(dir, file), path.join(folder, file));
+      }
+      continue;
+    }
+    const files = built.get(options) ?? (await build({ ...options, write: false })).outputFiles;
+    built.set(options, files);
+    for (const file of files) await writeFile(path.join(folder, path.basename(file.path)), file.contents);
+  }
+  await writeFile(path.join(folder, 'package.json'), '{"type":"commonjs"}');
+}
