@@ -104,7 +104,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...withKubectl, entryPoints: { 'container-tools': 'src/tools/in-container/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { docker: 'src/tools/docker/node/docker-main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { workflow: 'src/tools/workflow/main.ts' }, outdir: 'dist' },
-  { ...node, entryPoints: { 'repo-server': 'src/tools/repo-server/main.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { 'repo-server': 'src/add-ons/argo-cd/repo-server/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { why: 'src/tools/why/main.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { etcdctl: 'src/tools/etcdctl/main.ts' }, outdir: 'dist' },
   {

@@ -1,5 +1,7 @@
 /** The beginnings of paths, by folder. What only these modules import is left out too. */
 const byFolder: Readonly<Record<string, string>> = {
+  'src/add-ons': 'find-leftovers images programs',
+  'src/add-ons/argo-cd/controller': 'desired-objects health installations live-objects reconcile',
   'src/base': 'regexp/',
   'src/control-plane/apiserver':
     'audit/ authentication/oidc/ authentication/static-token authorization/explain encryption/configuration openapi/documents openapi/schemas',
@@ -9,17 +11,15 @@ const byFolder: Readonly<Record<string, string>> = {
   'src/control-plane/apiserver/http': 'documents/openapi proxy/forward proxy/pass-on proxy/serve-proxy spdy/ streams/',
   'src/control-plane/controllers':
     'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ service/address-pools shared/installations statefulset/ validatingadmissionpolicystatus/type-checks',
-  'src/control-plane/controllers/application': 'desired-objects health installations live-objects reconcile',
   'src/control-plane/controllers/ingress':
     'default-certificate gateway-routes ingress-events ingress-nginx/ ingress-owners ingress-routes ingress-site nginx-objects',
   'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
-  'src/images': 'add-ons/ agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/ original-commands',
+  'src/images': 'agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/ original-commands',
   'src/kubernetes': 'cel/',
   'src/kubernetes/api':
     'autoscaling/metrics-validation autoscaling/v1-metrics certificates/parse-certificate-request metallb/ resource/device.ts resource/request-policy-validation',
   'src/kubernetes/api/apiextensions':
     'custom-resource-definition-validation custom-resource-strategy published-schema schema-list-rules schema-validation structural/ values/ version-validation go-form',
-  'src/lab/cluster': 'add-ons/find-leftovers',
   'src/lab/controllers': 'autoscaler/scan packet-question',
   'src/linux':
     'commands/ shell/ lib/http/ lib/regex/ lib/tool- lib/connections lib/input lib/pa lib/server-start lib/strftime lib/zlib kernel/net/iptables-text kernel/net/netfilter kernel/process/terminal',

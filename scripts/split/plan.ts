@@ -112,6 +112,8 @@ const packageOf = (file: string): string | undefined => /node_modules\/@?([^/]+)
 /** Two levels below src, as in `images.nginx`. The control plane has one level more. */
 function folderOf(file: string): string {
   const [top = '', ...folders] = path.posix.dirname(file).split('/');
+  // The registry reads the images of all add-ons at once, so only their subfolders have chunks of their own.
+  if (folders[0] === 'add-ons') return folders.slice(0, folders.length > 2 ? 3 : 1).join('.');
   return folders.slice(0, folders[0] === 'control-plane' ? 3 : 2).join('.') || top;
 }
 

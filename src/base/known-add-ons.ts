@@ -1,6 +1,6 @@
 import { serverText } from './server-text.ts';
 
-// The well-known add-ons that the lab cannot run. src/images/add-ons has those that it can.
+// The well-known add-ons that the lab cannot run. src/add-ons has those that it can.
 
 /** A well-known add-on of Kubernetes. */
 export interface AddOn {

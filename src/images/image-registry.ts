@@ -1,6 +1,5 @@
 import { placeholderPrefix } from '../base/index.ts';
 import { ImageError, type ImageReference, parseImageReference } from '../formats/index.ts';
-import type { AddOnImage } from './add-ons/add-on-image.ts';
 import { type ImageFamily, openFamily } from './family.ts';
 import { type Image, type ImageSpec, buildImage } from './image.ts';
 import { notFoundText } from './not-found.ts';
@@ -37,6 +36,17 @@ export interface Catalog {
   readonly addOn?: (repository: string) => AddOnImage | undefined;
   readonly families: readonly ImageFamily[];
   readonly images: readonly ImageSpec[];
+}
+
+/** An image of an add-on, in all its versions. */
+export interface AddOnImage {
+  /** Its repositories, with spaces between them. */
+  readonly repositories: string;
+  /** The tag that `latest` and a digest alone stand for. */
+  readonly newest: string;
+  /** Which versions exist. Default: all. */
+  readonly tags?: RegExp;
+  readonly image: (tag: string) => Pick<ImageSpec, 'config' | 'layers'>;
 }
 
 /** Makes a registry with these images. Each image is built when it is first requested. */

@@ -1,10 +1,18 @@
-export { findAddOnProgram } from './add-ons/programs.ts';
 export { commandsIn, gnuLayer } from './catalog/base-layers.ts';
 export { catalog } from './catalog/catalog.ts';
+export type { ImageFamily } from './family.ts';
 export { findPlaceholder } from './find-placeholder.ts';
 export { nameOfFormerDigest } from './former-digests.ts';
-export { createRegistry, type ImageRegistry } from './image-registry.ts';
-export { buildImage, type Image, type ImageConfig, type Layer, toNode } from './image.ts';
+export { type AddOnImage, type Catalog, createRegistry, type ImageRegistry } from './image-registry.ts';
+export {
+  buildImage,
+  type Image,
+  type ImageConfig,
+  type ImageSpec,
+  type Layer,
+  type LayerEntry,
+  toNode,
+} from './image.ts';
 export { machinePrograms } from './machine-programs.ts';
 export type { ProcessFiles } from './nodejs/child-run.ts';
 export { fetchNodeVersion } from './nodejs/node-versions.ts';

@@ -1,4 +1,5 @@
 // @module-tag isolated
+import { catalogWithAddOns } from '../../src/add-ons/index.ts';
 import { similarImage } from '../../src/kubernetes/health/similar-images.ts';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { type ImageError, parseImageReference } from '../../src/formats/index.ts';
@@ -25,12 +26,12 @@ describe('image names', () => {
     ['wordpress:6-php8.0', 'wordpress:6.4.1'],
     ['bash:5.2', 'bash'],
   ])('%s is the same image as %s', (name, other) => {
-    const registry = createRegistry(imageCatalog);
+    const registry = createRegistry(catalogWithAddOns);
     expect(registry.resolve(name).digest).toBe(registry.resolve(other).digest);
   });
 
   it('under an old address get the tags of the new one as a hint', () => {
-    expect(() => createRegistry(imageCatalog).resolve('k8s.gcr.io/echoserver:1.99')).toThrow(
+    expect(() => createRegistry(catalogWithAddOns).resolve('k8s.gcr.io/echoserver:1.99')).toThrow(
       /^failed to pull and unpack image "k8s.gcr.io\/echoserver:1.99".* has among others: registry.k8s.io\/echoserver:/,
     );
   });
@@ -76,7 +77,7 @@ describe('image names', () => {
 });
 
 describe('the error for an image that the registry does not have', () => {
-  const registry = createRegistry(imageCatalog);
+  const registry = createRegistry(catalogWithAddOns);
   /** What the error says after containerd's own text. */
   const complaint = (name: string): string => {
     const { name: long } = parseImageReference(name);
@@ -106,14 +107,14 @@ describe('the error for an image that the registry does not have', () => {
     ['gcr.io/distroless/java17-debian12', 'Java'],
     ['php:8-apache', 'PHP'],
   ])('names the language of %s first', (name, language) => {
-    expect(() => createRegistry(imageCatalog).resolve(name)).toThrow(
+    expect(() => createRegistry(catalogWithAddOns).resolve(name)).toThrow(
       new RegExp(`^this lab can't run ${language} programs\\. .*Run on a Real Cluster.*: not found$`),
     );
   });
 
   it("takes pushes of the lectures' apps, which the lectures build, but not of other images of the lab", () => {
     const names = ['smlinux/appjs', 'me/app', 'luksa/kubia', 'app', 'lab.drydock.dev/placeholder/me/app'];
-    const { takesPush } = createRegistry(imageCatalog);
+    const { takesPush } = createRegistry(catalogWithAddOns);
     expect(names.filter((name) => takesPush(parseImageReference(name)))).toEqual(['smlinux/appjs', 'me/app']);
   });
 
@@ -186,7 +187,7 @@ describe('the error for an image that the registry does not have', () => {
 
 describe("the lab's registry", () => {
   it('has exactly the tags that were published', () => {
-    const registry = createRegistry(imageCatalog);
+    const registry = createRegistry(catalogWithAddOns);
     const has = (name: string): boolean => {
       try {
         return registry.resolve(name).digest !== '';
@@ -216,8 +217,8 @@ describe("the lab's registry", () => {
   });
 
   it('finds an image by its digest, even if its tag was never used', () => {
-    const { digest } = createRegistry(imageCatalog).resolve('nginx:1.25.2-alpine');
-    expect(createRegistry(imageCatalog).resolve(`nginx@${digest}`).config.environment).toMatchObject({
+    const { digest } = createRegistry(catalogWithAddOns).resolve('nginx:1.25.2-alpine');
+    expect(createRegistry(catalogWithAddOns).resolve(`nginx@${digest}`).config.environment).toMatchObject({
       NGINX_VERSION: '1.25.2',
     });
   });

@@ -1,11 +1,12 @@
 // @module-tag core
 import { expect, it } from 'vitest';
+import { catalogWithAddOns } from '../../src/add-ons/index.ts';
 import { catalogPlaceholders, isAbsentImage, otherLanguage, placeholderNamed } from '../../src/base/index.ts';
 import { familiarName } from '../../src/formats/index.ts';
 import { refuseMongoRequest } from '../../src/images/apps/mongo-error.ts';
-import { catalog, createRegistry, findPlaceholder } from '../../src/images/index.ts';
+import { createRegistry, findPlaceholder } from '../../src/images/index.ts';
 
-const registry = createRegistry(catalog);
+const registry = createRegistry(catalogWithAddOns);
 
 it('the name and the content of each image agree on whether it is a placeholder', () => {
   const names = Array.from(registry.repositories(), ([name, tags]) => `${familiarName(name)}:${tags.newest()[0]}`);

@@ -20,7 +20,8 @@ const englishPaths: Readonly<Record<string, RegExp>> = {
   'descriptions of fields and metrics': /^src\/kubernetes\/api\/lab\/|\/(?:definition|metrics|help)\.ts$/,
   'the log of drydock up':
     /^src\/(?:platform|lab\/cli)\/|\/cluster\/(?:host|check-encryption|cluster-setup|external-etcd)\.ts$|\/(?:older-store|lab-kubeconfig)\.ts$/,
-  'logs and pages of add-ons': /\/add-ons\/|^src\/images\/(?:prometheus|agnhost)\//,
+  'logs and pages of add-ons':
+    /^src\/add-ons\/(?!argo-cd\/(?:controller|repo-server)\/)|^src\/images\/(?:prometheus|shared|agnhost)\//,
   'files in images': /^src\/images\/catalog\//,
   "errors that the user's code catches": /^src\/images\/nodejs\/preload\//,
   'drawn by columns': /^src\/linux\/commands\/vi\//,

@@ -9,8 +9,8 @@ import { readSourceFiles, type SourceFile } from '../support/source-files.ts';
 /** Folders that may use Node's own modules. */
 const mayUseNode = [
   'src/images/python/',
-  'src/images/add-ons/grafana/pages/page-script.ts',
-  'src/images/add-ons/web-page/sessions.ts',
+  'src/add-ons/grafana/pages/page-script.ts',
+  'src/add-ons/shared/web-page/sessions.ts',
   'src/platform/real/',
   'src/control-plane/etcd/door/',
   'src/control-plane/etcd/wire/',
@@ -29,7 +29,8 @@ const mayUseNode = [
   'src/lab/jq/',
   'src/lab/terminal/',
   'src/tools/helm/node/',
-  'src/tools/repo-server/',
+  'src/tools/remote/',
+  'src/add-ons/argo-cd/repo-server/',
   'src/tools/in-container/',
   'src/images/cluster-tools/',
   'src/tools/shared/node/',
@@ -59,7 +60,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
       'src/images/nodejs/',
       'src/images/python/child/',
       'src/images/apps/welcome-page.ts', // its script runs in the learner's browser
-      'src/lab/cluster/add-ons/argo-cd/page/assets.ts', // and so does this one
+      'src/add-ons/argo-cd/page/assets.ts', // and so does this one
       'src/editor/language/server.ts',
     ],
     instead: 'world.clock.schedule()',
@@ -122,6 +123,9 @@ describe('the code keeps to its own rules', () => {
     ['src/linux/commands/a.ts', 'src/images/index.ts', 'which its wing may not'],
     ['src/linux/kernel/a.ts', 'src/kubernetes/api/index.ts', 'which its wing may not'],
     ['src/images/nginx/a.ts', 'src/nodes/network/index.ts', 'which its wing may not'],
+    ['src/images/catalog/a.ts', 'src/add-ons/index.ts', 'which its wing may not'],
+    ['src/add-ons/argo-cd/a.ts', 'src/control-plane/apiserver/index.ts', 'which its wing may not'],
+    ['src/add-ons/metallb/a.ts', 'src/tools/kubectl/index.ts', 'which its part may not'],
     ['src/linux/kernel/a.ts', 'src/linux/shell/shell.ts', 'which is above it'],
     ['src/platform/a.ts', 'src/formats/index.ts', 'which its wing may not'],
     ['src/control-plane/scheduler/a.ts', 'src/control-plane/etcd/index.ts', 'which its part may not'],

@@ -14,14 +14,13 @@ import {
   services,
   labDriverAccount,
 } from '../../kubernetes/api/index.ts';
-import type { RepoServer, World } from '../../platform/index.ts';
+import type { World } from '../../platform/index.ts';
 import {
   certificateSigning,
   type CertificateSigner,
   startCertificateApprover,
   startCertificateCleaner,
 } from './certificates/index.ts';
-import { applicationController, applicationInstaller } from './application/index.ts';
 import { startAttachDetachController } from './attachdetach/index.ts';
 import { isClusterInfo, startBootstrapSigner, startBootstrapTokenCleaner } from './bootstrap/index.ts';
 import { isBootstrapSecret } from './bootstrap/tokens.ts';
@@ -83,8 +82,10 @@ export interface ControllerNeeds {
   readonly loadBalancers?: LoadBalancerProvider;
   /** The storage behind the lab's CSI driver. Without it, the driver does not run. */
   readonly disks?: DiskService;
-  /** Reads git repositories. Without it, Applications are not served. */
-  readonly repoServer?: RepoServer | undefined;
+  /** The built-in Argo CD. Without it, Applications are not served. */
+  readonly applications?:
+    | { controller(resources: ServedResources): StartController; readonly installer: StartController }
+    | undefined;
   /** All resources that can have owners or a namespace, for the garbage and the namespace controller. */
   readonly resources: ServedResources;
   /** The range of all pods' addresses, e.g. 10.244.0.0/16. Without it, nodes get no podCIDR. */
@@ -106,8 +107,7 @@ interface Entry {
 
 /** All controllers, in the order in which they start. One inside an arrow function is loaded when it starts. */
 export function controllerList(needs: ControllerNeeds): readonly Entry[] {
-  const { world, resources, rootCertificatePem, signToken, loadBalancers, repoServer, clusterCidr, certificateSigner } =
-    needs;
+  const { world, resources, rootCertificatePem, signToken, loadBalancers, clusterCidr, certificateSigner } = needs;
   const argoCd = { account: 'lab-application', component: 'argocd-application-controller' };
   return [
     { name: 'serviceaccount', account: 'service-account-controller', start: startServiceAccountController },
@@ -158,8 +158,8 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
     { name: 'ingress', account: 'lab-ingress', start: ingressController(world.tls) },
     { name: 'gateway', account: 'lab-ingress', start: gatewayController(resources, world.tls) },
     { name: 'gateway-installer', account: 'lab-ingress', start: gatewayInstaller },
-    { ...argoCd, name: 'application', start: repoServer && applicationController(resources, repoServer) },
-    { ...argoCd, name: 'application-installer', start: repoServer && applicationInstaller },
+    { ...argoCd, name: 'application', start: needs.applications?.controller(resources) },
+    { ...argoCd, name: 'application-installer', start: needs.applications?.installer },
     {
       name: 'resourceclaim',
       account: 'resource-claim-controller',

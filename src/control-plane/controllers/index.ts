@@ -11,7 +11,6 @@ import {
 import { controllerList, type ControllerNeeds } from './controller-list.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
-export { applicationController, healthOf } from './application/index.ts';
 export { swapTaints } from './shared/taints.ts';
 export * from './bootstrap/tokens.ts';
 export type { CertificateSigner } from './certificates/index.ts';

@@ -1,5 +1,4 @@
 import { registryMirrors } from '../../base/index.ts';
-import { findAddOnImage } from '../add-ons/images.ts';
 import type { Catalog } from '../image-registry.ts';
 import { words } from '../../linux/lib/index.ts';
 import { account, centosAccounts } from './accounts.ts';
@@ -29,7 +28,7 @@ import { nodeFamily } from './nodejs.ts';
 import { pythonFamily } from './python.ts';
 import { publishedVersions } from './published.ts';
 
-/** All images of the lab's registry. */
+/** The images of the lab's registry, without those of add-ons. */
 export const catalog: Catalog = {
   listed: words('alpine busybox curlimages/curl httpd luksa/kubia nginx node postgres python redis ubuntu'),
   // The lectures build and push their apps under these names.
@@ -41,7 +40,6 @@ export const catalog: Catalog = {
     config: { entrypoint: ['/placeholder', name] },
     layers: [busyboxLayer, { '/placeholder': { program: 'named-placeholder' } }],
   }),
-  addOn: (repository) => findAddOnImage(repository),
   families: [
     nginxFamily,
     unprivilegedNginxFamily,

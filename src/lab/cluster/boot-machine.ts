@@ -70,6 +70,7 @@ export interface BootedMachine {
 /** Where a machine calls its configuration. */
 export interface ConfigHooks {
   readonly clusterProgram: NonNullable<RuntimeSpec['clusterProgram']>;
+  readonly addOnProgram: NonNullable<RuntimeSpec['addOnProgram']>;
   readonly hooks: Pick<KubeletOptions, 'beforeHostPath' | 'askNfsServer' | 'onFilePodsChanged'>;
 }
 
@@ -100,6 +101,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
     images: machine.images,
     options: spec.runtime ?? {},
     clusterProgram: (program) => networkPods.program(name, program) ?? machine.clusterProgram(program),
+    addOnProgram: machine.addOnProgram,
   });
   const overWire = (transport: Transport) =>
     new ControlWire(transport, name, `${apiAddress.ip}:${apiAddress.port}`, troubles);

@@ -1,7 +1,7 @@
 import { DisposableStore, toDisposable } from '../../base/index.ts';
 import type { ApiServer, ApiServerOptions, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
 import { type Client, createClient, type KubeletConnector, type Transport } from '../../kubernetes/client/index.ts';
-import { HeldAddOns } from './add-ons/held-add-ons.ts';
+import { HeldAddOns } from './held-add-ons.ts';
 import { ClusterSetup } from './cluster-setup.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';

@@ -1,3 +1,4 @@
+import { applicationController, applicationInstaller } from '../../add-ons/index.ts';
 import type { ApiServerOptions } from '../../control-plane/apiserver/index.ts';
 import { Disks } from '../../nodes/containers/index.ts';
 import type { LoadBalancers } from '../../nodes/network/index.ts';
@@ -45,6 +46,7 @@ interface Surroundings {
 /** The controller manager and the scheduler, as a spec wants them. */
 export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surroundings) {
   const { world, loadBalancers, clusterCidr, disks, decisions, holds } = surroundings;
+  const { repoServer } = spec;
   return leadingComponents({
     world,
     controllers: {
@@ -52,7 +54,10 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
       loadBalancers,
       ...(!spec.emptyMachines && { clusterCidr }),
       isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
-      repoServer: spec.repoServer,
+      applications: repoServer && {
+        controller: (resources) => applicationController(resources, repoServer),
+        installer: applicationInstaller,
+      },
       disks: { remove: (handle) => disks.remove('claim', handle), grow: (handle) => disks.grown.fire(handle) },
       certificateSigner: surroundings.nodeAuthority.signer,
       signToken: spec.tokenSigner?.sign,

@@ -1,8 +1,9 @@
+import { findAddOnProgram, type LabServices } from '../../add-ons/index.ts';
 import { decodeText } from '../../base/index.ts';
+import { mayWriteApplications } from '../../control-plane/apiserver/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { lazyProgram } from '../../linux/lib/index.ts';
 import type { StaticPod } from '../../nodes/kubelet/index.ts';
-import { findControllerProgram } from './add-ons/programs.ts';
 import type { ConfigHooks } from './boot-machine.ts';
 import { componentNames } from './control-planes/index.ts';
 import type { ClusterAccess } from './node-config/types.ts';
@@ -31,11 +32,13 @@ export class LazyNodeConfigs {
   loaded: NodeConfigs | undefined;
   private readonly cluster: ClusterAccess;
   private readonly machines: MachineAccess;
+  private readonly labServices: LabServices;
   private changedAtStart: readonly string[] = [];
 
   constructor(cluster: ClusterAccess, machines: MachineAccess) {
     this.cluster = cluster;
     this.machines = machines;
+    this.labServices = labServicesOf(cluster);
   }
 
   /** Opens the nodes whose files were changed, and all empty machines. A changed one that can't be opened runs with the defaults. */
@@ -89,7 +92,8 @@ export class LazyNodeConfigs {
 
   hooksOf(node: string): ConfigHooks {
     return {
-      clusterProgram: (name) => this.program(node, name) ?? findControllerProgram(name, this.cluster),
+      clusterProgram: (name) => this.program(node, name),
+      addOnProgram: (name) => findAddOnProgram(name, this.labServices),
       hooks: {
         beforeHostPath: (path) => this.beforeHostPath(node, path),
         askNfsServer: async (source) => {
@@ -116,4 +120,20 @@ export class LazyNodeConfigs {
     if (opened !== undefined || !componentNames.some((each) => each === name)) return opened?.programs.get(name);
     return lazyProgram(async () => (await this.open(node)).programs.get(name) as Program);
   }
+}
+
+function labServicesOf({ planes, spec, labClient }: ClusterAccess): LabServices {
+  return {
+    labClient,
+    repoServer: spec.repoServer,
+    served: () => planes.apiServer.resources,
+    async reviewToken(token) {
+      const verdict = await planes.apiServer.authenticateToken(token);
+      if (!verdict.done) return undefined;
+      return {
+        name: verdict.user.name,
+        mayWriteApplications: mayWriteApplications(planes.apiServer.authorize, verdict.user),
+      };
+    },
+  };
 }

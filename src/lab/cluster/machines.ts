@@ -1,8 +1,9 @@
+import { catalogWithAddOns } from '../../add-ons/index.ts';
 import { type Disposable, serverText } from '../../base/index.ts';
 import { newStatusError, nodeNumber, type Pod, uidOnNode } from '../../kubernetes/api/index.ts';
 import type { KubeletConnector } from '../../kubernetes/client/index.ts';
 import type { ImageStore } from '../../nodes/containers/index.ts';
-import { catalog as imageCatalog, createRegistry } from '../../images/index.ts';
+import { createRegistry } from '../../images/index.ts';
 import type { PodInputs, StaticPod } from '../../nodes/kubelet/index.ts';
 import { type BootedMachine, bootMachine, type MachinesOptions } from './boot-machine.ts';
 import { type Damage, lost, noDamage } from '../controllers/index.ts';
@@ -59,7 +60,7 @@ export interface Machines {
 /** Creates as many machines as the spec says, and switches them on. */
 export async function createMachines(options: MachinesOptions, cluster: ClusterAccess): Promise<Machines> {
   const { machineClock, spec, network, networkPods } = options;
-  const registry = createRegistry(imageCatalog);
+  const registry = createRegistry(catalogWithAddOns);
   const machines = new Map<string, Machine>();
   const privateFiles = new PrivateFiles();
   const addMachine = (index: number) =>

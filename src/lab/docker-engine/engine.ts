@@ -1,3 +1,4 @@
+import { findAddOnProgram } from '../../add-ons/index.ts';
 import { Emitter, type Listen } from '../../base/index.ts';
 import type { DockerOverview, DockerReport } from '../../kubernetes/api/index.ts';
 import { createRuntime, type ImageStore } from '../../nodes/containers/index.ts';
@@ -86,6 +87,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
       registry: createRegistry({ families: [], images: [] }), // the engine pulls by itself
       images: taskImages,
       options: options.runtime,
+      addOnProgram: (name) => findAddOnProgram(name),
     }),
     onEvent: events.event,
     reports: () => reportContainers(engine),

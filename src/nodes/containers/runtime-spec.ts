@@ -40,4 +40,6 @@ export interface RuntimeSpec {
   readonly options?: RuntimeOptions;
   /** Finds a program that needs the cluster, such as kube-scheduler. */
   readonly clusterProgram?: (name: string) => Program | undefined;
+  /** Finds an add-on's program. It is asked last, because it loads the add-ons. */
+  readonly addOnProgram?: (name: string) => Program | undefined;
 }

@@ -39,7 +39,7 @@ import {
 import { LogFiles } from './logs/log-files.ts';
 import { type ImageStore, findStoredImage } from './image-service.ts';
 import type { RuntimeAccess } from './node-shell/node-access.ts';
-import { findAddOnProgram, machinePrograms, originalImage, programs } from '../../images/index.ts';
+import { machinePrograms, originalImage, programs } from '../../images/index.ts';
 import { commandLine, execCommand, startMain, stopMain, waitsForTrust } from './run-command.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
 import { connectToPort, openSandbox, pauseProcesses, type Sandbox } from './sandbox.ts';
@@ -80,7 +80,7 @@ export class Runtime implements RuntimeService {
       tls: spec.world.tls,
       programs: {
         get: (name) =>
-          spec.clusterProgram?.(name) ?? ownPrograms.get(name) ?? programs.get(name) ?? findAddOnProgram(name),
+          spec.clusterProgram?.(name) ?? ownPrograms.get(name) ?? programs.get(name) ?? spec.addOnProgram?.(name),
       },
       ignoresSignalsAtInit: spec.options?.strictInit ?? false,
       memory: () => spec.world.processes.ownMemory(),

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { RenderRequest } from '../../../src/kubernetes/api/index.ts';
-import { answer } from '../../../src/tools/repo-server/answer.ts';
+import { answer } from '../../../src/add-ons/argo-cd/repo-server/answer.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../tools/kubectl/transcript.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { heldDownload } from '../../../src/control-plane/controllers/application/held-download.ts';
+import { heldDownload } from '../../../src/add-ons/argo-cd/controller/held-download.ts';
 import { type Application, refreshAnnotation } from '../../../src/kubernetes/api/index.ts';
 
 const heldAfter = (message = '', annotations = {}): string | undefined =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { catalog } from '../../../src/images/catalog/catalog.ts';
+import { catalogWithAddOns } from '../../../src/add-ons/index.ts';
 import { createRegistry } from '../../../src/images/image-registry.ts';
 import { usualImages } from '../../../src/editor/language/checks/doubtful-values.ts';
 import { applyEdits } from '../../../src/editor/language/index.ts';
@@ -120,7 +120,7 @@ describe('an image', () => {
     (image) => expect(inEditor(pod.replace('nginx', image)).said()).toEqual([]),
   );
   it('that the editor suggests is in the lab', () => {
-    const registry = createRegistry(catalog);
+    const registry = createRegistry(catalogWithAddOns);
     for (const image of usualImages) expect(() => registry.resolve(image), image).not.toThrow();
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
-import { applicationDefinition } from '../../../src/control-plane/controllers/application/definition.ts';
+import { applicationDefinition } from '../../../src/add-ons/argo-cd/controller/definition.ts';
 import { allGuides } from '../../../src/editor/language/guides/all-guides.ts';
 import { anyKind, guideKey } from '../../../src/editor/language/guides/guide.ts';
 import { findGuide, withGuides } from '../../../src/editor/language/guides/with-guides.ts';

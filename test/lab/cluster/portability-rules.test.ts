@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { root } from '../../../scripts/root.ts';
 import { argoCdLabel } from '../../../src/base/index.ts';
-import { applicationDefinition } from '../../../src/control-plane/controllers/application/definition.ts';
+import { applicationDefinition } from '../../../src/add-ons/argo-cd/controller/definition.ts';
 import { defaultCorefile } from '../../../src/formats/index.ts';
 import { portabilityRules } from '../../../src/lab/cluster/portability-rules.ts';
 import { applications, builtinResources, labDriver } from '../../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+import { catalogWithAddOns, findAddOnProgram } from '../../../src/add-ons/index.ts';
 import { type ByteReader, createBytePipe, decodeText, encodeText } from '../../../src/base/index.ts';
 import {
   type ContainerConfig,
@@ -7,7 +8,6 @@ import {
 } from '../../../src/nodes/containers/index.ts';
 import type { Mount } from '../../../src/linux/kernel/files/mount-spec.ts';
 import { createRegistry } from '../../../src/images/image-registry.ts';
-import { catalog as imageCatalog } from '../../../src/images/catalog/catalog.ts';
 import { createNetwork } from '../../../src/nodes/network/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
@@ -25,7 +25,7 @@ export function createLab(options: RuntimeOptions & { readonly world?: World } =
   });
   const node = network.addNode({ name: 'node-1', internalIp: '172.18.0.2', podCidr: '10.244.1.0/24' });
   network.serveDns(viewOf([], []));
-  const registry = createRegistry(imageCatalog);
+  const registry = createRegistry(catalogWithAddOns);
   const { runtime, images, containerOf } = createRuntime({
     world,
     cni: node.cni,
@@ -33,6 +33,7 @@ export function createLab(options: RuntimeOptions & { readonly world?: World } =
     machine: { cpus: 4, memoryBytes: 8 * 1024 ** 3 },
     registry,
     options,
+    addOnProgram: findAddOnProgram,
   });
   let pods = 0;
   return {

@@ -1,6 +1,7 @@
 // How a client proves who it is, and whom it trusts. Prometheus: common/config, HTTPClientConfig.
 import { encodeBase64, encodeText, messageOf } from '../../../base/index.ts';
-import type { GetRequest, Host } from '../program/host.ts';
+import type { Host } from '../program/host.ts';
+import type { GetRequest } from '../../shared/go-client.ts';
 import { flag, type Struct, struct, text } from './decode.ts';
 
 export const httpFields = {

@@ -12,7 +12,7 @@ import {
   type Work,
   writeErrorIn,
 } from '../../../linux/lib/index.ts';
-import { createGet } from './go-client.ts';
+import { createGet } from '../../shared/go-client.ts';
 
 /** No file of configuration, rules or keys is larger. */
 const fileBytesMax = 1024 * 1024;

@@ -2,7 +2,7 @@ import { decodeText, type Disposable, messageOf } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { credentialsOf, type HttpSettings } from '../config/http-settings.ts';
 import type { Host } from '../program/host.ts';
-import { readLines } from '../program/read-lines.ts';
+import { readLines } from '../../shared/read-lines.ts';
 
 /** An API server, and how to log in there. */
 export interface ApiAccess {

@@ -1,5 +1,6 @@
 import type { Disposable } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
+import type { GetRequest, GetResponse } from '../../shared/go-client.ts';
 import type { ApiRequest, ApiResponse } from '../api/index.ts';
 import type { RunWork } from '../storage/index.ts';
 
@@ -32,35 +33,6 @@ export interface Host {
   /** Says how much memory the program holds. */
   useMemory(bytes: number): void;
   machine(): MachineFacts;
-}
-
-export interface GetRequest {
-  /** Default: GET. */
-  readonly method?: string;
-  readonly body?: string;
-  readonly url: string;
-  readonly headers: readonly (readonly [string, string])[];
-  readonly tls: ClientTls;
-  /** Aborts the request, and also the reading of its body, with the signal's reason. */
-  readonly signal: AbortSignal;
-}
-
-/** How to trust an HTTPS server, and whom to claim to be. The texts are PEM. */
-export interface ClientTls {
-  readonly authoritiesPem?: string | undefined;
-  readonly certificatePem?: string | undefined;
-  readonly keyPem?: string | undefined;
-  readonly serverName?: string | undefined;
-  readonly isInsecure?: boolean | undefined;
-}
-
-export interface GetResponse {
-  readonly status: number;
-  /** For example `404 Not Found`. */
-  readonly statusLine: string;
-  header(name: string): string | undefined;
-  /** The next part of the body. The connection stays open until the request's signal aborts. */
-  read(): Promise<Uint8Array | undefined>;
 }
 
 /** What the kernel knows of the machine. */

@@ -2,7 +2,7 @@ import type { MetricMetadata } from '../api/index.ts';
 import type { Job } from '../config/config.ts';
 import { relabel } from '../config/relabel.ts';
 import { identify, type Labels, nameLabel, type SeriesId, stale, type Storage, type Work } from '../storage/index.ts';
-import { readComment, readSampleLine, readSeries } from './exposition.ts';
+import { readComment, readSampleLine, readSeries } from '../../shared/exposition.ts';
 
 /** The samples of one scrape. They are stored only if the whole answer is right. */
 export interface Batch {

@@ -1,4 +1,5 @@
 import { compareText } from '../../../base/index.ts';
+import { nameLabel } from '../../shared/exposition.ts';
 
 /** The labels of a series. The metric's name is the label `__name__`. An empty value is the same as no label. */
 export type Labels = ReadonlyMap<string, string>;
@@ -9,7 +10,7 @@ export interface SeriesId {
   readonly key: string;
 }
 
-export const nameLabel = '__name__';
+export { nameLabel };
 
 /** Sorts labels and computes their key. Of two labels with one name, the later counts. Keep the result to save time. */
 export function identify(labels: Iterable<readonly [string, string]>): SeriesId {

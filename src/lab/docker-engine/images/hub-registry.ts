@@ -1,12 +1,7 @@
+import { catalogWithAddOns } from '../../../add-ons/index.ts';
 import { otherLanguageIn, otherLanguageText, serverText, isAbsentImage } from '../../../base/index.ts';
 import { familiarName, ImageError, type ImageReference, parseImageReference } from '../../../formats/index.ts';
-import {
-  buildImage,
-  catalog as imageCatalog,
-  createRegistry,
-  type Image,
-  nameOfFormerDigest,
-} from '../../../images/index.ts';
+import { buildImage, createRegistry, type Image, nameOfFormerDigest } from '../../../images/index.ts';
 import { untrustedText } from '../../../linux/kernel/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import { changesOf } from '../files/file-tree.ts';
@@ -33,7 +28,7 @@ export class Hub {
   readonly pushed: KeptMap<OciImage>;
   private readonly around: Surroundings;
   private readonly format: ImageFormat;
-  private readonly catalog = createRegistry(imageCatalog);
+  private readonly catalog = createRegistry(catalogWithAddOns);
   /** The names of the lab's own images that were asked for, by the digest of their manifest. */
   private readonly served = new Map<string, string>();
 

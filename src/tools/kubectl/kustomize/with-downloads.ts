@@ -9,7 +9,7 @@ export function withDownloads(machine: Machine): BuildMachine {
     async openRemote() {
       const refusal = downloadRefusal(machine);
       if (refusal !== undefined) throw new Error(say(refusal, machine.errors.t));
-      const { createRemoteFiles, createToolDownloader } = await import('../../repo-server/remote/index.ts');
+      const { createRemoteFiles, createToolDownloader } = await import('../../remote/index.ts');
       return createRemoteFiles(createToolDownloader(machine));
     },
   };

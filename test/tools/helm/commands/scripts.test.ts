@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { applicationDefinition } from '../../../../src/control-plane/controllers/application/definition.ts';
+import { applicationDefinition } from '../../../../src/add-ons/argo-cd/controller/definition.ts';
 import { copyCharts, openHelmShell, play, testdata, withoutExtras } from './play.ts';
 
 // UPDATE=1 npm run test:long helm records these with the real helm.

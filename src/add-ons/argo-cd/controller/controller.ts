@@ -1,0 +1,116 @@
+import { type Application, applications, customResourceDefinitions, foldersOf } from '../../../kubernetes/api/index.ts';
+import { type Disposable, toDisposable } from '../../../base/index.ts';
+import {
+  createFolderTrust,
+  createInformerFactory,
+  reconciled,
+  type ReconcileResult,
+  splitKey,
+  unlessGone,
+} from '../../../kubernetes/client/index.ts';
+import type { RepoServer } from '../../../platform/index.ts';
+import {
+  type ControllerContext,
+  ControlLoop,
+  type ServedResources,
+  type StartController,
+} from '../../../control-plane/controllers/shared/index.ts';
+import { applicationDefinition } from './definition.ts';
+import { finalize } from './finalize.ts';
+import { watchArgoCdNamespaces } from './installations.ts';
+import { LiveObjects } from './live-objects.ts';
+import { ManifestCache } from './manifest-cache.ts';
+import { Memory } from './memory.ts';
+import { runPass } from './reconcile.ts';
+
+/**
+ * Runs the controller while the kind Application is served. In Argo CD's pod, it serves that pod's `namespace`. The
+ * built-in one serves all namespaces in which Argo CD is not installed.
+ */
+export function applicationController(
+  served: ServedResources,
+  repoServer: RepoServer,
+  namespace?: string,
+): StartController {
+  return (context) => {
+    let running: Disposable | undefined;
+    const look = (): void => {
+      const isServed = served
+        .all()
+        .some(({ group, resource }) => group === applications.group && resource === applications.resource);
+      if (isServed === (running !== undefined)) return;
+      running?.dispose();
+      running = isServed ? start(context, served, repoServer, namespace) : undefined;
+    };
+    const watching = served.onChange(look);
+    look();
+    return toDisposable(() => {
+      watching.dispose();
+      running?.dispose();
+    });
+  };
+}
+
+/** Keeps the objects of each Application as its repository says. Argo CD: argocd-application-controller. */
+function start(
+  context: ControllerContext,
+  served: ServedResources,
+  repoServer: RepoServer,
+  namespace: string | undefined,
+): Disposable {
+  const { client, clock, informers } = context;
+  const loop = new ControlLoop(context);
+  const { queue } = loop;
+  const memories = new Map<string, Memory>();
+  const lookAtAll = () => {
+    for (const key of memories.keys()) queue.add(key);
+  };
+  const trust = createFolderTrust(informers, lookAtAll);
+  // The built-in controller shares its informer. A pod would have to download every definition.
+  const onlyOwnKind = { fieldSelector: `metadata.name=${applicationDefinition.metadata.name}` };
+  const definitions = informers.informer(customResourceDefinitions, namespace === undefined ? {} : onlyOwnKind);
+  const live = loop.add(
+    new LiveObjects(context, served, (object) => {
+      for (const [key, { followed }] of memories) if (followed.has(object)) queue.add(key);
+    }),
+  );
+  // A shared informer would go on when the kind is removed, and wait for up to 30 s when it is back.
+  const own = loop.add(createInformerFactory({ client, clock }));
+  const informer = own.informer(applications, namespace === undefined ? {} : { namespace });
+  loop.onChange(informer, loop.enqueue);
+  const enqueueAll = (): void => informer.lister.list().forEach(loop.enqueue);
+  const installations = namespace === undefined ? loop.add(watchArgoCdNamespaces(informers, enqueueAll)) : undefined;
+  own.start();
+  loop.add(served.onChange(lookAtAll));
+  loop.run(reconcile, { concurrency: 2 });
+  loop.add(toDisposable(() => [...memories.keys()].forEach(forget)));
+  return loop;
+
+  /** It reads the Application from the API server: with an old one, a sync would run twice. */
+  async function reconcile(key: string): Promise<ReconcileResult> {
+    if (await installations?.has(splitKey(key).namespace ?? '')) return forget(key);
+    const application = await unlessGone(client.resource(applications).get(splitKey(key)));
+    const refusal = application && (await waitsForTrust(application));
+    if (application === undefined || loop.isDisposed) return forget(key);
+    const memory = memories.get(key) ?? new Memory(() => new ManifestCache(repoServer, served, () => queue.add(key)));
+    memories.set(key, memory);
+    const tools = { context, served, live, memory };
+    return application.metadata.deletionTimestamp ? finalize(tools, application) : runPass(tools, application, refusal);
+  }
+
+  /** A folder can also write into an Application through the definition of its kind: with defaults or a webhook. */
+  async function waitsForTrust(application: Application): Promise<string | undefined> {
+    await definitions.waitForSync();
+    const definition = definitions.lister.getByKey(applicationDefinition.metadata.name);
+    const folders = [...foldersOf(application), ...(definition ? foldersOf(definition) : [])];
+    await trust.known(folders);
+    const untrusted = trust.untrusted(folders).join(', ');
+    return untrusted ? `This Application comes from a folder that is not trusted: ${untrusted}` : undefined;
+  }
+
+  function forget(key: string): ReconcileResult {
+    memories.get(key)?.dispose();
+    memories.delete(key);
+    return reconciled;
+  }
+}
