@@ -8,7 +8,7 @@ import { partsOf, startVsCode } from '../../test/support/window/walk.ts';
 import { closeTab, closeWelcome, launchChromium, openFile, runCommand, webviewWith } from '../browser.ts';
 import { packageVsix } from '../package.ts';
 import { costRow, middleOf, type Row } from './row.ts';
-import { pauseDeployment } from './sample.ts';
+import { pauseDeployment } from '../../test/support/pause-deployment.ts';
 
 const rounds = 11;
 const pauseMs = 700;

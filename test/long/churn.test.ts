@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { churn } from '../../scripts/bench/churn.ts';
+import { churn } from './churn.ts';
 import { collectGarbage } from '../heap.ts';
 
 /** ROUNDS=5000 npm run test:long churn. 100 rounds are ten minutes of the cluster's time. */

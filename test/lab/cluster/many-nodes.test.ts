@@ -4,7 +4,7 @@ import { createClient } from '../../../src/kubernetes/client/index.ts';
 import { type ClusterSpec, startCluster } from '../../../src/lab/cluster/index.ts';
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { pauseDeployment } from '../../../scripts/bench/sample.ts';
+import { pauseDeployment } from '../../support/pause-deployment.ts';
 
 /** The nodes and pods of a cluster with a Deployment of six pods. */
 async function run(spec: ClusterSpec) {

@@ -4,7 +4,7 @@ import { createClient } from '../../src/kubernetes/client/index.ts';
 import { type Cluster, startCluster } from '../../src/lab/cluster/index.ts';
 import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
-import { pauseDeployment } from './sample.ts';
+import { pauseDeployment } from '../support/pause-deployment.ts';
 
 /** The size of the heap after garbage collection, in bytes: before, at most, and after all rounds. */
 export interface Churned {
@@ -20,7 +20,7 @@ const pastMs = 1_260_000;
 const eventTtlMs = 3_600_000;
 const warmUpRounds = 20;
 
-/** Makes tokens without a real signature. This is enough for the benchmark. */
+/** Makes tokens without a real signature. */
 const tokenSigner: TokenSigner = {
   issuer: 'https://kubernetes.default.svc.cluster.local',
   sign: (claims) => btoa(JSON.stringify(claims)),
