@@ -1,6 +1,6 @@
 // The types of src/kubernetes/api/schema/facts.json, for the generators. The facts come from the Go structs of k8s.io/api/*/v1,
 // autoscaling/v2, meta/v1, apiextensions/v1 and apiregistration/v1: their json and protobuf tags, and the markers in
-// their comments (+optional, +listType, +default, +enum, …). They were read with Go's parser.
+// their comments (+optional, +listType, +default, +enum, …). extract-facts.ts writes the file.
 
 /** Properties of a field besides its name and type. */
 export interface FactExtra {
@@ -36,6 +36,9 @@ export interface Facts {
   /** Types declared with +structType=atomic. */
   readonly atomicStructs: readonly string[];
 }
+
+/** The path of the facts, from the repository's root. */
+export const factsFile = 'src/kubernetes/api/schema/facts.json';
 
 export const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1.';
 

@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type FindModel, type Model, readModels } from './api-descriptions.ts';
-import { type FactExtra, type Facts, meta } from './facts.ts';
+import { type FactExtra, type Facts, factsFile, meta } from './facts.ts';
 import { generateTypes } from './generate-types.ts';
 import { root } from './root.ts';
 
@@ -81,7 +81,7 @@ const groups: Readonly<Record<string, string>> = {
 
 /** Writes src/kubernetes/api/generated/. */
 export async function generateSchema(): Promise<void> {
-  const facts = JSON.parse(readFileSync(path.join(root, 'src/kubernetes/api/schema/facts.json'), 'utf8')) as Facts;
+  const facts = JSON.parse(readFileSync(path.join(root, factsFile), 'utf8')) as Facts;
   const definitions = [...fromFacts(facts)].sort((a, b) => (a.name < b.name ? -1 : 1));
   const folder = path.join(root, 'src/kubernetes/api/generated');
   mkdirSync(folder, { recursive: true });
