@@ -55,7 +55,6 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
       console.log(`  ✖ ${path.basename(folder)}: ${messageOf(error).replaceAll('\n', '\n      ')}`);
     }
   }
-  await program.remove();
   console.log(`${folders.length - failedCount} passed, ${failedCount} failed, 0 skipped`);
   process.exit(failedCount === 0 ? 0 : 1);
 } else {

@@ -33,7 +33,7 @@ export async function measureReplay(): Promise<Row[]> {
     const timing = { lesson, seconds: elapsedMs / 1000 };
     timings.push(timing);
     console.log(`${timing.seconds.toFixed(1)} s: ${describeTiming(timing)}`);
-  }).finally(program.remove);
+  });
 
   const median = `replay: median of ${timings.length} lessons, ${labCount} at once`;
   const slowest = timings.toSorted((a, b) => b.seconds - a.seconds).slice(0, slowestCount);

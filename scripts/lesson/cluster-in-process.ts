@@ -1,10 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { parseUpOptions } from '../../src/lab/cli/options.ts';
-import { startHost } from '../../src/lab/cluster/index.ts';
 import { createJq } from '../../src/lab/jq/index.ts';
-import { createPackages, createRealWorld, createRepoServer } from '../../src/platform/real/index.ts';
+import { createPackages, createRepoServer } from '../../src/platform/real/index.ts';
 import type { Program } from '../../test/support/program.ts';
+import { startLabInProcess } from '../../test/support/in-process-lab.ts';
 import { learnerEnvironment } from './terminal.ts';
 import type { LabCluster } from './lab.ts';
 
@@ -24,16 +24,14 @@ export async function startClusterInProcess(
   const { env } = process;
   process.env = learnerEnvironment(home);
   const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
-  const host = await startHost({
+  const host = await startLabInProcess(folder, {
     ...{ nodes, port, unknownImages, folder, emptyMachines },
-    world: createRealWorld(folder),
     persistent: dataFolder !== undefined,
     preloadPath: path.join(bundles, 'pod-preload.js'),
     jq: createJq(),
     repoServer: createRepoServer(path.join(bundles, 'repo-server.js')),
     programsFolder: path.join(scratchFolder, 'programs'),
     packages: createPackages({ cacheFolder: scratchFolder, scratchFolder, downloads: false, environment: {} }),
-    log: () => undefined,
   });
   const kubeconfig = path.join(home, 'kubeconfig');
   await writeFile(kubeconfig, host.kubeconfig, { mode: 0o600 });

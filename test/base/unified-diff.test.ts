@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stepsBetween, unifiedDiff } from '../../src/base/index.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const numbers = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => `${from + index}\n`);
 const text = numbers(1, 30).join('');
@@ -28,16 +28,12 @@ const hasDiff = spawnSync('diff', ['--version']).status === 0;
 
 describe('the difference of two texts, where there is no diff', () => {
   it.skipIf(!hasDiff)('is what diff -u prints', () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'drydock-diff-'));
-    try {
-      for (const [name, [before, after]] of Object.entries(pairs)) {
-        writeFileSync(path.join(folder, 'a'), before);
-        writeFileSync(path.join(folder, 'b'), after);
-        const expected = spawnSync('diff', ['-u', 'a', 'b'], { cwd: folder, encoding: 'utf8' }).stdout;
-        expect(unifiedDiff(before, after), name).toBe(expected.replace(/^---.*\n\+\+\+.*\n/, ''));
-      }
-    } finally {
-      rmSync(folder, { recursive: true });
+    const folder = temporaryFolder();
+    for (const [name, [before, after]] of Object.entries(pairs)) {
+      writeFileSync(path.join(folder, 'a'), before);
+      writeFileSync(path.join(folder, 'b'), after);
+      const expected = spawnSync('diff', ['-u', 'a', 'b'], { cwd: folder, encoding: 'utf8' }).stdout;
+      expect(unifiedDiff(before, after), name).toBe(expected.replace(/^---.*\n\+\+\+.*\n/, ''));
     }
   });
 });

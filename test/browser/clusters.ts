@@ -41,7 +41,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
   const [workspace, otherFolder] = [path.join(scratch, 'shop'), path.join(scratch, 'other')] as const;
   for (const folder of [workspace, otherFolder]) mkdirSync(folder);
   writeFileSync(path.join(workspace, 'shop.yaml'), shop);
-  const other = await spawnLab({ cliPath: path.join(root, 'dist', 'cli.js'), remove: async () => {} }, otherFolder);
+  const other = await spawnLab({ cliPath: path.join(root, 'dist', 'cli.js') }, otherFolder);
   const admin = await connectSession(other.kubeconfig, waitMsMax, () => undefined);
   const [{ cluster }, { user }] = ['clusters', 'users'].map(
     (list) => parse(readFileSync(other.kubeconfig, 'utf8'))[list][0],

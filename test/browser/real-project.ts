@@ -4,12 +4,11 @@ import type { Locator } from 'playwright-core';
 import { parse } from 'yaml';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { startHost } from '../../src/lab/cluster/index.ts';
-import { createRealWorld } from '../../src/platform/real/index.ts';
 import { createHome } from '../editor/extension/other-cluster/home.ts';
 import { writeStubPrograms } from '../editor/extension/real-cluster/stub-programs.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+import { startLabInProcess } from '../support/in-process-lab.ts';
 
 const files = {
   Dockerfile: 'FROM nginx\nCOPY index.html /usr/share/nginx/html/\n',
@@ -46,16 +45,7 @@ export async function realProjectWalk(walk: Walk): Promise<void> {
   if (process.platform === 'win32') return console.log('skipped: the stubs of real-project need /bin/sh');
   const home = createHome(path.join(walk.scratch, 'project-home'));
   const labFolder = path.dirname(home.write('second-lab/kubeconfig', ''));
-  const host = await startHost({
-    world: createRealWorld(labFolder),
-    persistent: false,
-    port: 0,
-    nodes: 1,
-    unknownImages: 'error',
-    preloadPath: '',
-    programsFolder: path.join(labFolder, 'programs'),
-    log: () => undefined,
-  });
+  const host = await startLabInProcess(labFolder);
   try {
     const { clusters, users } = parse(host.kubeconfig);
     home.setContexts({ 'kind-study': { cluster: clusters[0].cluster, user: users[0].user } });

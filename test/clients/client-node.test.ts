@@ -19,15 +19,13 @@ import {
   type V1Status,
   Watch,
 } from '@kubernetes/client-node';
-import { mkdtemp, rm } from 'node:fs/promises';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { type Program, buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const namespace = 'default';
 const pod: V1Pod = {
@@ -40,7 +38,7 @@ const pod: V1Pod = {
 describe('@kubernetes/client-node over the kubeconfig', () => {
   let program: Program;
   let cluster: LabProcess;
-  let folder: string;
+  const folder = temporaryFolder();
   const config = new KubeConfig();
   let core: CoreV1Api;
 
@@ -48,7 +46,6 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-client-node-'));
     cluster = await spawnLab(program, folder);
     config.loadFromFile(cluster.kubeconfig);
     core = config.makeApiClient(CoreV1Api);
@@ -56,11 +53,7 @@ describe('@kubernetes/client-node over the kubeconfig', () => {
     await vi.waitUntil(async () => (await phaseOf('web')) === 'Running', { timeout: 10_000, interval: 50 });
   }, 60_000);
 
-  afterAll(async () => {
-    expect(await cluster.stop(), cluster.log()).toBe(0);
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
+  afterAll(async () => expect(await cluster.stop(), cluster.log()).toBe(0));
 
   it('lists, page by page and by label', async () => {
     for (const name of ['a', 'b', 'c'])

@@ -1,7 +1,5 @@
 import { execFile, spawn } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
 import { request } from 'node:http';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
@@ -9,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { anyKubectl, kubectlCall, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
 import { buildProgram, type Program } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { pod, workload } from './objects.ts';
 
 interface Result {
@@ -20,23 +19,18 @@ interface Result {
 describe('with kubectl', () => {
   let program: Program;
   let cluster: LabProcess;
-  let folder: string;
+  const folder = temporaryFolder();
   let binary: string;
   let environment: NodeJS.ProcessEnv;
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-conformance-'));
     cluster = await spawnLab(program, folder);
     const found = await anyKubectl(folder);
     binary = found.path;
     environment = kubectlEnvironment(found, folder, cluster.kubeconfig);
   }, 60_000);
-  afterAll(async () => {
-    expect(await cluster.stop(), cluster.log()).toBe(0);
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
+  afterAll(async () => expect(await cluster.stop(), cluster.log()).toBe(0));
 
   const run = (args: readonly string[], input = ''): Promise<Result> =>
     new Promise((resolve) => {

@@ -1,12 +1,12 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { createLab, filesMount, logHas } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type StandInOptions, writeStandIn } from './stand-in.ts';
 
 describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in for Electron', () => {
@@ -14,11 +14,7 @@ describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in 
   let folder: string;
   beforeAll(async () => {
     preload = await buildPreload();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
-  });
-  afterAll(async () => {
-    await preload.dispose();
-    await rm(folder, { recursive: true, force: true });
+    folder = temporaryFolder();
   });
 
   const labOn = async (options: StandInOptions = {}) => {

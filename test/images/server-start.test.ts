@@ -119,7 +119,6 @@ it('Redis refuses writes after a failed snapshot, and other hosts in protected m
 
 it("Node.js on the pod's address is reached neither through localhost nor by port-forward", async () => {
   const processFiles = await buildPreload();
-  onTestFinished(() => processFiles.dispose());
   const script = `const { createServer } = require('http');
     createServer().listen(1, '10.244.9.9').on('error', ({ code }) =>
       require('fs').writeFile('/x', '', (error) =>

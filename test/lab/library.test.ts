@@ -2,16 +2,16 @@
 import { execFile } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import type * as Library from '../../src/lab/library/library.d.ts';
 import { buildParts } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const folder = mkdtempSync(path.join(tmpdir(), 'drydock-library-'));
+const folder = temporaryFolder();
 const run = (args: readonly string[], env = process.env) =>
   promisify(execFile)(process.execPath, args, { cwd: folder, env });
 let startCluster: typeof Library.startCluster;
@@ -19,7 +19,6 @@ beforeAll(async () => {
   await buildParts(['library', 'cli', 'yaml', 'kubectl'], folder);
   ({ startCluster } = createRequire(import.meta.url)(path.join(folder, 'library.js')));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
 async function nodeCount({ kubeconfig }: Library.Cluster): Promise<number> {
   const config = new KubeConfig();

@@ -19,9 +19,6 @@ describe('in the lab', () => {
 describe('on the real kube-apiserver', () => {
   if (kubernetes === undefined) return it.skip('needs kubectl, the control plane and etcd on the PATH');
   const home = createHome();
-  afterAll(async () => {
-    await kubernetes.stop();
-    home.remove();
-  });
+  afterAll(() => kubernetes.stop());
   describeApply({ home, admin: kubernetes.admin }, runs, kubectl);
 });

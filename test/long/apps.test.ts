@@ -3,26 +3,26 @@
  * the npm registry, for their packages and their versions of Node.js.
  */
 import { execFile, execSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { homedir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Terminal, createTerminal } from '../../scripts/lesson/terminal.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { root } from '../../scripts/root.ts';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { type Program, buildParts, buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type Project, dockerfileOf, nodeStage, projects, writeProject } from './build-projects.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 
-let home: string;
+const home = temporaryFolder();
 let program: Program;
 let cluster: LabProcess;
 let terminal: Terminal;
 beforeAll(async () => {
-  home = mkdtempSync(path.join(tmpdir(), 'drydock-apps-'));
   program = await buildProgram();
   const postgres = path.join(path.dirname(program.cliPath), 'postgres');
   await buildParts(['postgres/postgres-engine'], postgres);
@@ -32,11 +32,6 @@ beforeAll(async () => {
     ...process.env,
     XDG_CACHE_HOME: path.join(root, '.vscode-test', 'cache'),
   });
-});
-afterAll(async () => {
-  await cluster.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
 });
 
 function enter(app: string): () => void {

@@ -35,7 +35,6 @@ async function install() {
     }),
   });
   const program = await buildProgram();
-  onTestFinished(program.remove);
   const folder = path.join(git.folder, '.git', 'lab');
   mkdirSync(folder);
   const cluster = await spawnLab(program, folder, ['--memory'], {

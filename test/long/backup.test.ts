@@ -7,7 +7,8 @@ import { readBackup, statusOfBackup } from '../../src/control-plane/etcd/backup/
 import { spawnLab } from '../support/spawned-lab.ts';
 import { fileOf, noPause, plain, sampleContents } from '../control-plane/etcd/backup-samples.ts';
 import { buildProgram } from '../support/program.ts';
-import { etcdctl, isMissing, newFolder, startEtcd } from './etcd-program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { etcdctl, isMissing, startEtcd } from './etcd-program.ts';
 
 const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
 
@@ -25,7 +26,7 @@ function served(run: (words: string) => string) {
 
 describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etcdctl)', () => {
   it('etcdctl restores ours, and etcd serves it', async () => {
-    const folder = newFolder();
+    const folder = temporaryFolder();
     const [file, data] = [path.join(folder, 'ours.db'), path.join(folder, 'data')];
     const contents = sampleContents(30_000);
     writeFileSync(file, await fileOf(contents));
@@ -43,7 +44,7 @@ describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etc
   });
 
   it('we read a real one. UPDATE=1 records it for the short tests', async () => {
-    const folder = newFolder();
+    const folder = temporaryFolder();
     const run = await startEtcd(path.join(folder, 'data'));
     const puts = (round: number) => Array.from({ length: 100 }, (_, index) => `put k${index} v${round}\n`).join('');
     for (const round of [1, 2, 3]) run('txn', `\n${puts(round)}\n\n`);
@@ -66,8 +67,7 @@ describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etc
   });
 
   it('a lab is saved and restored with the real etcdctl: while it runs, and at the start of other labs', async () => {
-    const [folder, program] = [newFolder(), await buildProgram()];
-    onTestFinished(program.remove);
+    const [folder, program] = [temporaryFolder(), await buildProgram()];
     const [file, data] = [path.join(folder, 'lab.db'), path.join(folder, 'restored')];
     const up = async (name: string, ...flags: string[]) => {
       const lab = path.join(folder, name);

@@ -1,13 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../scripts/bench/terminal-process.ts';
 import { root } from '../../scripts/root.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** What a reader types when a command shows this text. */
 const replies: readonly (readonly [command: RegExp, shown: string, keys: string])[] = [
@@ -41,7 +41,6 @@ function fillWorkspace(folder: string) {
 
 describe("Every command of the docs runs in the lab's terminal as it is written", async () => {
   const program = await buildProgram();
-  afterAll(() => program.remove());
   const pages = fs
     .globSync(['README*.md', 'docs/**/*.md'], { cwd: root })
     .filter((page) => commandsOf(page).length > 0);
@@ -49,7 +48,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
   it('finds the pages', () => expect(pages).toEqual(expect.arrayContaining([path.join('docs', 'terminal.md')])));
 
   it.each(pages)('%s', { timeout: 300_000 }, async (page) => {
-    const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-docs-'));
+    const folder = temporaryFolder();
     const [labFolder, workspace] = [path.join(folder, 'lab'), path.join(folder, 'work')];
     fillWorkspace(workspace);
     const cluster = await spawnLab(program, folder, ['--data-dir', labFolder]);
@@ -76,7 +75,6 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
       }
     } finally {
       await Promise.all([terminal.close(), cluster.stop()]);
-      fs.rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
     }
   });
 });

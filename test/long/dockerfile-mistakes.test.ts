@@ -81,6 +81,6 @@ it.skipIf(!canPlay)('fails on mistakes in Dockerfiles, and builds their repairs'
   await buildParts(['python/python'], path.join(folder, 'python'));
   await copyPythonFiles(path.join(folder, 'python'));
   const exchanges = cases.map(([command]) => ({ command, output: '', outputByVersion: {} }));
-  const played = await playDocker(program, exchanges).finally(() => program.remove());
+  const played = await playDocker(program, exchanges);
   for (const [index, [command, output]] of cases.entries()) expect.soft(played[index]?.output, command).toMatch(output);
 });

@@ -1,17 +1,14 @@
 // @module-tag isolated
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterAll, it, onTestFinished } from 'vitest';
+import { it, onTestFinished } from 'vitest';
 import { readLessons } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { electronNodeRanges, installNode } from '../electron/node-versions.ts';
 import { realElectron, writeStandIn } from '../electron/stand-in.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { sampleOf } from './sample.ts';
 
 const program = await buildProgram();
-afterAll(program.remove);
 
 const electrons = realElectron
   ? [{ name: 'a real Electron', range: '' }]
@@ -25,13 +22,12 @@ it.skipIf(process.platform === 'win32').for(plays)(
   "plays $id in the lab's terminal, on $name",
   async ({ id, range }, { skip }) => {
     const node = realElectron ?? installNode(range) ?? skip(`npm can't install Node.js ${range}`);
-    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
+    const folder = temporaryFolder();
     // As in the extension host, the cluster and the terminals start from process.execPath.
     const { execPath } = process;
     process.execPath = realElectron ?? (await writeStandIn(folder, { node }));
     onTestFinished(() => {
       process.execPath = execPath;
-      return rm(folder, { recursive: true, force: true });
     });
     await playLesson(id, { program, time: 'real' });
   },

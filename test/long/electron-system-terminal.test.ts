@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { globSync } from 'node:fs';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -12,16 +11,14 @@ import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 describe.runIf(process.platform === 'linux')("the tools in the system's terminal, on Electron", async () => {
   const program = await buildProgram();
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-electron-'));
+  const folder = temporaryFolder();
   const lab = path.join(folder, 'lab');
   const cluster = await spawnLab(program, folder, ['--data-dir', lab]);
-  afterAll(async () => {
-    await cluster.stop();
-    await Promise.all([program.remove(), rm(folder, { recursive: true, force: true, maxRetries: 3 })]);
-  });
+  afterAll(() => cluster.stop());
   const env = {
     PATH: process.env['PATH'],
     HOME: folder,

@@ -1,11 +1,10 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
@@ -13,12 +12,12 @@ import { system } from '../../src/platform/real/systems/index.ts';
 import { realElectron, type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildParts, buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const program = await buildProgram();
 const programs = path.dirname(program.cliPath);
 await buildParts(['doctor'], programs);
 await addRuntime(program, 'python');
-afterAll(program.remove);
 
 /** In a real Electron, this depends on the version of its Node.js. */
 const needsAddons = !realElectron || (await createProcesses(system, realElectron).confinement()) === 'allow-addons';
@@ -28,8 +27,7 @@ const confinement = needsAddons
 
 /** A home folder with Electron, and `drydock` on it. Only the stand-in can have a broken permission model. */
 async function computerWith(options: StandInOptions = {}) {
-  const home = await mkdtemp(path.join(tmpdir(), 'drydock 김철수 kim-'));
-  onTestFinished(() => rm(home, { recursive: true, force: true, maxRetries: 3 }));
+  const home = temporaryFolder('drydock 김철수 kim-');
   const standIn = await writeStandIn(path.join(home, 'code'), options);
   const code = options.permissionModel === undefined ? (realElectron ?? standIn) : standIn;
   const lab = path.join(home, 'lab');

@@ -6,12 +6,13 @@ import { createRealWorld, realClock as clock, realRandom as random } from '../..
 import { digestOf, Peer, recording } from '../control-plane/etcd/wire/peer.ts';
 import { randomRequests } from '../control-plane/etcd/wire/random-requests.ts';
 import { connect, eventually, serveEtcd } from '../control-plane/etcd/wire/served-etcd.ts';
-import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { isMissing, startEtcd } from './etcd-program.ts';
 
 /** Sends the same requests to ours and to a real etcd, and compares every answer. Returns the real one's. */
 async function compare(members: Members | undefined, seed: number, count: number): Promise<readonly string[]> {
   const ours = new Peer((await serveEtcd(members)).connect());
-  const { url } = await startEtcd(newFolder());
+  const { url } = await startEtcd(temporaryFolder());
   const real = new Peer(connect({ endpoint: url }));
   const answers: string[] = [];
   const differences: string[] = [];
@@ -43,7 +44,7 @@ describe.skipIf(isMissing)('ours and a real etcd give the same answers (needs et
   });
 
   it('on disk, to 10,000 requests', async () => {
-    const store = await openDiskStore({ disk: createRealWorld(newFolder()).disk, revive: reviveAsBytes });
+    const store = await openDiskStore({ disk: createRealWorld(temporaryFolder()).disk, revive: reviveAsBytes });
     await compare(onlyMember(store), seed, 10_000);
   });
 

@@ -5,7 +5,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { eventually } from '../control-plane/etcd/wire/served-etcd.ts';
 import { buildProgram } from '../support/program.ts';
-import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { isMissing, startEtcd } from './etcd-program.ts';
 
 const outputOf = (program: string, args: readonly string[], env: object, input = '') =>
   new Promise<string>((resolve) => {
@@ -21,10 +22,10 @@ const outputOf = (program: string, args: readonly string[], env: object, input =
 
 /** Starts the program as it is shipped, and returns the real etcdctl with the variables of `drydock etcd-env`. */
 async function startLab(count: number) {
-  const [program, folder] = [await buildProgram(), newFolder()];
+  const [program, folder] = [await buildProgram(), temporaryFolder()];
   const data = ['--data-dir', path.join(folder, 'lab')];
   const cluster = await spawnLab(program, folder, [...data, '--nodes', '1', '--control-planes', String(count)]);
-  onTestFinished(async () => void (await Promise.all([cluster.stop(), program.remove()])));
+  onTestFinished(async () => void (await cluster.stop()));
   const env = JSON.parse(
     await outputOf(process.execPath, [program.cliPath, 'etcd-env', ...data, '--shell', 'json'], {}),
   );

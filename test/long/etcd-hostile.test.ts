@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type ClientHttp2Stream, connect as connectHttp2 } from 'node:http2';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { etcdEndpointsFile, etcdVariables } from '../../src/base/index.ts';
 import { keyToBytes as bytes, encodeMessage } from '../../src/control-plane/etcd/wire/index.ts';
 import { connect, eventually, openWatch } from '../control-plane/etcd/wire/served-etcd.ts';
@@ -18,7 +18,6 @@ function framed(message: Uint8Array, length = message.length): Buffer {
 
 it("clients of etcd that never read, never finish or never stop can't fill the host or lock others out", async () => {
   const lab = await startLab();
-  onTestFinished(() => lab.stop());
   const [folder, read] = [path.join(lab.folder, 'data'), (file: string) => readFileSync(file, 'utf8')];
   const endpoint = await eventually(() => read(path.join(folder, etcdEndpointsFile)));
   const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(folder, endpoint, 'guest');

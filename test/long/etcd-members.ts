@@ -1,13 +1,13 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadOrCreateCertificates } from '../../src/control-plane/apiserver/http/index.ts';
 import type { EtcdAddress } from '../../src/control-plane/etcd/wire/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** False if etcd or etcdctl is not installed. */
 export const hasEtcd = ['etcd', 'etcdctl'].every((name) => spawnSync(name, ['--help']).error === undefined);
@@ -28,7 +28,7 @@ export interface RealEtcd {
 }
 
 export async function startRealEtcd(count: number): Promise<RealEtcd> {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-etcd-'));
+  const folder = temporaryFolder();
   const world = createRealWorld(folder);
   const { authority, server, admin } = await loadOrCreateCertificates(world.disk, 'pki', world);
   const pems = { ca: authority.certificatePem, cert: admin.certificatePem, key: admin.keyPem };
@@ -78,7 +78,6 @@ export async function startRealEtcd(count: number): Promise<RealEtcd> {
     start,
     async stop() {
       await Promise.all(urls.map((_, index) => signal(index, 'SIGKILL')));
-      await rm(folder, { recursive: true, force: true });
     },
   };
 }

@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram, type Program } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 // Backup and restore as the page "Operating etcd clusters for Kubernetes" and CKA exercises do them, on node-1.
-const folder = mkdtempSync(path.join(tmpdir(), 'drydock-node-etcd-'));
+const folder = temporaryFolder();
 const lab = path.join(folder, 'lab');
 let program: Program;
 let cluster: LabProcess;
@@ -15,11 +15,6 @@ beforeAll(async () => {
   program = await buildProgram();
   cluster = await spawnLab(program, folder, ['--data-dir', lab, '--nodes', '2']);
 }, 300_000);
-afterAll(async () => {
-  await cluster.stop();
-  await program.remove();
-  rmSync(folder, { recursive: true });
-});
 
 function drydock(args: readonly string[], kubeconfig = cluster.kubeconfig): Promise<string> {
   const env = { HOME: folder, DRYDOCK_KUBECONFIG: kubeconfig, DRYDOCK_LAB: lab };

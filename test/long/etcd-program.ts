@@ -1,21 +1,12 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 
 export const isMissing = ['etcd', 'etcdctl'].some((program) => spawnSync(program, ['--help']).error !== undefined);
 
 export const etcdctl = (args: string[], input = '') =>
   execFileSync('etcdctl', args, { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 28 });
-
-export function newFolder(): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-backup-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
 
 async function freeUrl(): Promise<string> {
   const server = createServer().listen(0, '127.0.0.1');

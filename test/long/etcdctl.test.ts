@@ -2,15 +2,16 @@ import { writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type Etcdctl, ours, play, real, transcripts } from '../tools/etcdctl/play.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
-import { isMissing, newFolder, startEtcd } from './etcd-program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { isMissing, startEtcd } from './etcd-program.ts';
 
 describe.skipIf(isMissing).each(transcripts)('$name on a real etcd (needs etcd and etcdctl 3.4)', (transcript) => {
   const { file, comment, exchanges } = transcript;
   const playBy = async (etcdctl: Etcdctl) => {
-    const { url } = await startEtcd(newFolder());
+    const { url } = await startEtcd(temporaryFolder());
     return formatTranscript(
       comment,
-      await play(etcdctl, exchanges, { cwd: newFolder(), env: { ETCDCTL_ENDPOINTS: url } }),
+      await play(etcdctl, exchanges, { cwd: temporaryFolder(), env: { ETCDCTL_ENDPOINTS: url } }),
     );
   };
   let expected = formatTranscript(comment, exchanges);

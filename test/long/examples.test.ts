@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { anyKubectl, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
@@ -48,7 +48,6 @@ describe('independent tools work with the examples', () => {
     const env = kubectlEnvironment(await anyKubectl(lab.folder), lab.folder, lab.kubeconfig);
     run = async (program, ...args) => (await promisify(execFile)(program, args, { env, cwd: lab.folder })).stdout;
   });
-  afterAll(() => lab.stop());
 
   for (const file of readdirSync(examples).filter((name) => name.endsWith('.yaml')))
     for (const tool of ['kubectl', 'python'])

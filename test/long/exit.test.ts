@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createLab } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
 import { buildParts } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** Exits while the compiler's thread has work and the heap is over its limit. Plain Node.js 24 mostly hangs then. */
 const program = `setImmediate(() => {
@@ -20,8 +20,7 @@ const runs = 8;
 const runMsMax = 15_000;
 
 it("ends the lab's commands while the compiler waits for a garbage collection", async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-exit-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder();
   await buildParts(['cli'], folder);
   writeFileSync(path.join(folder, 'kubectl.js'), program);
   const env = { HOME: folder, LOCALAPPDATA: folder };
@@ -34,7 +33,7 @@ it("ends a pod's program while the compiler waits for a garbage collection", asy
   const processFiles = await buildPreload();
   const lab = createLab({ processFiles });
   const { id, sandbox } = await lab.run({ image: 'node', command: ['sleep', '999'] });
-  onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id).then(processFiles.dispose));
+  onTestFinished(() => lab.runtime.removePodSandbox(sandbox.id));
   const command = ['timeout', '-s', 'KILL', `${runMsMax / 1000}`, 'node', '-e', program];
   for (let run = 0; run < runs; run++) expect((await lab.exec(id, command)).code).toBe(3);
   const mocked = await lab.exec(id, ['node', '-e', 'process.memoryUsage = () => {}']);

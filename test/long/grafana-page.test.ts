@@ -1,6 +1,5 @@
 /** A real browser uses the page of the Grafana pod. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterEach, beforeAll, expect, it } from 'vitest';
@@ -14,6 +13,7 @@ import { freePort } from '../images/prometheus/real-prometheus.ts';
 import { stack } from '../monitoring/lab.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildParts, buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 const hostile = `"'></title></textarea><img src=x onerror=alert(1)>`;
@@ -51,7 +51,7 @@ let loadBalancer: string;
 const complaints: string[] = [];
 
 beforeAll(async () => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-grafana-'));
+  const home = temporaryFolder();
   const program = await buildProgram();
   await buildParts(['dashboard-site'], path.dirname(program.cliPath));
   const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')]);
@@ -65,8 +65,6 @@ beforeAll(async () => {
     await browser.close();
     terminal.dispose();
     await cluster.stop();
-    await program.remove();
-    rmSync(home, { recursive: true, force: true });
   };
 });
 beforeAll(async () => {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { playRepositories, repositoryScript, serveRepository } from '../tools/helm/commands/chart-server.ts';
 import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
@@ -15,7 +15,6 @@ const helm3 = process.env['HELM3'];
 const ours = '';
 const records = process.env['UPDATE'] === '1';
 const program = await buildProgram();
-afterAll(program.remove);
 
 /** A new lab, in which the helms take turns: each command of helm is run by the next one, as in Drydock's terminals. */
 async function openLab(...helms: readonly (string | undefined)[]) {

@@ -1,7 +1,6 @@
 /** A real browser opens Ingresses, on a computer that does not give the lab the ports 80 and 443. */
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -10,6 +9,7 @@ import { createTerminal, type Terminal } from '../../scripts/lesson/terminal.ts'
 import { outsideAddresses } from '../../src/kubernetes/health/index.ts';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram, type Program } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const patience = { timeout: 120_000, interval: 500 };
 const squatters = [80, 443].map((port) =>
@@ -18,13 +18,12 @@ const squatters = [80, 443].map((port) =>
     .listen(port, '127.0.0.1'),
 );
 
-let home: string;
+const home = temporaryFolder();
 let program: Program;
 let cluster: LabProcess;
 let terminal: Terminal;
 let browser: Browser;
 beforeAll(async () => {
-  home = mkdtempSync(path.join(tmpdir(), 'drydock-ingress-'));
   cpSync(path.join(import.meta.dirname, 'testdata/ingress'), home, { recursive: true });
   cpSync(path.join(import.meta.dirname, '../examples/guestbook.yaml'), path.join(home, 'guestbook.yaml'));
   program = await buildProgram();
@@ -36,9 +35,6 @@ afterAll(async () => {
   for (const server of squatters) server.close();
   await browser.close();
   terminal.dispose();
-  await cluster.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
 });
 
 async function type(run: string): Promise<string> {

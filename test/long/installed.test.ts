@@ -1,16 +1,16 @@
 // The three ways to install, each outside the checkout, and the examples of docs/in-tests.md.
 import { execFile, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { packageVsix } from '../../scripts/package.ts';
 import { root } from '../../scripts/root.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const scratch = mkdtempSync(path.join(tmpdir(), 'drydock-installed-'));
+const scratch = temporaryFolder();
 const tarball = path.join(scratch, `drydock-${manifest.version}.tgz`);
 const page = readFileSync(path.join(root, 'docs', 'in-tests.md'), 'utf8');
 const example = (language: string, start = '') =>
@@ -40,7 +40,6 @@ const answers = "You've hit kubia\n42\n1\n/registry/pods/default/kubia\n\n";
 beforeAll(async () => {
   await promisify(execFile)('npm', ['pack', '--pack-destination', scratch], { cwd: root });
 }, 600_000);
-afterAll(() => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 }));
 
 it('the tarball gives the command, and holds only what runs', async () => {
   const sh = project('tarball');

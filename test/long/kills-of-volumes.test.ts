@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { connectTo, podsPath } from '../support/load-client.ts';
 import { buildParts, buildProgram, type Program } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** KILLS=20 npm run test:long kills-of-volumes */
 const kills = Number(process.env['KILLS'] ?? 4);
@@ -56,18 +56,13 @@ function script(image: string, first: string, again: string) {
 }
 
 let program: Program;
-let folder: string;
+const folder = temporaryFolder();
 
 beforeAll(async () => {
   program = await buildProgram();
   const postgres = path.join(path.dirname(program.cliPath), 'postgres');
   await buildParts(['postgres/postgres-engine'], postgres);
   await copyPostgresFiles(postgres);
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock-kills-'));
-});
-afterAll(async () => {
-  await program.remove();
-  await rm(folder, { recursive: true, force: true });
 });
 
 it(`keeps what sh, Node.js, Redis and PostgreSQL have stored on claims, over ${kills} kills and a normal stop`, async () => {

@@ -1,11 +1,10 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { ConfigMap } from '../../src/kubernetes/api/index.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { configMaps, connectTo } from '../support/load-client.ts';
 import { buildProgram, type Program } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** KILLS=20 npm run test:long kills */
 const kills = Number(process.env['KILLS'] ?? 200);
@@ -16,15 +15,10 @@ const names = 20;
 const writesMax = 300;
 
 let program: Program;
-let folder: string;
+const folder = temporaryFolder();
 
 beforeAll(async () => {
   program = await buildProgram();
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock-kills-'));
-});
-afterAll(async () => {
-  await program.remove();
-  await rm(folder, { recursive: true, force: true });
 });
 
 /** What one name may look like: turn 0 is "not there". A write without an answer may have happened or not. */

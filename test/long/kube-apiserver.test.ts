@@ -10,14 +10,7 @@ import { apply, configMap, describeAnyServer, open, treeOf } from '../editor/ext
 import { createHome } from '../editor/extension/other-cluster/home.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
-vi.mock('vscode', () => ({
-  CancellationError: class extends Error {},
-  ProgressLocation: {},
-  commands: { executeCommand: async () => undefined },
-  l10n: { t: (text: string) => text },
-  window: { withProgress: (_: unknown, run: () => unknown) => run() },
-  workspace: { getConfiguration: () => new Map() },
-}));
+vi.mock('vscode', () => import('../support/fake-vscode.ts'));
 
 const kubernetes = hasKubernetes ? await startKubernetes() : undefined;
 const patient = { timeout: 120_000 };
@@ -28,10 +21,7 @@ describe.skipIf(kubernetes === undefined)(
     if (kubernetes === undefined) return it.skip('is not installed');
     const home = createHome();
     const server = { home, admin: kubernetes.admin };
-    afterAll(async () => {
-      await kubernetes.stop();
-      home.remove();
-    });
+    afterAll(() => kubernetes.stop());
     async function choose() {
       vi.stubEnv('KUBECONFIG', path.join(home.folder, '.kube', 'config'));
       const warnings: string[] = [];

@@ -1,13 +1,12 @@
 // @module-tag isolated
 // Changes one field at a time in each manifest that a lesson asks for. LESSONS=pods,rbac selects lessons, and
 // MUTANTS='write .*image' selects steps and mutants.
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { stepLabels, sweepSteps } from '../editor/lessons/mutation/sweep-lesson.ts';
 import { buildProgram } from '../support/program.ts';
 
 const program = await buildProgram();
-afterAll(program.remove);
 
 const swept = Object.entries(stepLabels).flatMap(([step, { skip }]) => (skip ? [] : step.replace(/\/.*/, '')));
 

@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
 import { readCourse, readLessons } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
@@ -20,7 +20,6 @@ import { sampleOf } from './sample.ts';
 
 // SAMPLE=all plays every lesson in each way. The walk whole-course always plays all of them in VS Code.
 const program = await buildProgram();
-afterAll(program.remove);
 const lessons = await readLessons('en');
 const allIds = lessons.map(({ id }) => id);
 const virtualIds: string[] = [];

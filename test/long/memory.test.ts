@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, mergePatch } from '../support/load-client.ts';
 import { type LongLab, startLab } from './lab.ts';
 
@@ -29,7 +29,6 @@ let lab: LongLab;
 beforeAll(async () => {
   lab = await startLab();
 });
-afterAll(() => lab.stop());
 
 async function run(name: string, { deployments, patches }: Load): Promise<void> {
   const { client } = lab;

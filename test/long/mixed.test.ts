@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, connectTo, mergePatch, podsPath } from '../support/load-client.ts';
 import { type LongLab, startLab } from './lab.ts';
 
@@ -13,7 +13,6 @@ let lab: LongLab;
 beforeAll(async () => {
   lab = await startLab();
 });
-afterAll(() => lab.stop());
 
 const server = `require('http').createServer((request, response) => response.end('hello')).listen(8080)`;
 const pods = [

@@ -1,7 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
@@ -23,9 +22,10 @@ import { dashboardOf } from '../editor/dashboard/small-prometheus.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { freePort } from '../images/prometheus/real-prometheus.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
-const folder = mkdtempSync(path.join(tmpdir(), 'monitoring-'));
+const folder = temporaryFolder();
 const patience = { timeout: 120_000, interval: 2000 };
 const store = new DisposableStore();
 let session: Awaited<ReturnType<typeof connectSession>>;
@@ -45,8 +45,6 @@ beforeAll(async () => {
   }
   return async () => {
     await cluster.stop();
-    await program.remove();
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   };
 });
 afterAll(() => store.dispose());

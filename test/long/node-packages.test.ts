@@ -1,6 +1,6 @@
 /** Real versions of Node.js and real packages. These tests need the npm registry. */
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { createPackages } from '../../src/platform/real/index.ts';
 import { type Lab, createLab, filesMount } from '../nodes/containers/lab.ts';
@@ -19,7 +19,6 @@ beforeAll(async () => {
   });
   lab = createLab({ processFiles: { ...preload, packages } });
 });
-afterAll(() => preload.dispose());
 
 async function run(image: string, files: Readonly<Record<string, string>>, script: string): Promise<string> {
   const args = ['sh', '-ec', `cp -r /source /app; cd /app; ${script}`];

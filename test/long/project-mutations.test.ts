@@ -4,7 +4,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, it } from 'vitest';
+import { it } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { withLab } from '../../scripts/lesson/lab.ts';
 import { readReference } from '../../src/editor/extension/project/project-files.ts';
@@ -16,7 +16,6 @@ import { sweep } from '../editor/lessons/mutation/sweep.ts';
 import { buildProgram } from '../support/program.ts';
 
 const program = await buildProgram();
-afterAll(program.remove);
 const sampleSize = Number(process.env['MUTANTS'] ?? 5);
 const rankOf = ({ id }: Mutant): string =>
   createHash('sha256')

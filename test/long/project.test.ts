@@ -1,9 +1,8 @@
 // @module-tag isolated
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
@@ -17,10 +16,10 @@ import { createHome, kubeconfigOf } from '../editor/extension/other-cluster/home
 import { spawnLab } from '../support/spawned-lab.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
 const program = await buildProgram();
-afterAll(program.remove);
 const namespace = 'guestbook';
 const milestones = [1, 2, 3, 4, 5, 6, 7, 8];
 const sourceOf = (milestone: number): string => path.join(lessonsFolder, milestoneId(milestone));
@@ -36,7 +35,6 @@ it('has manifests that Kubernetes’ own API server accepts with strict validati
   const kubernetes = await startKubernetes();
   onTestFinished(kubernetes.stop);
   const home = createHome();
-  onTestFinished(home.remove);
   const kubeconfig = home.write('kubeconfig', kubeconfigOf({ admin: kubernetes.admin }));
   const flags = [`--kubeconfig=${kubeconfig}`, '--context=admin', '--validate=strict', '--warnings-as-errors'];
   const validate = (input: string) =>
@@ -49,8 +47,7 @@ it('has manifests that Kubernetes’ own API server accepts with strict validati
 
 /** A new lab and an empty folder for the project. */
 async function startProject() {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-project-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder();
   const cluster = await spawnLab(program, folder);
   onTestFinished(async () => void (await cluster.stop()));
   const session = await connectSession(cluster.kubeconfig, 60_000, () => undefined);

@@ -17,7 +17,7 @@ describe.skipIf(!hasKubernetes)('Kubernetes’ own control plane (needs it and e
   const { home } = lab;
   const program = await buildProgram();
   const { admin, stop, stopApiServer } = await startKubernetes(['job', 'persistentvolume-binder']);
-  afterAll(() => Promise.all([stop(), program.remove()]));
+  afterAll(() => stop());
 
   describeAnyTarget(lab, admin);
 

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
 import { canPlay, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
@@ -15,7 +15,6 @@ describe.skipIf(!canPlay)("the real docker works with the lab's engine", () => {
   beforeAll(async () => {
     program = await buildProgram();
   });
-  afterAll(() => program.remove());
 
   for (const { name, file, comment, exchanges } of dockerTranscripts)
     it(name, async ({ skip }) => {

@@ -1,6 +1,6 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { reviveStoredValue } from '../../src/control-plane/apiserver/index.ts';
 import { messageOf } from '../../src/base/index.ts';
 import { openRemoteStore } from '../../src/control-plane/etcd/remote/index.ts';
@@ -69,7 +69,6 @@ describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not instal
     beforeAll(async () => {
       program = await buildProgram();
     });
-    afterAll(() => program.remove());
 
     const up = async (etcd: RealEtcd, name: string, ...flags: string[]) => {
       const folder = path.join(etcd.folder, name);

@@ -1,20 +1,18 @@
 // @module-tag isolated
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { lessonsFolder } from '../../scripts/lesson/course.ts';
 import { recordLesson } from '../../scripts/lesson/output/record-lesson.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 
 it('records a teacher’s lesson, keeps a true recording, and reports and replaces a stale one', async () => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
-  onTestFinished(() => rmSync(home, { recursive: true }));
+  const home = temporaryFolder();
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const folder = path.join(home, 'heal-and-scale');
   cpSync(path.join(lessonsFolder, 'heal-and-scale'), folder, { recursive: true });

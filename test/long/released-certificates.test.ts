@@ -1,14 +1,13 @@
 /** Real clients on the lab of each release, after today's Drydock has opened it. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import { releases } from '../releases/releases.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { buildProgram } from '../support/program.ts';
 
 const today = await buildProgram();
-afterAll(today.remove);
 
 const hasClients = ['python3', 'kubectl'].every((name) => spawnSync(name, ['--help']).status === 0);
 const handshake = `

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import {
@@ -30,7 +30,6 @@ import { buildProgram } from '../support/program.ts';
 
 const isRecording = process.env['UPDATE'] === '1';
 const today = await buildProgram();
-afterAll(today.remove);
 beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
 
 /** Packs a stopped lab without its keys. Its folder is the first of `parts`. */

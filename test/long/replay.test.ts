@@ -1,6 +1,6 @@
 // @module-tag isolated
 import path from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { readReplayableLessons, replayInNewLab } from '../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../scripts/lesson/retry-lesson.ts';
@@ -10,7 +10,6 @@ import { seed } from './sample.ts';
 
 // SEED draws the step and the button. LESSONS=pods,rbac chooses lessons.
 const program = await buildProgram();
-afterAll(program.remove);
 const lessons = await readReplayableLessons();
 
 // A lesson without needsTrust has an untrusted folder's credentials here.

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { freePort } from '../images/prometheus/real-prometheus.ts';
 import { mergePatch } from '../support/load-client.ts';
@@ -55,7 +55,6 @@ describe.skipIf(['prometheus', 'promtool'].some((name) => spawnSync(name, ['--ve
       }
       await vi.waitFor(async () => expect(await labQuery('sum(up) == 14')).toHaveLength(1), patience);
     });
-    afterAll(() => lab.stop());
 
     async function loginAs(account: string) {
       const answer = await lab.client.text('POST', `${monitoring}/serviceaccounts/${account}/token`, { spec: {} });

@@ -5,6 +5,7 @@ import { openMemoryStore, type Store } from '../../src/control-plane/etcd/index.
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { deleteRaw, putRaw, sharedStore } from '../control-plane/apiserver/shared-store.ts';
 import { tokenSigner } from '../support/simulated-lab.ts';
+import { passUntil } from '../support/pass-until.ts';
 
 // An error that nobody catches would end the real process. Here it fails the run.
 
@@ -22,12 +23,7 @@ const workloads: readonly (readonly [string, string, object])[] = [
 ];
 
 async function startLab(store: Store, world = createSimulatedWorld(1)) {
-  const pass = async <T>(work: Promise<T>) => {
-    let isDone = false;
-    work.finally(() => (isDone = true)).catch(() => undefined);
-    await world.clock.advanceUntil(() => isDone, 600_000);
-    return work;
-  };
+  const pass = <T>(work: Promise<T>) => passUntil(world.clock, work, 600_000);
   const cluster = await pass(startCluster({ world, store, spec: { nodes: 2, tokenSigner } }));
   const send = (group: string, resource: string, request: object) =>
     pass(

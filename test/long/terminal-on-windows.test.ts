@@ -1,5 +1,4 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -7,20 +6,18 @@ import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const node = findWindowsNode();
 
 describe.skipIf(node === undefined)('drydock shell on Windows (needs Wine and a Node.js for Windows)', async () => {
   if (node === undefined) return void it('is skipped');
   const program = await buildProgram();
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
+  const folder = temporaryFolder();
   const workspace = path.join(folder, '김철수 kim');
   await mkdir(workspace);
   const cluster = await spawnLab(program, folder);
-  afterAll(async () => {
-    await cluster.stop();
-    await Promise.all([program.remove(), rm(folder, { recursive: true, force: true, maxRetries: 3 })]);
-  });
+  afterAll(() => cluster.stop());
   const onDrive = (file: string) => `Z:${file.replaceAll('/', '\\')}`;
   const env = {
     ...(await wineEnvironment(folder)),

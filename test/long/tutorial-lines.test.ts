@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { buildParts } from '../support/program.ts';
 import { type LongLab, startLab } from './lab.ts';
 
@@ -44,7 +44,6 @@ describe.runIf(hasRealTools)("the lab's terminal answers as bash with the real t
     await buildParts(['shell', 'jq'], path.dirname(lab.program.cliPath));
     expect(run(['bash', '-e'], setUp)).toMatchObject({ stderr: '', status: 0 });
   });
-  afterAll(() => lab.stop());
 
   it.each(scripts)('%s', (script) => {
     const real = run(['bash'], script);

@@ -3,13 +3,13 @@
 // FOLDER has the /metrics of real components that have run a Job and seen a claim, in apiserver.txt,
 // controller-manager.txt, scheduler.txt and etcd.txt.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { shapesOf } from './shapes.ts';
 
 const testdata = (name: string) => new URL(`testdata/${name}`, import.meta.url);
-const folder = mkdtempSync(path.join(tmpdir(), 'config-'));
+const folder = temporaryFolder();
 const complaints = readFileSync(testdata('wrong-configs.txt'), 'utf8')
   .split('---\n')
   .map((text) => {
@@ -18,7 +18,6 @@ const complaints = readFileSync(testdata('wrong-configs.txt'), 'utf8')
     const { stderr } = spawnSync('prometheus', flags, { cwd: folder, encoding: 'utf8', timeout: 10_000 });
     return `${JSON.parse(stderr.trim().split('\n').at(-1) ?? '').err.replace('parsing YAML file a.yml: ', '')}\n`;
   });
-rmSync(folder, { recursive: true });
 writeFileSync(testdata('wrong-configs.out'), complaints.join('---\n'));
 
 const [, , dumps] = process.argv;

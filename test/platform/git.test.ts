@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { findGit } from '../../src/platform/real/index.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const folders = (process.env['PATH'] ?? '').split(path.delimiter);
 
@@ -13,8 +13,7 @@ async function isFound(on: readonly string[]): Promise<boolean> {
 
 describe('finding git', () => {
   it('passes over a folder that is called like the program', async () => {
-    const first = mkdtempSync(path.join(tmpdir(), 'drydock-git-'));
-    onTestFinished(() => rmSync(first, { recursive: true }));
+    const first = temporaryFolder();
     for (const name of ['git', 'git.exe']) mkdirSync(path.join(first, name));
     expect([await isFound([first]), await isFound([first, ...folders])]).toEqual([false, true]);
   });

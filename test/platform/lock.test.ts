@@ -1,22 +1,21 @@
 import { spawn } from 'node:child_process';
 import { openSync } from 'node:fs';
-import { mkdir, mkdtemp, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { tryRenewFile } from '../../src/platform/real/systems/renewed-file.ts';
 import { tryLockFile } from '../../src/platform/real/systems/locked-file.ts';
 import { realClock } from '../../src/platform/real/clock.ts';
 import { createRealDisk } from '../../src/platform/real/disk.ts';
 import { DiskError } from '../../src/platform/index.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { askFor, killHolder, startHolder, startTwice } from './double-start.ts';
 
 let folder: string;
 beforeAll(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock 잠금-'));
+  folder = temporaryFolder('drydock 잠금-');
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
 
 describe('the lock of a folder', { timeout: 60_000 }, () => {
   it('has only one holder, even if several processes try at once or the last holder was killed', () =>

@@ -1,19 +1,18 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createMachineNpm } from '../../src/platform/real/packages/machine-npm.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** Runs an npm that prints three lines. After each, `pauseMinutes` pass. */
 function runWithPauses(pauseMinutes: number, lingerMs: number): Promise<number | undefined> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-npm-'));
+  const folder = temporaryFolder();
   const bin = path.join(folder, 'node_modules', 'npm', 'bin');
   mkdirSync(bin, { recursive: true });
   writeFileSync(path.join(bin, 'npm-cli.js'), String.raw`console.log('a\nb\nc'); setTimeout(() => {}, ${lingerMs})`);
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => {
     vi.useRealTimers();
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
   const options = { cacheFolder: folder, scratchFolder: folder, downloads: false, environment: { PATH: folder } };
   return createMachineNpm(options)({

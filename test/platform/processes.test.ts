@@ -1,21 +1,20 @@
 import { execFileSync, fork, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, writeFileSync } from 'node:fs';
-import { lstat, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { lstat, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../src/base/index.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
 import { confiningFlags } from '../../src/platform/real/program-flags.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { windows } from '../../src/platform/real/systems/windows.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 let folder: string;
 beforeAll(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock 프로그램-'));
+  folder = temporaryFolder('drydock 프로그램-');
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
 
 async function writeProgram(name: string, code: string): Promise<string> {
   const file = path.join(folder, name);

@@ -1,15 +1,15 @@
 import { createHash } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readPipConfig } from '../../src/platform/real/packages/pip-config.ts';
 import { openPythonIndex } from '../../src/platform/real/packages/python-index.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'drydock-pip-'));
+const folder = temporaryFolder();
 const wheel = 'a-1.0-py3-none-any.whl';
 const sha256 = createHash('sha256').update('wheel').digest('hex');
 const listed = { name: wheel, sha256, requiresPython: '>=3.9', isYanked: false };
@@ -36,10 +36,7 @@ beforeAll(async () => {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
-afterAll(() => {
-  server.close();
-  rmSync(folder, { recursive: true, force: true });
-});
+afterAll(() => server.close());
 
 function open(
   indexUrl: string | undefined,

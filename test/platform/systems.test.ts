@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { cacheFolder, callOf, createOutputDecoder, findOnPath } from '../../src/platform/real/systems/index.ts';
 import { linux } from '../../src/platform/real/systems/linux.ts';
 import { macos } from '../../src/platform/real/systems/macos.ts';
 import { windows } from '../../src/platform/real/systems/windows.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 describe('on each system', () => {
   it("a program's lines are read as UTF-8 or in Windows' code page, wherever the output is cut", async () => {
@@ -21,8 +21,7 @@ describe('on each system', () => {
   });
 
   it("Windows' app aliases are programs, although stat fails on them", ({ skip }) => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'drydock-alias-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = temporaryFolder();
     symlinkSync('winget.exe', path.join(folder, 'winget.exe')); // a loop: stat throws, and lstat sees a link
     skip(readdirSync(folder).length === 0, 'Wine makes no links');
     symlinkSync('none', path.join(folder, 'gone.exe'));

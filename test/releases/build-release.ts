@@ -23,5 +23,5 @@ export function buildRelease(release: Release): Program & { readonly checkout: s
     execFileSync(process.execPath, ['scripts/build.ts'], { cwd: checkout });
     writeFileSync(mark, '');
   }
-  return { checkout, cliPath: path.join(checkout, 'dist', 'cli.js'), remove: async () => undefined };
+  return { checkout, cliPath: path.join(checkout, 'dist', 'cli.js') };
 }

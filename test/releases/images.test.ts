@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { canPlay, playDocker } from '../tools/docker/play-docker.ts';
 import { buildProgram } from '../support/program.ts';
 
@@ -13,7 +13,6 @@ it.skipIf(!canPlay)(
   { timeout: 120_000 },
   async () => {
     const program = await buildProgram();
-    onTestFinished(() => program.remove());
     const readOnly = `--override-type=strategic --overrides='{"spec":{"containers":[{"name":"b","securityContext":{"readOnlyRootFilesystem":true}}]}}'`;
     const steps = [
       [`kubectl run a --image=${inPod} --restart=Never -q --attach -- cat /etc/alpine-release`, '3.20.'],

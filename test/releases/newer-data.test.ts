@@ -1,17 +1,16 @@
-import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, mkdtemp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { NewerLabError } from '../../src/editor/extension/lab/cluster-process.ts';
 import { openOrSalvageLab } from '../../src/editor/extension/lab/salvage-lab.ts';
 import { formatProgressFile, NewerLessonError, parseProgressFile, readLesson } from '../../src/editor/lessons/index.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildParts } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const home = await mkdtemp(path.join(tmpdir(), 'drydock-newer-'));
+const home = temporaryFolder();
 await buildParts(['cli', 'yaml', 're2js'], path.join(home, 'dist'));
-const program = { cliPath: path.join(home, 'dist', 'cli.js'), remove: async () => undefined };
-afterAll(() => rm(home, { recursive: true, force: true }));
+const program = { cliPath: path.join(home, 'dist', 'cli.js') };
 
 async function labWith(file: string, text: string): Promise<string> {
   const lab = await mkdtemp(path.join(home, 'lab-'));

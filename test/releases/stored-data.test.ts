@@ -2,7 +2,7 @@
 import { cpSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { carryOver, parseProgress, parseProgressFile } from '../../src/editor/lessons/index.ts';
 import { buildProgram } from '../support/program.ts';
@@ -11,7 +11,6 @@ import { hasNodeConfig, type Release, recordedFile, releasesSince } from './rele
 import { StoredLab } from './stored-lab.ts';
 
 const today = await buildProgram();
-afterAll(today.remove);
 
 const unpack = (release: Release, name: string): StoredLab => new StoredLab(today).unpack(release, name);
 

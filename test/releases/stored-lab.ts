@@ -1,26 +1,23 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { homeVariables } from '../support/portable.ts';
 import { type Program, sharedCacheFolder } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type Release, recordedFile } from './releases.ts';
 
-/** A folder with a lab's data in `lab`, on which any release can be started. It is deleted when the test ends. */
+/** A folder with a lab's data in `lab`, on which any release can be started. The lab stops when the test ends. */
 export class StoredLab {
-  readonly home = mkdtempSync(path.join(tmpdir(), 'drydock-stored-'));
+  readonly home = temporaryFolder();
   /** Whose kubectl, docker, helm and etcdctl are used. */
   tools: Program;
   private running: LabProcess | undefined;
 
   constructor(tools: Program) {
     this.tools = tools;
-    onTestFinished(async () => {
-      await this.stop();
-      rmSync(this.home, { recursive: true, force: true, maxRetries: 3 });
-    });
+    onTestFinished(() => this.stop());
   }
 
   /** The path of a file in the folder. */

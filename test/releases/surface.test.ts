@@ -1,24 +1,21 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
+import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 import { recordedFile, releases } from './releases.ts';
 import { lostSince, readSurface, type Surface } from './surface.ts';
 
 let today: Surface;
 beforeAll(async () => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-surface-'));
+  const home = temporaryFolder();
   const program = await buildProgram();
   const cluster = await spawnLab(program, home);
   try {
     today = await readSurface(root, cluster.kubeconfig);
   } finally {
     await cluster.stop();
-    await program.remove();
-    rmSync(home, { recursive: true, force: true });
   }
 }, 60_000);
 

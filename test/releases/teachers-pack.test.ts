@@ -2,7 +2,7 @@
 /** test/long/released-data.test.ts records these archives. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { labIdOf } from '../../src/editor/extension/lab/lab-ids.ts';
 import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
@@ -12,11 +12,10 @@ import { buildProgram } from '../support/program.ts';
 import { StoredLab } from './stored-lab.ts';
 import { begunLessons } from './teachers-pack.ts';
 
-vi.mock('vscode', () => import('../editor/extension/fake-workspace.ts'));
+vi.mock('vscode', () => import('../support/fake-vscode.ts'));
 
 const timeout = 90_000;
 const today = await buildProgram();
-afterAll(today.remove);
 
 it.for(begunLessons)(
   "goes on with a teacher's lesson $name of $release",

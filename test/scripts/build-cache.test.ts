@@ -1,17 +1,16 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { openBuildCache, removeAllBut } from '../../scripts/build-cache.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 let folder: string;
 const write = (file: string, text = '') => writeFileSync(path.join(folder, file), text);
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'drydock-build-'));
+  folder = temporaryFolder();
   mkdirSync(path.join(folder, 'src'));
   for (const file of ['src/a', 'config']) write(file);
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function builds(meanwhile = () => {}) {
   let hasRun = false;

@@ -1,20 +1,19 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it.skipIf(process.platform === 'win32')(
   'Ctrl-C in npm start ends a VS Code that is still starting, and not the process in an old lock file',
   async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'window-'));
+    const folder = temporaryFolder();
     const lock = path.join(folder, 'code.lock');
     const [stranger, vsCode] = [spawn('sleep', ['100']), spawn('sleep', ['100'])];
     onTestFinished(() => {
       for (const child of [stranger, vsCode]) child.kill();
-      rmSync(folder, { recursive: true });
     });
     writeFileSync(lock, String(stranger.pid));
     utimesSync(lock, 1, 1);

@@ -1,15 +1,14 @@
-import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { noticeOf } from '../../scripts/notice.ts';
 import { copyPythonFiles } from '../../scripts/python/python-files.ts';
 import { root } from '../../scripts/root.ts';
 import { postgresExtensions } from '../../src/images/postgres/server/engine-events.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const python = mkdtempSync(path.join(tmpdir(), 'drydock-notice-'));
-afterAll(() => rmSync(python, { recursive: true }));
+const python = temporaryFolder();
 await copyPythonFiles(python);
 
 /** A string that each library leaves in a binary. Some are in no binary yet, but an update may bring them. */

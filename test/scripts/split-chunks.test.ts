@@ -1,10 +1,10 @@
 import { type BuildOptions, build } from 'esbuild';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { splitChunks } from '../../scripts/split/split-chunks.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const sources = {
   'main.ts': `import { make as renamed } from './deferred/make.ts';
@@ -20,8 +20,7 @@ export const state = () => import('./state.ts');`,
 };
 
 function createProject() {
-  const root = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'drydock-split-')));
-  onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+  const root = temporaryFolder();
   const dist = path.join(root, 'dist');
   const options: BuildOptions = {
     absWorkingDir: root,

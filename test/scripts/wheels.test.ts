@@ -1,10 +1,9 @@
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { lessonsFolder } from '../../scripts/lesson/course.ts';
@@ -13,8 +12,9 @@ import { packagesMissingFor } from '../../src/editor/extension/lessons/lesson-pa
 import { pythonCheck } from '../../src/lab/cli/doctor/python-check.ts';
 import { runChecks } from '../../src/lab/cli/doctor/report.ts';
 import { makeCertificate, makeKey } from '../../src/platform/real/certificates.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
-const scratch = mkdtempSync(path.join(tmpdir(), 'drydock-wheels-'));
+const scratch = temporaryFolder();
 const newFolder = () => mkdtempSync(path.join(scratch, 'folder-'));
 const wheel = 'a-1.0-py3-none-any.whl';
 
@@ -47,7 +47,6 @@ const [port, proxyPort] = await Promise.all(
 );
 afterAll(() => {
   for (const server of [index, proxy]) server.close();
-  rmSync(scratch, { recursive: true, force: true });
 });
 
 async function fetchFrom(content: string, variables: NodeJS.ProcessEnv = {}, cache = newFolder()): Promise<string> {

@@ -4,6 +4,7 @@ import { Emitter, fillPlaceholders } from '../../src/base/index.ts';
 
 /** What the fake window has and shows. Tests set and read it. */
 export const screen = {
+  settings: new Map<string, unknown>(),
   files: new Map<string, string>(),
   /** The labels that the user picks, in order. Without one, the user presses Escape. */
   picks: [] as string[],
@@ -41,12 +42,16 @@ export class CodeLens {
     this.range = range;
   }
 }
+export class ThemeIcon {}
 export class TabInputWebview {}
 export class TabInputTerminal {}
 export class CancellationError extends Error {}
 export const EventEmitter = Emitter;
 export const [ProgressLocation, ViewColumn, FileType, StatusBarAlignment] = [{}, {}, {}, {}];
+const listen = () => ({ dispose: () => undefined });
+export const Disposable = { from: listen };
 export const env = {
+  language: 'en',
   asExternalUri: (uri: Uri) => uri,
   openExternal: (uri: Uri) => screen.openedUrls.push(uri.toString()),
 };
@@ -93,15 +98,19 @@ export const window = {
   },
 };
 export const workspace = {
-  getConfiguration: () => new Map(),
+  getConfiguration: () => screen.settings,
   isTrusted: true,
   textDocuments: [],
   /** Their files are on the disk. */
-  workspaceFolders: [] as { uri: Uri }[],
+  workspaceFolders: [] as { uri: Pick<Uri, 'fsPath'> }[],
   asRelativePath: ({ fsPath }: Uri): string =>
     relative(workspace.workspaceFolders[0]?.uri.fsPath ?? '/', fsPath).replaceAll(sep, '/'),
   getWorkspaceFolder: () => undefined,
   findFiles: async () => [...screen.files.keys()].map(Uri.file),
+  createFileSystemWatcher: () => ({ onDidChange: listen, onDidCreate: listen, onDidDelete: listen }),
+  onDidSaveTextDocument: listen,
+  onDidGrantWorkspaceTrust: listen,
+  onDidChangeWorkspaceFolders: listen,
   fs: {
     stat: async () => ({ size: 0 }),
     readFile: async ({ path }: Uri) =>

@@ -1,9 +1,9 @@
 import { type BuildOptions, build, type OutputFile } from 'esbuild';
-import { copyFile, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { copyFile, mkdir, readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { bundles } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
+import { temporaryFolder } from './temporary-folder.ts';
 
 /** As XDG_CACHE_HOME, it lets all programs that tests start share their compiled code. */
 export const sharedCacheFolder = path.join(root, '.vscode-test', 'cache');
@@ -13,7 +13,6 @@ export interface Program {
   readonly cliPath: string;
   /** A stand-in for Electron that runs it. Default: this Node.js. */
   readonly executable?: string;
-  remove(): Promise<void>;
 }
 
 /** The bundles of buildProgram. */
@@ -35,11 +34,11 @@ export const programParts: readonly string[] = [
   'pod-preload',
 ];
 
-/** Bundles `drydock` and what the pods' own processes load. */
+/** Bundles `drydock` and what the pods' own processes load, into a temporary folder. */
 export async function buildProgram(): Promise<Program> {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-program-'));
+  const folder = temporaryFolder();
   await buildParts(programParts, folder);
-  return { cliPath: path.join(folder, 'cli.js'), remove: () => rm(folder, { recursive: true, force: true }) };
+  return { cliPath: path.join(folder, 'cli.js') };
 }
 
 /** Test files that share a process bundle each program only once. */

@@ -46,6 +46,7 @@ export interface SimulatedLab {
 export type LabState = Partial<Pick<SimulatedLab, 'world' | 'store'>>;
 
 const defaults = { nodes: 2, systemPods: false, tokenSigner };
+const bootMsMax = 600_000;
 
 /** Starts a lab, by default of two nodes without system pods, and lets 5 s pass, in which it comes to rest. */
 export async function startSimulatedLab(
@@ -62,8 +63,9 @@ export async function bootSimulatedLab(
   spec: Partial<ClusterSpec> = {},
   { world = createSimulatedWorld(1), store = openMemoryStore() }: LabState = {},
 ): Promise<SimulatedLab> {
-  const cluster = await passUntil(world.clock, startCluster({ world, store, spec: { ...defaults, ...spec } }));
-  await passUntil(world.clock, cluster.ready);
+  const starting = startCluster({ world, store, spec: { ...defaults, ...spec } });
+  const cluster = await passUntil(world.clock, starting, bootMsMax);
+  await passUntil(world.clock, cluster.ready, bootMsMax);
   return simulatedLabOf(world, store, cluster);
 }
 

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { onFileFinished } from './clean-up.ts';
 import { type Program, sharedCacheFolder } from './program.ts';
 import { homeVariables, isWindows, tempVariables } from './portable.ts';
 
@@ -21,7 +22,10 @@ export interface LabProcess {
   stop(): Promise<number | null>;
 }
 
-/** Starts `drydock up` in a folder and waits for the line that says it is ready. Rejects with its stderr where it ends before. */
+/**
+ * Starts `drydock up` in a folder, and waits for the line that says it is ready. Rejects with its stderr if it ends before.
+ * It stops with the test file at the latest. A script has to stop it.
+ */
 export function spawnLab(
   program: Program,
   folder: string,
@@ -53,6 +57,12 @@ export function spawnLab(
   });
   // After disconnect(), Node.js never emits the child's 'close'.
   const exited = Promise.all([once(child, 'exit'), once(child.stderr, 'close')]).then(() => child.exitCode);
+  const stop = () => {
+    if (child.connected) child.disconnect();
+    else if (!isWindows) child.kill('SIGTERM');
+    return exited;
+  };
+  onFileFinished(stop);
   return new Promise((resolve, reject) => {
     createInterface(child.stdout).once('line', (line) => {
       const readyLine = JSON.parse(line) as { readonly server: string };
@@ -63,11 +73,7 @@ export function spawnLab(
         readyLine,
         exited,
         log: () => log,
-        stop() {
-          if (child.connected) child.disconnect();
-          else if (!isWindows) child.kill('SIGTERM');
-          return exited;
-        },
+        stop,
       });
     });
     void exited.then((code) => reject(new Error(`drydock up ended with ${code}: ${log}`)));

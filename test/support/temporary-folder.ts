@@ -7,7 +7,7 @@ const folders = new Set<string>();
 process.once('exit', () => folders.forEach(removeFolder));
 
 /** Makes an empty folder, and returns its real path. It is deleted when the test file ends, or when a script exits. */
-export function temporaryFolder(prefix = 'drydock-'): string {
+export function temporaryFolder(prefix = 'drydock-test-'): string {
   const folder = realpathSync.native(mkdtempSync(path.join(tmpdir(), prefix)));
   folders.add(folder);
   onFileFinished(() => removeFolder(folder));

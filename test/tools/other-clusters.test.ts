@@ -33,7 +33,6 @@ beforeEach(() => {
   [home, waits] = [createHome(), []];
 });
 afterEach(() => {
-  home.remove();
   vi.unstubAllEnvs();
 });
 

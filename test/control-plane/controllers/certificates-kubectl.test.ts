@@ -1,8 +1,7 @@
 import 'reflect-metadata'; // @peculiar/x509 needs it before it loads
 import { execFile } from 'node:child_process';
 import { webcrypto, X509Certificate } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { PemConverter, Pkcs10CertificateRequestGenerator } from '@peculiar/x509';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -13,6 +12,7 @@ import { startControllers } from '../../../src/control-plane/controllers/index.t
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../apiserver/http/harness.ts';
 import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../tools/kubectl/kubectl.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 interface Result {
   readonly code: number;
@@ -34,7 +34,7 @@ describe('certificates that kubectl approves', () => {
   let door: Door;
   let controllers: Disposable;
   let stop: () => void;
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-csr-'));
+  const home = temporaryFolder();
   let program: Kubectl;
   const file = (name: string) => path.join(home, name);
   const errors: string[] = [];
@@ -83,7 +83,6 @@ ${more}`;
     controllers.dispose();
     await door.server.close();
     stop();
-    rmSync(home, { recursive: true, force: true });
   });
 
   it('log in as who asked for them', async () => {

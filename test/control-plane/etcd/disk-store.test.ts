@@ -1,11 +1,9 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openDiskStore, prefixRangeEnd, type Store } from '../../../src/control-plane/etcd/index.ts';
 import { type Disk, DiskError } from '../../../src/platform/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { put, putNow, remove, show } from './store-conformance.ts';
 
 const openOn = (disk: Disk, logBytesMin?: number): Promise<Store> =>
@@ -254,17 +252,13 @@ describe('the store on disk', () => {
   });
 
   it('is held by one process at a time on the real disk', async () => {
-    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-store-'));
-    try {
-      const { disk } = createRealWorld(folder);
-      const store = await openOn(disk);
-      await Promise.all(Array.from({ length: 100 }, (_, index) => putNow(store, `/key-${index}`, String(index))));
-      await store.close();
-      const again = await openOn(createRealWorld(folder).disk);
-      expect((await contents(again)).length).toBe(100);
-      await again.close();
-    } finally {
-      await rm(folder, { recursive: true });
-    }
+    const folder = temporaryFolder();
+    const { disk } = createRealWorld(folder);
+    const store = await openOn(disk);
+    await Promise.all(Array.from({ length: 100 }, (_, index) => putNow(store, `/key-${index}`, String(index))));
+    await store.close();
+    const again = await openOn(createRealWorld(folder).disk);
+    expect((await contents(again)).length).toBe(100);
+    await again.close();
   });
 });

@@ -1,11 +1,11 @@
 // @module-tag mocks
-import { mkdtemp, rm, truncate } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { openDiskStore, prefixRangeEnd } from '../../../src/control-plane/etcd/index.ts';
 import { createRealDisk } from '../../../src/platform/real/disk.ts';
 import { windows } from '../../../src/platform/real/systems/windows.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { describeStore, putNow } from './store-conformance.ts';
 
 /** The codes with which the next renames are refused, as an antivirus program does while it looks at a new file. */
@@ -31,12 +31,8 @@ vi.mock('node:fs/promises', async (original) => {
   };
 });
 
-let folder: string;
+const folder = temporaryFolder();
 let count = 0;
-beforeAll(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
-});
-afterAll(() => rm(folder, { recursive: true }));
 
 const openIn = (name: string, logBytesMin?: number) =>
   openDiskStore({

@@ -1,5 +1,4 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { labKubeconfigText, parseCredentials, withName } from '../../../src/editor/extension/connection/kubeconfig.ts';
@@ -11,6 +10,7 @@ import {
   parseKubeconfig,
   saveLabEntries,
 } from '../../../src/tools/shared/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const credentialsOf = (server: string, secret: string) => ({
   server,
@@ -34,13 +34,12 @@ const ownContext = (context: object) => ({ contexts: [{ name: 'drydock', context
 let folder: string;
 let files: Record<'lab' | 'own', string>;
 beforeEach(async () => {
-  const home = fs.mkdtempSync(path.join(tmpdir(), 'drydock-kept-'));
+  const home = temporaryFolder();
   folder = path.join(home, 'lesson');
   fs.mkdirSync(folder);
   files = { lab: path.join(folder, 'kubeconfig'), own: path.join(folder, '.kubeconfig-shop') };
   await saveLabEntries(files.lab, labText);
   await lessonKubeconfig(folder, 'shop', files.lab);
-  return () => fs.rmSync(home, { recursive: true });
 });
 
 const merge = (texts: readonly string[]) =>

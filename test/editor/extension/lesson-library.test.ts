@@ -1,8 +1,7 @@
 // @module-tag mocks-vscode
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   formatProgressFile,
   lessonReferenceOf,
@@ -10,9 +9,10 @@ import {
   parseProgressFile,
 } from '../../../src/editor/lessons/index.ts';
 import { readPupil } from '../../../src/editor/practice/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { installSmallCourse, openLibrary } from './open-library.ts';
 
-vi.mock('vscode', () => import('./fake-workspace.ts'));
+vi.mock('vscode', () => import('../../support/fake-vscode.ts'));
 
 function write(file: string, text: string): void {
   mkdirSync(path.dirname(file), { recursive: true });
@@ -34,8 +34,7 @@ function writeLesson(folder: string): void {
 
 /** A pupil with an earlier release's record and file. The course has `helm`, and a lesson `future` of a later release. */
 function createPupil(name: string, record?: object) {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-library-'));
-  onTestFinished(() => rmSync(home, { recursive: true, force: true }));
+  const home = temporaryFolder();
   writeLesson(path.join(installSmallCourse(home), 'future'));
   writeLesson(path.join(home, '.drydock', 'lessons', name));
   write(path.join(home, 'lessons', name, 'mine.txt'), 'mine');

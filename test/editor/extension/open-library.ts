@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 import { createLessonLibrary, type LessonLibrary } from '../../../src/editor/extension/lessons/lesson-library.ts';
-import { workspace } from './fake-workspace.ts';
+import { workspace } from '../../support/fake-vscode.ts';
 
 interface WindowPlaces {
   /** The extension's folder and its storage. */

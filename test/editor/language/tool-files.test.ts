@@ -1,9 +1,8 @@
-import { globSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
 import { root } from '../../../scripts/root.ts';
 import { applyEdits, createLanguageWorkspace, toolOfFile } from '../../../src/editor/language/index.ts';
@@ -11,6 +10,7 @@ import { runTool } from '../../../src/editor/language/tool-files/node/run-tool.t
 import { createToolRunner } from '../../../src/editor/language/tool-files/node/tool-runner.ts';
 import { OpenToolFiles } from '../../../src/editor/language/tool-files/open-tool-files.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const web = 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n';
 const service = 'services:\n  db:\n    image: redis\n  web:\n    image: nginx\n';
@@ -24,8 +24,7 @@ const onDisk = {
 };
 
 function writeProject(files: Readonly<Record<string, string>>): string {
-  const folder = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'tool-files-')));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     writeFileSync(path.join(folder, name), text);

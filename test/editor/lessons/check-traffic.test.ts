@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag isolated
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { type Lab, withLab } from '../../../scripts/lesson/lab.ts';
 import { shellOptionsOf } from '../../../scripts/lesson/play-lesson.ts';
 import { createLessonReach, runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
@@ -10,7 +10,6 @@ import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 
 /** The sorts of records that the lab has of requests. */
 async function listRecords({ session: { client, clock } }: Lab): Promise<readonly string[]> {

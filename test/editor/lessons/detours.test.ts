@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag isolated
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { takeStep } from '../../../scripts/lesson/learner.ts';
@@ -13,7 +13,6 @@ import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 
 /** Plays a lesson up to the last step of `detours`, whose fields replace those of its learner.yaml. */
 async function playWith(id: string, detours: Readonly<Record<string, object>>): Promise<void> {

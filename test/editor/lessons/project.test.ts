@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { lessonsFolder } from '../../../scripts/lesson/course.ts';
 import { copyProjectFiles, readReference, supplyFile } from '../../../src/editor/extension/project/project-files.ts';
 import { parseLesson } from '../../../src/editor/lessons/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('fills only the missing and empty files of the project', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-project-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const inProject = (name: string): string => path.join(folder, 'files', name);
   const own = ['api.yaml', 'web.yaml', 'web/app.js'].map(inProject);
   await copyProjectFiles(path.join(lessonsFolder, 'project-2'), folder);

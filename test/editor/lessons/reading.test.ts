@@ -1,8 +1,7 @@
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import fc from 'fast-check';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments, parseDocument } from 'yaml';
 import { lessonsFolder, readCourseFile, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { LessonError, parsePlaces, readLesson, readSceneManifests } from '../../../src/editor/lessons/index.ts';
@@ -10,6 +9,7 @@ import { decodeTextFile } from '../../../src/formats/index.ts';
 import { openTextFolder } from '../../../src/platform/real/index.ts';
 import { inCp949, savedForms } from '../extension/saved-forms.ts';
 import { withOneValueReplaced } from '../extension/wrong-values.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 describe('lesson.yaml keeps the meaning that it has in YAML 1.2', () => {
   it.each([
@@ -87,8 +87,7 @@ describe('a teacher’s lesson', () => {
   const structure = 'id: mine\nminutes: 5\nsteps:\n  - id: one\n    type: do\n    checks: [{ id: a, absent: pods }]\n';
   const words = '# 한글\n\nSummary.\n\n## one: First\n\n한글\n\n- check a: It is gone\n';
   async function saveAndRead(save: (text: string) => Buffer) {
-    const folder = path.join(mkdtempSync(path.join(tmpdir(), 'drydock-lesson-')), 'mine');
-    onTestFinished(() => rmSync(path.dirname(folder), { recursive: true }));
+    const folder = path.join(temporaryFolder(), 'mine');
     mkdirSync(folder);
     writeFileSync(path.join(folder, 'lesson.yaml'), save(structure));
     writeFileSync(path.join(folder, 'ko.md'), save(words));

@@ -1,9 +1,8 @@
 // @module-tag rest
 // @module-tag isolated
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
 import { replayInNewLab } from '../../../scripts/lesson/replay.ts';
@@ -14,10 +13,10 @@ import { portsOf } from '../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { isWindows } from '../../support/portable.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 const template = path.join(root, 'media', 'my-lesson');
 const seed = Number(process.env['SEED'] ?? 1);
 
@@ -26,12 +25,6 @@ function teachersLesson(instead: readonly unknown[]): string {
   const folder = path.join(temporaryFolder(), 'my-lesson');
   cpSync(template, folder, { recursive: true });
   writeFileSync(path.join(folder, 'learner.yaml'), JSON.stringify({ scale: { instead } }));
-  return folder;
-}
-
-function temporaryFolder(): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }
 

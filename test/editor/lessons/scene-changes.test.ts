@@ -1,7 +1,5 @@
 // @module-tag rest
 // @module-tag isolated
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
@@ -14,19 +12,15 @@ import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-
 import { type LessonProgress, noProgress, parseLesson, startLessonSession } from '../../../src/editor/lessons/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const timeout = 90_000;
 vi.setConfig({ testTimeout: timeout, hookTimeout: timeout });
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-converts-'));
+const home = temporaryFolder();
 const program = await buildProgram();
 const running = await spawnLab(program, home);
 const cluster = await connectSession(running.kubeconfig, timeout, () => undefined);
-afterAll(async () => {
-  cluster.dispose();
-  await running.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
-});
+afterAll(() => cluster.dispose());
 
 /** Sets the scene from the released manifest, with a learner who has begun this step. `upgrade` opens today's lesson. */
 async function beginReleased(id: string, stepId: string) {

@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { assertNoDiagnostics, trySummary } from '../../../scripts/lesson/check-summary.ts';
@@ -15,18 +14,14 @@ import { connectSession } from '../../../src/editor/extension/connection/session
 import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const timeout = 90_000;
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-lessons-'));
+const home = temporaryFolder();
 const program = await buildProgram();
 const running = await spawnLab(program, home);
 const cluster = await connectSession(running.kubeconfig, timeout, () => undefined);
-afterAll(async () => {
-  cluster.dispose();
-  await running.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
-});
+afterAll(() => cluster.dispose());
 
 async function open(id: string, progress = noProgress) {
   const { cliPath } = program;

@@ -1,5 +1,5 @@
 // @module-tag isolated
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
 import { LiveGraph } from '../../../scripts/lesson/live-graph.ts';
@@ -11,7 +11,6 @@ import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 
 it('finds a stale picture, a subject that is not drawn, and an undeclared problem', () =>
   withLab({ program, time: 'virtual', isOnDisk: false }, async ({ session }) => {

@@ -2,7 +2,7 @@
 // @module-tag isolated
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { lessonsFolder, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
 import { learnerEnvironment } from '../../../scripts/lesson/terminal.ts';
@@ -19,7 +19,6 @@ import { buildProgram } from '../../support/program.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 const seed = Number(process.env['SEED'] ?? 1);
 
 type Lab = Parameters<Parameters<typeof withLab>[1]>[0];

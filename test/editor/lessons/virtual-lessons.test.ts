@@ -1,18 +1,17 @@
 // @module-tag rest
 // @module-tag isolated
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { needsRealTime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
-afterAll(program.remove);
 
 for (const { id } of await readLessons('en'))
   if (!(await needsRealTime(id))) it(`plays ${id} in virtual time`, () => playLesson(id, { program }));
@@ -33,8 +32,7 @@ it.each([
     'step scale: the view apps does not draw what the step is about',
   ],
 ])('says what is wrong with a teacher’s lesson in which "%s" is "%s"', async (from, to, report) => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-teacher-'));
-  onTestFinished(() => rmSync(home, { recursive: true }));
+  const home = temporaryFolder();
   const folder = path.join(home, 'my-lesson');
   cpSync(template, folder, { recursive: true });
   const file = path.join(folder, 'lesson.yaml');

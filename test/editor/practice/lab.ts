@@ -1,5 +1,4 @@
 import path from 'node:path';
-import { afterAll } from 'vitest';
 import { readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import { type LabOptions, withLab } from '../../../scripts/lesson/lab.ts';
 import { type Attempt, attempt } from '../../../scripts/lesson/play-exercise.ts';
@@ -23,7 +22,6 @@ export interface PracticeLab {
 /** Call this at the top of a test file. In virtual time, its tests can't be concurrent. */
 export async function openPracticeLab(time: LabOptions['time'] = 'virtual'): Promise<PracticeLab> {
   const [program, catalog] = await Promise.all([buildProgram(), readPracticeCatalog()]);
-  afterAll(program.remove);
   return {
     catalog,
     make(recipe) {

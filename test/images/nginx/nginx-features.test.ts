@@ -1,11 +1,11 @@
 // @module-tag mocks
 import { execFileSync } from 'node:child_process';
-import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { hash as bcryptHash } from 'bcryptjs';
 import { expect, it, vi } from 'vitest';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 vi.mock('bcryptjs', { spy: true });
 
@@ -14,11 +14,10 @@ const read = (name: string) => readFileSync(file(name), 'utf8');
 
 /** With RECORD=1, the machine's own nginx, curl and openssl write the answers. They need the ports 18080 to 18443. */
 function record(name: string): void {
-  const site = mkdtempSync(path.join(tmpdir(), 'site-'));
+  const site = temporaryFolder();
   chmodSync(site, 0o755);
   writeFileSync(`${site}/${name}.conf`, read(`${name}.conf`).replaceAll('/site', site));
   writeFileSync(file(`${name}.txt`), execFileSync('sh', ['-c', read(`${name}.sh`).replaceAll('/site', site)]));
-  rmSync(site, { recursive: true });
 }
 
 async function run(script: string, files: Readonly<Record<string, string>> = {}) {

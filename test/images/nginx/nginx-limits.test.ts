@@ -1,14 +1,10 @@
 import { expect, it } from 'vitest';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
+import { passUntil } from '../../support/pass-until.ts';
 
 async function start(files: Record<string, string>) {
   const lab = createSimulatedLab();
-  const finished = async <T>(work: Promise<T>): Promise<T> => {
-    let isDone = false;
-    void work.finally(() => (isDone = true));
-    await lab.clock.advanceUntil(() => isDone, 30_000);
-    return work;
-  };
+  const finished = <T>(work: Promise<T>) => passUntil(lab.clock, work, 30_000);
   const mounts = [filesMount('/conf', files)];
   const { id } = await finished(
     lab.run({ image: 'nginx:alpine', command: ['nginx', '-c', '/conf/nginx.conf', '-g', 'daemon off;'], mounts }),

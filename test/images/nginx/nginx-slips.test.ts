@@ -1,12 +1,12 @@
 // Compares `nginx -t` with the real one on valid files with one slip each. To record, as root on Linux:
 // NGINX=/usr/sbin/nginx UPDATE=1 npx vitest run nginx-slips. With NGINX and SEED, other slips are compared.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 import { createLab, filesMount } from '../../nodes/containers/lab.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const file = (name: string) => path.join(import.meta.dirname, 'testdata', name);
 const { NGINX, SEED = '1', UPDATE } = process.env;
@@ -51,19 +51,15 @@ const script = (nginx: string) => `cd /site; echo 'types { text/html html; }' > 
 
 /** The real nginx gets no network, and a /var of its own. */
 function askReal(nginx: string, files: Readonly<Record<string, string>>): string {
-  const folder = mkdtempSync(path.join(tmpdir(), 'slips-'));
+  const folder = temporaryFolder();
   const moved = (text: string) => text.replaceAll(/(?<= )\/(?=(?:s\w{2,4}|ite|given)\b)/g, `${folder}/`);
-  try {
-    execFileSync('mkdir', ['site', 'given'], { cwd: folder });
-    for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/given/${name}`, moved(text));
-    const setup = 'mount -t tmpfs none /var && mkdir -p /var/lib/nginx /var/log/nginx || exit';
-    return String(execFileSync('unshare', ['-n', '-m', 'sh', '-c', `${setup}; ${moved(script(nginx))}`])).replaceAll(
-      folder,
-      '',
-    );
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  execFileSync('mkdir', ['site', 'given'], { cwd: folder });
+  for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/given/${name}`, moved(text));
+  const setup = 'mount -t tmpfs none /var && mkdir -p /var/lib/nginx /var/log/nginx || exit';
+  return String(execFileSync('unshare', ['-n', '-m', 'sh', '-c', `${setup}; ${moved(script(nginx))}`])).replaceAll(
+    folder,
+    '',
+  );
 }
 
 it('nginx -t judges slips as the real one does', { timeout: 120_000 }, async () => {

@@ -3,18 +3,14 @@ import type { ContainerConfig } from '../../../src/nodes/containers/cri.ts';
 import type { Mount } from '../../../src/linux/kernel/files/mount-spec.ts';
 import { Volume } from '../../../src/linux/kernel/files/volume.ts';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
+import { passUntil } from '../../support/pass-until.ts';
 
 const status = (target = 'localhost') => `curl -s -m 2 -o /dev/null -w '%{http_code} ' ${target}`;
 
 /** The output of a script in the container, or the container's exit code, and then the problems in its log. */
 async function outcome(config: Partial<ContainerConfig>, script = status()): Promise<readonly string[]> {
   const lab = createSimulatedLab();
-  const finished = async <T>(work: Promise<T>): Promise<T> => {
-    let isDone = false;
-    void work.finally(() => (isDone = true));
-    await lab.clock.advanceUntil(() => isDone, 30_000);
-    return work;
-  };
+  const finished = <T>(work: Promise<T>) => passUntil(lab.clock, work, 30_000);
   const { id } = await finished(lab.run({ image: 'nginx:1.27', ...config }));
   let result: string | undefined;
   void lab.exit(id).then((code) => (result = `exit ${code}`));

@@ -1,5 +1,5 @@
 // @module-tag core
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { createLab } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
 
@@ -7,7 +7,6 @@ let preload: Awaited<ReturnType<typeof buildPreload>>;
 beforeAll(async () => {
   preload = await buildPreload();
 });
-afterAll(() => preload.dispose());
 
 it.each([
   ['luksa/kubia:v3', 4, 'This is v3 running in pod web\n', 'Some internal error has occurred! This is pod web\n'],

@@ -2,24 +2,19 @@
 import { heapBytes } from '../../heap.ts';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { buildPreload } from './node-lab.ts';
 import { monitorCpuDelay } from '../../cpu-time.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
-let home: string;
+const home = temporaryFolder();
 beforeAll(async () => {
   preload = await buildPreload();
-  home = mkdtempSync(path.join(tmpdir(), 'drydock-home-'));
   writeFileSync(path.join(home, 'token'), 'secret');
-});
-afterAll(() => {
-  preload.dispose();
-  rmSync(home, { recursive: true });
 });
 
 /** Ways out of a pod. VICTIM: another process of the user; HOME_OF_USER: a folder with a file `token`. */

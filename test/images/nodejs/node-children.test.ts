@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { type Lab, createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
 
@@ -11,7 +11,6 @@ beforeAll(async () => {
   preload = await buildPreload();
   lab = createLab({ processFiles: preload });
 });
-afterAll(() => preload.dispose());
 
 const start = (script: string, files = {}) =>
   lab.run({

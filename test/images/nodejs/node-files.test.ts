@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { encodeText } from '../../../src/base/index.ts';
 import type { ContainerConfig } from '../../../src/nodes/containers/index.ts';
 import { fsTour } from './fs-tour.ts';
@@ -13,7 +13,6 @@ beforeAll(async () => {
   preload = await buildPreload();
   lab = createLab({ processFiles: preload });
 });
-afterAll(() => preload.dispose());
 
 const start = (script: string, more: Partial<ContainerConfig> = {}) =>
   lab.run({ image: 'node', command: ['node', '-e', script], ...more });

@@ -1,13 +1,12 @@
 import dgram from 'node:dgram';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import net, { type AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { newTestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
 import { newService, newSlice, tableOf, viewOf } from '../../nodes/network/objects.ts';
 import { type Lab, createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { buildPreload } from './node-lab.ts';
 
 /** Answers `hello` in every protocol that a program of Node.js speaks by itself. */
@@ -81,7 +80,6 @@ beforeAll(async () => {
   const { keyPem, certificatePem } = await newTestCertificate(['web'], ['10.96.0.20']);
   tlsFiles = { key: keyPem, cert: certificatePem };
 });
-afterAll(() => preload.dispose());
 
 /** A Service `web` in front of a pod that answers in every protocol. */
 async function startService(lab: Lab): Promise<void> {
@@ -193,7 +191,7 @@ describe("a Node.js program's network", () => {
   });
 
   it("has its own local sockets and its own UDP, none of the machine's", async () => {
-    const folder = mkdtempSync(path.join(tmpdir(), 'drydock-sockets-'));
+    const folder = temporaryFolder();
     const name = path.join(folder, 'docker.sock');
     let strangers = 0;
     const count = () => void strangers++;
@@ -218,7 +216,6 @@ describe("a Node.js program's network", () => {
     expect(strangers).toBe(0);
     machine.close();
     udp.close();
-    rmSync(folder, { recursive: true });
   });
 });
 

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { createBytePipe } from '../../../src/base/index.ts';
 import type { ContainerTrust } from '../../../src/nodes/containers/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
@@ -12,7 +12,6 @@ let preload: Awaited<ReturnType<typeof buildPreload>>;
 beforeAll(async () => {
   preload = await buildPreload();
 });
-afterAll(() => preload.dispose());
 
 describe('Node.js in a container', () => {
   it("runs kubia unmodified: it answers with its pod name and prints the peer's pod IP", async () => {

@@ -17,10 +17,7 @@ beforeAll(async () => {
     { manifest: { name: 'node', version: '16.20.2' }, files, integrity: 'sha512-other' },
   ]);
 });
-afterAll(() => {
-  registry.close();
-  preload.dispose();
-});
+afterAll(() => registry.close());
 
 function open({ downloads = true, url = registry.url } = {}) {
   const folder = mkdtempSync(preload.rootFolder);

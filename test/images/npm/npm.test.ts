@@ -49,10 +49,7 @@ beforeAll(async () => {
   };
   [withNpm, withoutNpm] = [labWith(process.env['PATH']), labWith('')];
 });
-afterAll(() => {
-  registry.close();
-  preload.dispose();
-});
+afterAll(() => registry.close());
 
 const start = (lab: Lab, manifest: object, script: string, more: Partial<ContainerConfig> = {}) =>
   lab.run({

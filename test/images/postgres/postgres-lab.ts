@@ -1,14 +1,13 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { copyPostgresFiles } from '../../../scripts/postgres-files.ts';
 import { containerConfig, createLab, filesMount } from '../../nodes/containers/lab.ts';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Runs a PostgreSQL for the tests of one file. */
 export function usePostgres() {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-postgres-'));
+  const folder = temporaryFolder();
   const lab = createLab({
     processFiles: { preloadPath: join(folder, 'pod-preload.js'), rootFolder: join(folder, 'pods') },
   });
@@ -35,10 +34,7 @@ export function usePostgres() {
     await ready();
     expect(await lab.log(server.id)).toMatch(/ready to accept connections\n$/);
   });
-  afterAll(async () => {
-    await lab.runtime.removePodSandbox(server.sandbox.id);
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  });
+  afterAll(() => lab.runtime.removePodSandbox(server.sandbox.id));
 
   let attempt = 0;
   const killAndStart = async () => {

@@ -1,10 +1,10 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import type { TestSeries } from './samples.ts';
 
 /** The version of the `prometheus` on the PATH. Undefined: it or promtool is missing. */
@@ -16,7 +16,7 @@ export function realVersion(): string | undefined {
 
 /** Starts the real Prometheus with these samples. */
 export async function startRealPrometheus(all: readonly TestSeries[]): Promise<{ url: string; stop(): Promise<void> }> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'prometheus-'));
+  const folder = temporaryFolder();
   writeFileSync(path.join(folder, 'samples.txt'), openMetrics(all));
   writeFileSync(path.join(folder, 'prometheus.yml'), 'global: {evaluation_interval: 1m}\n');
   execFileSync('promtool', ['tsdb', 'create-blocks-from', 'openmetrics', 'samples.txt', 'data'], { cwd: folder });
@@ -32,7 +32,6 @@ export async function startRealPrometheus(all: readonly TestSeries[]): Promise<{
   const stop = async (): Promise<void> => {
     child.kill();
     await ended;
-    rmSync(folder, { recursive: true });
   };
   return { url, stop };
 }

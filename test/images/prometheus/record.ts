@@ -1,8 +1,8 @@
 // Records the answers of the prometheus and promtool on the PATH: node test/images/prometheus/record.ts
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { realAnswer, recordedRequests, testdata } from './answers.ts';
 import { realVersion, startRealPrometheus } from './real-prometheus.ts';
 import { testSeries } from './samples.ts';
@@ -14,7 +14,7 @@ for (const request of Object.values(recordedRequests()).flat())
 await real.stop();
 writeFileSync(testdata('answers.jsonl'), `${lines.join('\n')}\n`);
 
-const folder = mkdtempSync(path.join(tmpdir(), 'rules-'));
+const folder = temporaryFolder();
 const complaints = readFileSync(testdata('wrong-rules.txt'), 'utf8')
   .split('---\n')
   .map((text) => {
@@ -24,5 +24,4 @@ const complaints = readFileSync(testdata('wrong-rules.txt'), 'utf8')
       '',
     );
   });
-rmSync(folder, { recursive: true });
 writeFileSync(testdata('wrong-rules.out'), complaints.join('---\n'));

@@ -1,15 +1,14 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { copyPythonFiles } from '../../../scripts/python/python-files.ts';
 import { createPackages } from '../../../src/platform/real/index.ts';
 import { createLab } from '../../nodes/containers/lab.ts';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A lab that runs Python, for the tests of one file. With an environment, its pip downloads as that says. */
 export function usePython(environment?: NodeJS.ProcessEnv) {
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-python-'));
+  const folder = temporaryFolder();
   const built = process.env['DRYDOCK_TEST_DIST'];
   const dist = built ?? folder;
   const packages = createPackages({
@@ -29,7 +28,6 @@ export function usePython(environment?: NodeJS.ProcessEnv) {
   }, 300_000);
   afterAll(async () => {
     for (const pod of pods) await lab.runtime.removePodSandbox(pod);
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
 
   const run: typeof lab.run = async (...args) => {

@@ -2,8 +2,7 @@
 // @module-tag isolated
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
@@ -14,9 +13,10 @@ import { freePort } from '../../tools/docker/play-docker.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { runHere } from '../../support/run-here.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 });
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-docker-'));
+const home = temporaryFolder();
 const program = await buildProgram();
 const startLab = () => spawnLab(program, home, ['--data-dir', path.join(home, 'lab'), '--nodes', '1']);
 let lab = await startLab();
@@ -36,8 +36,6 @@ afterEach(() => run('kubectl delete dockercontainers --all'));
 afterAll(async () => {
   session.dispose();
   await lab.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
 });
 
 const wordsOf = (line: string): string[] =>

@@ -1,15 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-busy-')));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = temporaryFolder();
 await buildParts(['cli', 'kubectl', 'docker', 'etcdctl'], folder);
-const program = { cliPath: path.join(folder, 'cli.js'), remove: async () => undefined };
+const program = { cliPath: path.join(folder, 'cli.js') };
 const busyLog = path.join(folder, 'busy.log');
 
 async function start(home: string, ...args: string[]) {

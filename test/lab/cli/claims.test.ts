@@ -1,16 +1,15 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it('a pod that writes to its claim while it stops is replaced, and the next one has the data', async () => {
   const program = await buildProgram();
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-claims-'));
+  const folder = temporaryFolder();
   const cluster = await spawnLab(program, folder, ['--data-dir', path.join(folder, 'data')]);
   const kubectl = async (...args: string[]) => {
     const line = [program.cliPath, 'kubectl', '--kubeconfig', cluster.kubeconfig, ...args];
@@ -26,7 +25,5 @@ it('a pod that writes to its claim while it stops is replaced, and the next one 
     expect(await kubectl('exec', 'db-0', '--', 'redis-cli', 'get', 'owner')).toBe('ann\n');
   } finally {
     await cluster.stop();
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
   }
 });

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Stands for the cluster: lets time pass a hundred times faster, and says when its bytecode is saved. */
 const cluster = `
@@ -23,8 +23,7 @@ it.each([
   ['after a while', cluster],
   ['at the end of a short run', cluster.replace('30_000', '5_000')],
 ])('saves bytecode that the next start accepts %s, although it has changed the flags of V8', async (_, program) => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-launch-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder();
   await buildParts(['cli'], folder);
   writeFileSync(path.join(folder, 'drydock.js'), program);
   const env = { HOME: folder, LOCALAPPDATA: folder };

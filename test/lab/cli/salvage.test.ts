@@ -1,18 +1,18 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createHttpsTransport, type HttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const target = { group: '', version: 'v1', resource: 'configmaps', namespace: 'default' } as const;
 const configMaps = 500;
 
 it('refuses a log with one flipped bit, and drydock up --salvage brings back all but one write', async () => {
   const program = await buildProgram();
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-salvage-'));
+  const folder = temporaryFolder();
   let last: LabProcess | undefined;
   const start = async (...flags: string[]) => {
     last = await spawnLab(program, folder, ['--data-dir', folder, '--nodes', '1', ...flags]);
@@ -55,8 +55,6 @@ it('refuses a log with one flipped bit, and drydock up --salvage brings back all
     expect(await again.stop()).toBe(0);
   } finally {
     await last?.stop(); // Windows can't remove the folder of a running cluster
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
   }
 });
 

@@ -1,19 +1,18 @@
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { cronJobs, isPodReady, pods } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** The first start parses all of it. To make room, add to scripts/split/not-at-start.ts. */
 const mainBytesMax = 2_000_000;
 
-const folder = mkdtempSync(path.join(tmpdir(), 'drydock-loads-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const folder = temporaryFolder();
 await buildParts(['cli'], folder);
 
 it('has a main file of limited size', () => {
@@ -25,7 +24,7 @@ it.each([
   ['nginx', ['drydock', 'drydock.images', 'drydock.images.nginx', 'drydock.linux.lib']],
 ])('starts a cluster and a pod of %s with only %j', { timeout: 60_000 }, async (image, files) => {
   const home = mkdtempSync(path.join(folder, 'home-'));
-  const program = { cliPath: path.join(folder, 'cli.js'), remove: async () => undefined };
+  const program = { cliPath: path.join(folder, 'cli.js') };
   const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')], {
     DRYDOCK_DOWNLOADS: 'off',
   });
@@ -50,7 +49,7 @@ it.each([
 it('ends with one line if an update has removed a controller that it needs', { timeout: 60_000 }, async () => {
   const home = mkdtempSync(path.join(folder, 'home-'));
   for (const name of ['cli.js', 'drydock.js']) copyFileSync(path.join(folder, name), path.join(home, name));
-  const cluster = await spawnLab({ cliPath: path.join(home, 'cli.js'), remove: async () => undefined }, home);
+  const cluster = await spawnLab({ cliPath: path.join(home, 'cli.js') }, home);
   onTestFinished(async () => void (await cluster.stop()));
   const transport = createHttpsTransport(parseCredentials(readFileSync(cluster.kubeconfig, 'utf8')));
   onTestFinished(() => transport.dispose());

@@ -3,19 +3,19 @@
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, readlinkSync, statSync } from 'node:fs';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startHost } from '../../../src/lab/cluster/index.ts';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { anyKubectl, kubectlEnvironment, kubectlOutput } from '../../tools/kubectl/kubectl.ts';
 import { homeVariables, shownMode, tempVariables } from '../../support/portable.ts';
 import { type Program, buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { startLabInProcess } from '../../support/in-process-lab.ts';
 
 const namespace = 'default';
 
@@ -25,12 +25,8 @@ describe('drydock up', () => {
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-cli-'));
+    folder = temporaryFolder();
   }, 60_000);
-  afterAll(async () => {
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
 
   const newHome = async () => mkdtemp(path.join(folder, 'home-'));
   /** Runs the program to its end. */
@@ -331,17 +327,12 @@ require(${JSON.stringify(program.cliPath)});`,
 const starts = process.env['LONG'] === '1' ? 50 : 8;
 
 it(`starts and stops ${starts} times and leaves no port, timer or process behind`, async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-hosts-'));
+  const folder = temporaryFolder();
   const lines: string[] = [];
   const start = (index: number) =>
-    startHost({
+    startLabInProcess(folder, {
       world: createRealWorld(path.join(folder, String(index % 2))),
-      persistent: false,
-      port: 0,
       nodes: 2,
-      unknownImages: 'error',
-      preloadPath: '',
-      programsFolder: path.join(folder, 'programs'),
       log: (line) => lines.push(line),
     });
   const open = () => process.getActiveResourcesInfo().filter((name) => /^(TCP|TLS|Pipe|Process|Timeout|FS)/.test(name));
@@ -366,7 +357,6 @@ it(`starts and stops ${starts} times and leaves no port, timer or process behind
   );
   expect(new Set(answers)).toEqual(new Set(['ECONNREFUSED']));
   expect(lines.filter((line) => /^[EF]\d{4}|Error/.test(line))).toEqual([]);
-  await rm(folder, { recursive: true, force: true });
 }, 60_000);
 
 function lastLine(text: string): string {

@@ -1,11 +1,11 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LabProcess } from '../../support/spawned-lab.ts';
 import { kubectlEnvironment, ourKubectl } from '../../tools/kubectl/kubectl.ts';
 import { runCommand } from '../../tools/kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { findWindowsNode, startOnWindows } from './windows-host.ts';
 
 /** Prints what differs between Windows and Linux, through CommonJS and ES modules. */
@@ -41,13 +41,9 @@ describe.skipIf(node === undefined)('drydock up as a Windows process', () => {
   };
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock 김철수 kim-'));
+    folder = temporaryFolder('drydock 김철수 kim-');
   }, 60_000);
-  afterAll(async () => {
-    await Promise.all(started.map((cluster) => cluster.stop()));
-    await program?.remove();
-    await rm(folder, { recursive: true, force: true, maxRetries: 5 });
-  });
+  afterAll(() => Promise.all(started.map((cluster) => cluster.stop())));
 
   it('runs a Node.js image that answers, tells how a program ended, and goes on after it was killed', {
     timeout: 120_000,

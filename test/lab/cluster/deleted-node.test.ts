@@ -1,16 +1,13 @@
 import { expect, it } from 'vitest';
 import { leases, nodes } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { startCluster } from '../../../src/lab/cluster/index.ts';
-import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
-import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 
 it('the Lease of a deleted Node stays away, and belongs to the Node that somebody creates again', async () => {
-  const world = createSimulatedWorld(1);
-  const cluster = await startCluster({ world, store: openMemoryStore(), spec: { nodes: 2, systemPods: false } });
+  const { world, cluster } = await startSimulatedLab();
   const client = createClient(cluster.adminTransport);
   const place = { namespace: 'kube-node-lease', name: 'node-2' };
-  await world.clock.advance(15_000);
+  await world.clock.advance(10_000);
   const old = await client.resource(leases).get(place);
   await client.resource(nodes).delete({ name: 'node-2' });
   await world.clock.advance(30_000);

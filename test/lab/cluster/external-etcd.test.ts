@@ -1,35 +1,21 @@
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
-import { startHost } from '../../../src/lab/cluster/index.ts';
 import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
-import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { startLabInProcess } from '../../support/in-process-lab.ts';
 
 it.each(['has ended', 'lives'])(
   'stops and says why if another process has its key in etcd (its lease %s)',
   async (lease) => {
     const served = await serveEtcd();
-    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
-    const host = await startHost({
-      world: createRealWorld(folder),
-      etcdServers: [served.address()],
-      persistent: true,
-      port: 0,
-      nodes: 1,
-      unknownImages: 'error',
-      preloadPath: '',
-      programsFolder: path.join(folder, 'programs'),
-      log: () => undefined,
-    });
+    const folder = temporaryFolder();
+    const host = await startLabInProcess(folder, { etcdServers: [served.address()], persistent: true });
     const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
     onTestFinished(async () => {
       transport.dispose();
       await host.stop();
-      await rm(folder, { recursive: true, force: true });
     });
     await host.ready;
     await transport.get('/version');

@@ -11,23 +11,23 @@ import {
 } from '@kubernetes/client-node';
 import { execFile } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdtemp, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { Writable } from 'node:stream';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { janeRequest } from '../../control-plane/controllers/certificate-requests.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { homeVariables } from '../../support/portable.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const namespace = 'default';
 const text = 'Your own programs run once you trust this folder';
 
 describe('A window whose folder is not trusted', () => {
   let program: Program;
-  let home: string;
+  const home = temporaryFolder();
   let cluster: LabProcess | undefined;
   let admin: KubeConfig;
   let stranger: KubeConfig;
@@ -44,14 +44,8 @@ describe('A window whose folder is not trusted', () => {
   };
   beforeAll(async () => {
     program = await buildProgram();
-    home = await mkdtemp(path.join(tmpdir(), 'drydock-trust-'));
     await start();
   }, 60_000);
-  afterAll(async () => {
-    await cluster?.stop();
-    await program.remove();
-    await rm(home, { recursive: true, force: true });
-  });
 
   const deploy = (config: KubeConfig, name: string, container: Partial<V1Container>, volumes: V1Volume[] = []) =>
     config.makeApiClient(AppsV1Api).createNamespacedDeployment({

@@ -1,17 +1,18 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { folderKubeconfig, type HostOptions, startHost } from '../../../src/lab/cluster/index.ts';
+import { folderKubeconfig, type HostOptions } from '../../../src/lab/cluster/index.ts';
 import { allKeys } from '../../../src/control-plane/etcd/index.ts';
 import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
 import { DiskError } from '../../../src/platform/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { startLabInProcess } from '../../support/in-process-lab.ts';
 
 it('closes its store and unlocks its folder if the cluster cannot start', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   const world = createRealWorld(folder);
   const openFiles = new Set<string>();
   const disk: typeof world.disk = {
@@ -33,14 +34,9 @@ it('closes its store and unlocks its folder if the cluster cannot start', async 
     },
   };
   let openAtFailure = 0;
-  const starting = startHost({
+  const starting = startLabInProcess(folder, {
     world: { ...world, disk },
     persistent: true,
-    port: 0,
-    nodes: 1,
-    unknownImages: 'error',
-    preloadPath: '',
-    programsFolder: path.join(folder, 'programs'),
     log() {
       openAtFailure ||= openFiles.size;
       throw new Error('no more lines');
@@ -50,7 +46,6 @@ it('closes its store and unlocks its folder if the cluster cannot start', async 
   expect([openAtFailure, [...openFiles]]).toEqual([2, []]);
   // A program that another test starts holds all our descriptors for a moment.
   (await vi.waitFor(() => world.disk.lock(), 40_000)).dispose();
-  await rm(folder, { recursive: true, force: true });
 });
 
 const startIn = (
@@ -58,22 +53,10 @@ const startIn = (
   salvage = false,
   log: (line: string) => void = () => undefined,
   more: Partial<HostOptions> = {},
-) =>
-  startHost({
-    world: createRealWorld(folder),
-    persistent: true,
-    salvage,
-    port: 0,
-    nodes: 1,
-    unknownImages: 'error',
-    preloadPath: '',
-    programsFolder: path.join(folder, 'programs'),
-    log,
-    ...more,
-  });
+) => startLabInProcess(folder, { persistent: true, salvage, log, ...more });
 
 it('refuses to start an empty cluster where the data of an older one is missing', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   await (await startIn(folder)).stop();
   await rm(path.join(folder, 'etcd'), { recursive: true });
   await expect(startIn(folder)).rejects.toThrow(
@@ -81,22 +64,20 @@ it('refuses to start an empty cluster where the data of an older one is missing'
   );
   await (await startIn(folder, true)).stop();
   await (await startIn(folder)).stop();
-  await rm(folder, { recursive: true, force: true });
 });
 
 it('remembers a start with a fixed port', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   const inMemory = await startIn(folder, false, undefined, { persistent: false });
   await inMemory.stop();
   await (await startIn(folder, false, undefined, { port: Number(new URL(inMemory.server).port) })).stop();
   await rm(path.join(folder, 'etcd'), { recursive: true });
   await expect(startIn(folder).then((host) => host.stop())).rejects.toThrow("The cluster's data is damaged");
   expect(await folderKubeconfig(createRealWorld(folder), 'shop')).toContain(inMemory.server);
-  await rm(folder, { recursive: true, force: true });
 });
 
 it('says which file is a folder, and ignores a saved port that is too large', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   await (await startIn(folder)).stop();
   await writeFile(path.join(folder, 'port'), '70000');
   const host = await startIn(folder);
@@ -106,11 +87,10 @@ it('says which file is a folder, and ignores a saved port that is too large', as
   const log = path.join(folder, 'etcd', 'log-0000000000009999.v2');
   await mkdir(log);
   await expect(startIn(folder, true)).rejects.toThrow(`${log} is a folder, not a file`);
-  await rm(folder, { recursive: true, force: true });
 });
 
 it('says in its log, once, why nothing can be written any more, and what helps', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   const lines: string[] = [];
   const host = await startIn(folder, false, (line) => lines.push(line));
   const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
@@ -130,11 +110,10 @@ it('says in its log, once, why nothing can be written any more, and what helps',
   ]);
   transport.dispose();
   await host.stop();
-  await rm(folder, { recursive: true, force: true });
 });
 
 it('tells clients its time if it is ahead of the machine, so that they count ages from there', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   const host = await startIn(folder);
   const transport = createHttpsTransport(parseCredentials(host.kubeconfig));
   const aheadMs = async () => {
@@ -146,11 +125,10 @@ it('tells clients its time if it is ahead of the machine, so that they count age
   expect(Math.abs((await aheadMs()) - 3_600_000)).toBeLessThan(5_000);
   transport.dispose();
   await host.stop();
-  await rm(folder, { recursive: true, force: true });
 });
 
 it('starts at the time of a snapshot from a lab that was ahead, and keeps that time', async () => {
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+  const folder = temporaryFolder();
   const laterMs = Date.now() + 3_600_000;
   await mkdir(path.join(folder, 'other'));
   await writeFile(path.join(folder, 'other', 'clock'), JSON.stringify({ aheadMs: 3_600_000, timeMs: laterMs }));
@@ -167,13 +145,12 @@ it('starts at the time of a snapshot from a lab that was ahead, and keeps that t
     await host.stop();
     expect(nowMs).toBeGreaterThan(laterMs - 2000);
   }
-  await rm(folder, { recursive: true, force: true });
 });
 
 it.each([1, 3])(
   'ends a start on a full disk, and starts once there is room (control planes: %i)',
   async (controlPlanes) => {
-    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-host-'));
+    const folder = temporaryFolder();
     const first = await startIn(folder, false, undefined, { controlPlanes });
     await first.ready;
     await first.stop();
@@ -195,6 +172,5 @@ it.each([1, 3])(
     const again = await vi.waitFor(() => startIn(folder), 40_000);
     await again.ready;
     await again.stop();
-    await rm(folder, { recursive: true, force: true });
   },
 );

@@ -2,17 +2,14 @@ import { expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { type Fault, faults, type NewObject } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { startCluster } from '../../../src/lab/cluster/index.ts';
-import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
+import { startSimulatedLab } from '../../support/simulated-lab.ts';
 
 it('pods of a node that is cut off from the control plane do not reach the API server', async () => {
   const world = createSimulatedWorld(1);
   const listener = await world.sockets.listen(0, ({ writer }) => void writer.write(encodeText('the API')));
-  const spec = { nodes: 2, systemPods: false, apiPort: () => listener.port };
-  const cluster = await startCluster({ world, store: openMemoryStore(), spec });
+  const { cluster } = await startSimulatedLab({ apiPort: () => listener.port }, { world });
   const client = createClient(cluster.adminTransport).resource(faults);
-  await world.clock.advance(5_000);
   const ask = async (node: string) => {
     let answer = 'no answer';
     const connection = await cluster.network.node(node)?.dialer.dial('10.96.0.1', 443);

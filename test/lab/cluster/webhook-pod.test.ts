@@ -5,13 +5,11 @@ import {
   CustomObjectsApi,
   KubeConfig,
 } from '@kubernetes/client-node';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { newTestCertificate, type TestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Labels every object, and serves metrics.k8s.io. */
 const webhookProgram = `
@@ -37,7 +35,7 @@ https.createServer({ key: fs.readFileSync('/certs/tls.key'), cert: fs.readFileSy
 
 describe('a Node.js pod behind a Service', () => {
   let program: Program;
-  let folder: string;
+  const folder = temporaryFolder();
   let cluster: Awaited<ReturnType<typeof spawnLab>> | undefined;
   let config: KubeConfig;
   let core: CoreV1Api;
@@ -46,7 +44,6 @@ describe('a Node.js pod behind a Service', () => {
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-webhook-'));
     cluster = await spawnLab(program, folder);
     config = new KubeConfig();
     config.loadFromFile(cluster.kubeconfig);
@@ -103,11 +100,6 @@ describe('a Node.js pod behind a Service', () => {
       { timeout: 20_000, interval: 100 },
     );
   }, 90_000);
-  afterAll(async () => {
-    await cluster?.stop();
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
 
   it("has a neighbour that verifies its token with the issuer's published keys", async () => {
     const script = `

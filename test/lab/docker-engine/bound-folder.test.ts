@@ -9,19 +9,18 @@ import {
   utimesSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { fileBytes } from '../../../src/linux/kernel/files/inodes.ts';
 import { bindFolder } from '../../../src/lab/docker-engine/files/bound-folder.ts';
 import { changesOf, filesOf } from '../../../src/lab/docker-engine/files/file-tree.ts';
 import { openMachineFolder } from '../../../src/platform/real/index.ts';
 import { createSimulatedLab } from '../../nodes/containers/lab.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-bound-'));
-afterAll(() => rmSync(home, { recursive: true, force: true }));
+const home = temporaryFolder();
 
 /** A container with a real folder at /m. Each file holds its own name. Writes fail while `disk.refuses` says so. */
 async function mount(...names: string[]) {

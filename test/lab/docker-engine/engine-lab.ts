@@ -1,7 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { pack } from 'tar-stream';
@@ -11,10 +9,11 @@ import { connectSession } from '../../../src/editor/extension/connection/session
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A lab on disk, in a process of its own, with clients for its Docker. */
 export async function startEngineLab() {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-engine-'));
+  const home = temporaryFolder();
   const program = await buildProgram();
   const start = async () => {
     const cluster = await spawnLab(program, home, ['--data-dir', path.join(home, 'lab')]);
@@ -71,11 +70,7 @@ export async function startEngineLab() {
       await end('SIGKILL');
       running = await start();
     },
-    async stop() {
-      await end('SIGTERM');
-      await program.remove();
-      rmSync(home, { recursive: true, force: true, maxRetries: 3 });
-    },
+    stop: () => end('SIGTERM'),
   };
 }
 

@@ -1,21 +1,20 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import net from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { DisposableStore, inEnglish } from '../../../src/base/index.ts';
 import { addressPoolsFile, parseIpv4 } from '../../../src/formats/index.ts';
 import { connectToAddress } from '../../../src/lab/terminal/computer/route.ts';
 import { toolMachine } from '../../../src/lab/terminal/tools/tool-machine.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 it("dials no address of MetalLB's pools on the real network, even if the lab cannot be asked", async () => {
-  const labFolder = mkdtempSync(path.join(tmpdir(), 'pools-'));
+  const labFolder = temporaryFolder();
   const connect = vi.spyOn(net, 'connect').mockImplementation(() => {
     throw new Error('the real network');
   });
   onTestFinished(() => {
     connect.mockRestore();
-    rmSync(labFolder, { recursive: true });
   });
   const ranges = [{ first: parseIpv4('10.0.2.20'), last: parseIpv4('10.0.2.40') }];
   writeFileSync(path.join(labFolder, addressPoolsFile), JSON.stringify(ranges));

@@ -1,14 +1,14 @@
 // openssl and htpasswd, judged by the computer's own: each side reads what the other has written.
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const program = await buildProgram();
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-credentials-')));
+const folder = temporaryFolder();
 const workspace = path.join(folder, 'work');
 fs.mkdirSync(workspace);
 const terminal = new TerminalProcess(
@@ -21,11 +21,7 @@ const terminal = new TerminalProcess(
   { PATH: '', HOME: folder, XDG_CACHE_HOME: sharedCacheFolder },
 );
 await terminal.next('prompt');
-afterAll(async () => {
-  await terminal.close();
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
-});
+afterAll(() => terminal.close());
 
 const write = (name: string, content: string | Buffer) => fs.writeFileSync(path.join(workspace, name), content);
 const ours = (command: string) => terminal.run(command);

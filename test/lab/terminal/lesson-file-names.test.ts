@@ -1,15 +1,15 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const program = await buildProgram();
 const manifest = 'apiVersion: v1\nkind: Pod\nmetadata: { name: one }\n';
 
 it('reads a lesson’s file by its bare name, and never changes it by that name', async () => {
-  const home = fs.mkdtempSync(path.join(tmpdir(), 'drydock-names-'));
+  const home = temporaryFolder();
   const folder = path.join(home, 'lesson');
   fs.mkdirSync(path.join(folder, 'files'), { recursive: true });
   fs.writeFileSync(path.join(folder, 'files', 'a.yaml'), manifest);
@@ -29,8 +29,6 @@ it('reads a lesson’s file by its bare name, and never changes it by that name'
   );
   onTestFinished(async () => {
     await terminal.close();
-    await program.remove();
-    fs.rmSync(home, { recursive: true, maxRetries: 3 });
   });
   await terminal.next('prompt');
   for (const [line, output] of [

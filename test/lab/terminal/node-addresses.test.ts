@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -11,9 +10,10 @@ import { createAuthority } from '../../../src/control-plane/apiserver/http/index
 import { realClock, realRandom } from '../../../src/platform/real/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const program = await buildProgram();
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-node-addresses-')));
+const folder = temporaryFolder();
 const labFolder = path.join(folder, 'lab');
 const workspace = path.join(folder, 'work');
 const bin = path.join(folder, 'bin');
@@ -39,11 +39,7 @@ const terminal = new TerminalProcess(
 await terminal.next('prompt');
 const run = (line: string) => terminal.run(line);
 await run('ssh -n node-1 cat /etc/kubernetes/admin.conf > admin.conf');
-afterAll(async () => {
-  await Promise.all([terminal.close(), cluster.stop()]);
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
-});
+afterAll(() => Promise.all([terminal.close(), cluster.stop()]));
 
 describe('scp', () => {
   it.each(['root@172.18.0.2:', 'node-1:', 'scp://me@node-1:22/', '[172.18.0.2]:'])('copies from %s', async (host) => {

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 let requests: string[] = [];
 const production = createServer((request, response) => {
@@ -18,7 +18,7 @@ await once(production, 'listening');
 const server = `http://127.0.0.1:${(production.address() as AddressInfo).port}`;
 
 const program = await buildProgram();
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-other-')));
+const folder = temporaryFolder();
 const labFolder = path.join(folder, 'lab');
 const cluster = await spawnLab(program, folder, ['--data-dir', labFolder, '--nodes', '1']);
 const place = { workspaceFolders: [folder], kubeconfig: cluster.kubeconfig };
@@ -42,8 +42,6 @@ beforeEach(() => {
 afterAll(async () => {
   await Promise.all([terminal.close(), cluster.stop()]);
   production.close();
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
 });
 
 const remove = 'kubectl delete --raw /a';

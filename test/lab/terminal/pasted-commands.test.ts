@@ -2,16 +2,15 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { buildParts } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-pasted-'));
+const folder = temporaryFolder();
 const workspace = path.join(folder, 'workspace');
 fs.mkdirSync(workspace);
 await buildParts(['shell', 'jq', 're2js', 'yaml'], path.join(folder, 'dist'));
-afterAll(() => fs.rmSync(folder, { recursive: true, maxRetries: 3 }));
 
 /** Starts `drydock shell -c`. `output` has both streams, and the exit code unless it is 0. */
 function start(script: string) {

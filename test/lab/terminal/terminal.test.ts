@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
@@ -8,9 +7,10 @@ import type { WindowAction, WindowOutcome } from '../../../src/formats/messages/
 import { isAlive } from '../../../src/platform/real/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildParts, buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const program = await buildProgram();
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-terminal-')));
+const folder = temporaryFolder();
 const [labFolder, workspace, bin] = ['lab', '내 project', 'bin'].map((name) => path.join(folder, name)) as [
   string,
   string,
@@ -36,11 +36,7 @@ function install(name: string, code: string) {
   fs.writeFileSync(path.join(bin, name), `#!${process.execPath}\n${code}`, { mode: 0o755 });
 }
 
-afterAll(async () => {
-  await Promise.all([...opened.map((terminal) => terminal.close()), cluster.stop()]);
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
-});
+afterAll(() => Promise.all([...opened.map((terminal) => terminal.close()), cluster.stop()]));
 
 const terminal = await open();
 

@@ -1,12 +1,12 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const program = await buildProgram();
-const folder = fs.mkdtempSync(path.join(tmpdir(), 'drydock-unsaved-'));
+const folder = temporaryFolder();
 const file = path.join(folder, 'a');
 const terminal = new TerminalProcess(
   program.cliPath,
@@ -47,11 +47,7 @@ beforeEach(() => {
   terminal.send({ type: 'unsaved', files: [{ path: file, isAutoSaved: false }] });
 });
 
-afterAll(async () => {
-  await terminal.close();
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
-});
+afterAll(() => terminal.close());
 
 it.each([
   'cat a',

@@ -1,17 +1,16 @@
 import fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { computerPathAt, DirectVolume } from '../../../src/linux/kernel/files/direct-volume.ts';
 import { createFolderNode, FileError } from '../../../src/linux/kernel/files/inodes.ts';
 import { FileSystem } from '../../../src/linux/kernel/files/file-system.ts';
 import { Volume } from '../../../src/linux/kernel/files/volume.ts';
 import { openDirectFolder } from '../../../src/platform/real/systems/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const scratch = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-direct-')));
-afterAll(() => fs.rmSync(scratch, { recursive: true }));
+const scratch = temporaryFolder();
 
 const mounted = (volume: Volume) =>
   new FileSystem(

@@ -73,7 +73,6 @@ describe('what a container uses', () => {
       await expect.poll(() => stats(silent)?.cpuMs).toBeGreaterThan(200);
     } finally {
       for (const { sandbox } of [fat, silent]) await lab.runtime.removePodSandbox(sandbox.id);
-      await preload.dispose();
     }
   }, 60_000);
 });

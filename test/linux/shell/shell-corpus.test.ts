@@ -2,8 +2,7 @@
 // Scripts with what real shells made of them. To add one, write it into testdata/shell-corpus.txt, and record on a Linux
 // with dash, bash and busybox: RECORD=1 npx vitest run test/linux/shell/shell-corpus.test.ts
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createSimulatedLab } from '../../nodes/containers/lab.ts';
@@ -15,6 +14,7 @@ import {
   transcriptText,
   writeTranscript,
 } from '../../nodes/containers/transcript.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const shells = ['dash', 'bash', 'ash'];
 
@@ -31,7 +31,7 @@ const asLines = (outcomes: readonly (readonly [shell: string, text: string])[]) 
     .join('');
 
 async function record(): Promise<void> {
-  const applets = mkdtempSync(join(tmpdir(), 'drydock-shells-'));
+  const applets = temporaryFolder();
   execFileSync('/bin/busybox', ['--install', '-s', applets]);
   const run = (shell: string, script: string) => {
     const env = { PATH: shell === 'ash' ? applets : '/usr/bin:/bin', HOME: '/root', LC_ALL: 'C.UTF-8', TZ: 'UTC' };
@@ -49,7 +49,6 @@ async function record(): Promise<void> {
       asLines(shellsOf(script).map((shell) => run(shell, script))),
     ),
   );
-  rmSync(applets, { recursive: true });
 }
 
 it('runs scripts as dash, bash and busybox do, except for the known differences', { timeout: 120_000 }, async () => {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import type { ProbeHandler } from '../../../src/kubernetes/api/index.ts';
 import { runProbe } from '../../../src/nodes/kubelet/probes/run-probe.ts';
 import { createLab, type Lab } from '../containers/lab.ts';
@@ -10,7 +10,6 @@ beforeAll(async () => {
   preload = await buildPreload();
   lab = createLab({ processFiles: preload });
 });
-afterAll(() => preload.dispose());
 
 const patiently = { timeout: 50_000 };
 

@@ -3,7 +3,6 @@
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { promisify } from 'node:util';
@@ -18,6 +17,7 @@ import { downloadNode } from '../../../src/platform/real/packages/download-node.
 import { openPythonIndex } from '../../../src/platform/real/packages/python-index.ts';
 import { createHttpClient, createNodeMachine, downloadUrl, type Machine } from '../../../src/tools/shared/index.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { login, startSchoolProxy } from './school-proxy.ts';
 
 const program = await buildProgram();
@@ -31,14 +31,12 @@ const proxy = await startSchoolProxy(({ url = '' }, response) => {
   else if (url.includes('/simple/')) response.end('<a href="a-1.0-py3-none-any.whl">a</a>');
   else response.end(url.startsWith('/npm/') ? JSON.stringify({ versions }) : 'hello\n');
 });
-const folder = fs.realpathSync(fs.mkdtempSync(path.join(tmpdir(), 'drydock-proxy-')));
+const folder = temporaryFolder();
 const caFile = path.join(folder, 'ca.pem');
 fs.writeFileSync(caFile, proxy.cert);
 afterAll(async () => {
   restoreNetwork();
   proxy.close();
-  await program.remove();
-  fs.rmSync(folder, { recursive: true, maxRetries: 3 });
 });
 
 /** Only on Linux can a test add to the system's authorities. */

@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { readYaml } from '../../../src/formats/index.ts';
 import { runDocker } from '../../../src/tools/docker/run-docker.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
 
 type Compose = (files: SavedFiles, args: string) => Promise<string>;
@@ -31,7 +31,7 @@ async function compose(files: SavedFiles, args: string, machine = machineWith(fi
 }
 
 const realCompose: Compose = async (files, args) => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-compose-'));
+  const home = temporaryFolder();
   const cwd = path.join(home, 'work');
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
@@ -41,7 +41,6 @@ const realCompose: Compose = async (files, args) => {
     cwd,
     env: { HOME: home },
   });
-  rmSync(home, { recursive: true });
   return (status === 0 ? `${stdout}` : `exit ${status}: ${stderr}`).replaceAll(home, '');
 };
 

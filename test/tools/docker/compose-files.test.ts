@@ -1,14 +1,14 @@
 // @module-tag core
 import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { messageOf } from '../../../src/base/index.ts';
 import { loadProject } from '../../../src/tools/docker/compose/compose-project.ts';
 import type { Docker } from '../../../src/tools/docker/docker-command.ts';
 import { readYaml } from '../../../src/formats/index.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { javaScriptError, mutantsOf, realVerdicts } from '../../wrong-values.ts';
@@ -118,7 +118,7 @@ it('refuses the same wrong values as the real Compose', { timeout: 600_000 }, as
 });
 
 function asker(program: string): (document: unknown) => boolean {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'drydock-compose-'));
+  const cwd = temporaryFolder();
   writeFileSync(path.join(cwd, 'a.env'), 'A=1');
   return (document) => {
     writeFileSync(path.join(cwd, 'compose.yaml'), JSON.stringify(document));

@@ -1,5 +1,5 @@
 // @module-tag also-long
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
 import { canPlay, dockerTranscripts, playDocker } from './play-docker.ts';
@@ -12,7 +12,6 @@ describe.skipIf(!canPlay).concurrent('our docker prints what the real one prints
   beforeAll(async () => {
     program = await buildProgram();
   });
-  afterAll(() => program.remove());
 
   for (const { name, exchanges } of dockerTranscripts) {
     if (name.startsWith('real-')) continue;

@@ -1,9 +1,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
-import { mkdir, mkdtemp, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../../../scripts/root.ts';
@@ -12,6 +11,7 @@ import { spawnLab } from '../../support/spawned-lab.ts';
 import { runLineHere, type Shell } from '../../support/run-here.ts';
 import { type Exchange, normalise, parseTranscript, runCommand } from '../kubectl/transcript.ts';
 import { type Program, sharedCacheFolder } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** The paths of the real programs. */
 export interface RealDocker {
@@ -35,7 +35,7 @@ export async function playDocker(
   exchanges: readonly Exchange[],
   real?: RealDocker,
 ): Promise<readonly Exchange[]> {
-  const home = await realpath(await mkdtemp(path.join(tmpdir(), 'drydock-docker-')));
+  const home = temporaryFolder();
   const cluster = await spawnLab(program, home, ['--memory', '--nodes', '1']);
   try {
     const shell = await openShell(program, home, cluster.kubeconfig, real);
@@ -51,7 +51,6 @@ export async function playDocker(
     return played;
   } finally {
     await cluster.stop();
-    await rm(home, { recursive: true, force: true });
   }
 }
 

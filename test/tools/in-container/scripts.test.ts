@@ -1,6 +1,5 @@
 // @module-tag also-long
-import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
@@ -11,10 +10,11 @@ import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { createFakeMachine } from '../kubectl/fake-machine.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 // UPDATE=1 rewrites the scripts.
 describe.skipIf(!canPlay)('kubectl and helm in containers', () => {
-  const home = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-in-container-')));
+  const home = temporaryFolder();
   const lab = path.join(home, 'lab');
   let program: Program;
   let cluster: LabProcess;
@@ -23,11 +23,7 @@ describe.skipIf(!canPlay)('kubectl and helm in containers', () => {
     cluster = await spawnLab(program, home, ['--nodes', '1', '--data-dir', lab]);
     await writeTerminalFiles(path.join(root, 'media', 'terminal'), path.join(home, 'bin'));
   }, 120_000);
-  afterAll(async () => {
-    await cluster.stop();
-    await program.remove();
-    rmSync(home, { recursive: true, force: true });
-  });
+  afterAll(() => cluster.stop());
 
   const scripts = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.txt'));
   it.for(scripts)('%s', { timeout: 600_000 }, async (name, { skip }) => {

@@ -1,9 +1,9 @@
 import { spawn, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { type InvocationServer, startInvocationServer } from './invocation-server.ts';
 import { kubectlEnvironment, ourKubectl } from './kubectl.ts';
 
@@ -17,15 +17,11 @@ describe.skipIf(!hasBash)('bash completes what is typed (needs bash)', () => {
   let environment: NodeJS.ProcessEnv;
   beforeAll(async () => {
     [program, server] = await Promise.all([buildProgram(), startInvocationServer()]);
-    folder = mkdtempSync(path.join(tmpdir(), 'drydock-completion-'));
+    folder = temporaryFolder();
     writeFileSync(path.join(folder, 'kubeconfig'), server.kubeconfig, { mode: 0o600 });
     environment = kubectlEnvironment(ourKubectl(program), folder, path.join(folder, 'kubeconfig'));
   }, 60_000);
-  afterAll(async () => {
-    rmSync(folder, { recursive: true, force: true });
-    await server.close();
-    await program.remove();
-  });
+  afterAll(() => server.close());
 
   /** What bash offers with the cursor at the line's end. */
   const complete = (line: string): Promise<string> =>

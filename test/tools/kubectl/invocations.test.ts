@@ -1,8 +1,8 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { formatInvocations, type InvocationFile, parseInvocations, showResult } from './invocation.ts';
 import { startInvocationServer } from './invocation-server.ts';
 import { findKubectls, kubectlEnvironment } from './kubectl.ts';
@@ -71,7 +71,7 @@ async function play(
   tell: (line: string, result: InvocationFile['invocations'][number]['result']) => void,
 ): Promise<void> {
   const server = await startInvocationServer();
-  const scratch = mkdtempSync(path.join(tmpdir(), 'drydock-invocations-'));
+  const scratch = temporaryFolder();
   try {
     cpSync(path.join(folder, 'files'), scratch, { recursive: true });
     const kubeconfig = path.join(scratch, 'kubeconfig');
@@ -88,7 +88,6 @@ async function play(
       tell(line, { ...result, state: server.takeState() });
     }
   } finally {
-    rmSync(scratch, { recursive: true, force: true });
     await server.close();
   }
 }

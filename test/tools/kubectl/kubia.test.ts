@@ -1,14 +1,14 @@
 // @module-tag core
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { get } from 'node:http';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { type Program, buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { kubectlCall, kubectlEnvironment, kubectlOutput, ourKubectl } from './kubectl.ts';
 
 const kubia = `apiVersion: v1
@@ -34,14 +34,13 @@ spec:
 describe('the course, typed into our kubectl', () => {
   let program: Program;
   let cluster: LabProcess;
-  let folder: string;
+  const folder = temporaryFolder();
   let place: { cwd: string; env: NodeJS.ProcessEnv };
   const run = (line: string, ...more: string[]) =>
     kubectlOutput(ourKubectl(program), [...line.split(' ').slice(1), ...more], place);
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-kubia-'));
     cluster = await spawnLab(program, folder);
     const cwd = path.join(folder, 'work');
     await mkdir(cwd);
@@ -50,11 +49,7 @@ describe('the course, typed into our kubectl', () => {
     place = { cwd, env };
   }, 60_000);
 
-  afterAll(async () => {
-    expect(await cluster.stop(), cluster.log()).toBe(0);
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
+  afterAll(async () => expect(await cluster.stop(), cluster.log()).toBe(0));
 
   /** Names of the pods that run and are ready. */
   const readyPods = async () =>

@@ -1,6 +1,5 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
@@ -8,20 +7,17 @@ import type { Machine, Output } from '../../../src/tools/shared/machine.ts';
 import { createNodeMachine } from '../../../src/tools/shared/node/node-machine.ts';
 import { runKubectl } from '../../../src/tools/kubectl/run-kubectl.ts';
 import { type FakeDoor, openFakeDoor } from '../../control-plane/apiserver/http/harness.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 let door: FakeDoor;
-let folder: string;
+const folder = temporaryFolder();
 
 beforeAll(async () => {
   door = await openFakeDoor();
-  folder = mkdtempSync(path.join(tmpdir(), 'drydock-streams-'));
   writeFileSync(path.join(folder, 'kubeconfig'), door.kubeconfig, { mode: 0o600 });
 });
 
-afterAll(async () => {
-  await door.server.close();
-  rmSync(folder, { recursive: true });
-});
+afterAll(() => door.server.close());
 
 /** A kubectl that runs, with a terminal of 100 columns. */
 function start(args: readonly string[], keys: AsyncIterable<Uint8Array> = nothing()) {

@@ -1,14 +1,12 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { ourKubectl } from './kubectl.ts';
 
-const folder = mkdtempSync(path.join(tmpdir(), 'drydock-time-'));
+const folder = temporaryFolder();
 let program: Program;
 let cluster: LabProcess;
 async function kubectl(line: string): Promise<string> {
@@ -22,11 +20,6 @@ async function kubectl(line: string): Promise<string> {
 beforeAll(async () => {
   program = await buildProgram();
   cluster = await spawnLab(program, folder);
-});
-afterAll(async () => {
-  await cluster.stop();
-  await program.remove();
-  rmSync(folder, { recursive: true, force: true });
 });
 
 it('shows a deleted object as it was at a revision', async () => {

@@ -2,14 +2,14 @@
 // @module-tag isolated
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { type Program, buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { findKubectls, kubectlEnvironment, ourKubectl } from './kubectl.ts';
 import { runLineHere } from '../../support/run-here.ts';
 import { type Exchange, formatTranscript, normalise, parseTranscript, runCommand } from './transcript.ts';
@@ -57,7 +57,6 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
   beforeAll(async () => {
     program = await buildProgram();
   });
-  afterAll(() => program.remove());
 
   for (const name of transcripts) {
     const file = path.join(testdata, `${name}.txt`);
@@ -118,7 +117,7 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
   /** Runs a transcript's commands one after another against a new cluster. */
   async function play(version: string, exchanges: readonly Exchange[]): Promise<readonly string[]> {
     const kubectl = found.find((item) => item.version === version) ?? ourKubectl(program);
-    const folder = await mkdtemp(path.join(tmpdir(), 'drydock-transcript-'));
+    const folder = temporaryFolder();
     const cluster = await spawnLab(program, folder);
     try {
       const cwd = path.join(folder, 'work');
@@ -140,7 +139,6 @@ describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of 
       return outputs;
     } finally {
       expect(await cluster.stop(), cluster.log()).toBe(0);
-      await rm(folder, { recursive: true, force: true });
     }
   }
 });

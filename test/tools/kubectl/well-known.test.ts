@@ -1,14 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { wellKnown } from '../../../src/tools/kubectl/server/built-in-resources.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startInvocationServer } from './invocation-server.ts';
 import { playOurs } from './play-invocation.ts';
 
 it('the built-in list of common resources agrees with the discovery of the server', async () => {
   const server = await startInvocationServer();
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-well-known-'));
+  const folder = temporaryFolder();
   try {
     writeFileSync(path.join(folder, 'kubeconfig'), server.kubeconfig, { mode: 0o600 });
     const place = { folder, environment: { KUBECONFIG: path.join(folder, 'kubeconfig') } };
@@ -30,7 +30,6 @@ it('the built-in list of common resources agrees with the discovery of the serve
     });
     expect(known).toHaveLength(18);
   } finally {
-    rmSync(folder, { recursive: true, force: true });
     await server.close();
   }
 });

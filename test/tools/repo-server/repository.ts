@@ -1,8 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { onTestFinished } from 'vitest';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** With one person and one time, the same commits have the same hashes. */
 const env = {
@@ -17,10 +16,9 @@ const env = {
   ),
 };
 
-/** A real repository that is shared with the lab. It is deleted after the test. */
+/** A real repository that is shared with the lab. It is in a temporary folder. */
 export function createRepository() {
-  const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-git-')));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder();
   const git = (...words: string[]) =>
     execFileSync('git', words, { cwd: folder, env, encoding: 'utf8', stdio: 'pipe' }).trim();
   const write = (name: string, text: string) => {

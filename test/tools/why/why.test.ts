@@ -1,10 +1,9 @@
 // @module-tag isolated
 import { execFile } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
 import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
@@ -12,16 +11,12 @@ import { runWhy } from '../../../src/tools/why/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { runHere } from '../../support/run-here.ts';
 import { buildProgram } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-why-'));
+const home = temporaryFolder();
 const program = await buildProgram();
 const lab = await spawnLab(program, home);
-afterAll(async () => {
-  await lab.stop();
-  await program.remove();
-  rmSync(home, { recursive: true, force: true });
-});
 
 const env = { HOME: home, KUBECONFIG: lab.kubeconfig, LANG: 'C' };
 const kubectl = async (...args: string[]) => (await runHere(['kubectl', ...args], { cwd: home, env })).output;

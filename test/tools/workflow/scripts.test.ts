@@ -1,15 +1,5 @@
 // @module-tag also-long
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addRuntime } from '../../../scripts/lesson/runtimes.ts';
@@ -19,6 +9,7 @@ import { canPlay } from '../docker/play-docker.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const here = path.join(root, 'test', 'tools', 'workflow');
 
@@ -27,7 +18,7 @@ const start = `commit() { git add . && git -c user.name=Me -c user.email=me@exam
 
 // Each script begins in a new copy of the example, in a terminal of Drydock. UPDATE=1 rewrites the scripts.
 describe.skipIf(!canPlay)('drydock workflow run', () => {
-  const home = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-workflows-')));
+  const home = temporaryFolder();
   let program: Program;
   let cluster: LabProcess;
   beforeAll(async () => {
@@ -36,11 +27,7 @@ describe.skipIf(!canPlay)('drydock workflow run', () => {
     cluster = await spawnLab(program, home, ['--nodes', '1']);
     await writeTerminalFiles(path.join(root, 'media', 'terminal'), path.join(home, 'bin'));
   });
-  afterAll(async () => {
-    await cluster.stop();
-    await program.remove();
-    rmSync(home, { recursive: true, force: true });
-  });
+  afterAll(() => cluster.stop());
 
   for (const name of readdirSync(path.join(here, 'testdata'))) {
     it(name, { timeout: 180_000 }, async ({ skip }) => {

@@ -1,6 +1,5 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type ApiServer, createApiServer } from '../../../../src/control-plane/apiserver/index.ts';
@@ -8,13 +7,14 @@ import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../http/harness.ts';
 import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { readSteps } from './golden.ts';
 
 const steps = readSteps('objects.json');
 const bodyOf = (name: string): string => JSON.stringify(steps.find((step) => step.name === name)?.body);
 
 describe('kubectl with custom resources', () => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-custom-'));
+  const home = temporaryFolder();
   let program: Kubectl;
   let door: Door;
   let apiServer: ApiServer;
@@ -45,7 +45,6 @@ describe('kubectl with custom resources', () => {
   afterAll(async () => {
     await door.server.close();
     apiServer.stop();
-    rmSync(home, { recursive: true, force: true });
   });
 
   test('applies a definition, and its objects are listed with their columns, explained, scaled and deleted', async () => {

@@ -1,17 +1,16 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { openAuditLog } from '../../../../src/control-plane/apiserver/http/audit-log.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
 import { shownMode } from '../../../support/portable.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 describe('the audit log', () => {
   let folder: string;
   beforeEach(() => {
-    folder = mkdtempSync(path.join(tmpdir(), 'drydock-audit-'));
+    folder = temporaryFolder();
   });
-  afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
   it('is appended to, and nobody else may read it', async () => {
     const file = path.join(folder, 'deep', 'audit.log');

@@ -1,7 +1,6 @@
 // @module-tag rest
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createApiServer, parseTokenFile } from '../../../../src/control-plane/apiserver/index.ts';
@@ -9,9 +8,10 @@ import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { type Door, openDoor, testCertificates, world } from '../http/harness.ts';
 import { anyKubectl, type Kubectl, kubectlCall, kubectlEnvironment } from '../../../tools/kubectl/kubectl.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 describe('kubectl', () => {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-identity-'));
+  const home = temporaryFolder();
   let program: Kubectl;
   let door: Door;
   let stop: () => void;
@@ -35,7 +35,6 @@ describe('kubectl', () => {
   afterAll(async () => {
     await door.server.close();
     stop();
-    rmSync(home, { recursive: true, force: true });
   });
 
   /** Exit code and output, without the times and uids that are new each time. */

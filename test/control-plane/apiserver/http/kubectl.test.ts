@@ -1,18 +1,18 @@
 // @module-tag rest
 import { execFile, spawn } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { request as httpRequest } from 'node:http';
 import { connect } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createApiServer, type ApiServer } from '../../../../src/control-plane/apiserver/index.ts';
 import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Door, openDoor, testCertificates, world } from './harness.ts';
 import { anyKubectl, findKubectls, kubectlCall } from '../../../tools/kubectl/kubectl.ts';
 
-const home = mkdtempSync(path.join(tmpdir(), 'drydock-kubectl-'));
+const home = temporaryFolder();
 const found = findKubectls().filter(({ version }) => ['1.33', '1.31', '1.27'].includes(version));
 const binaries = (found.length > 0 ? found.reverse() : [await anyKubectl(home)]).map((kubectl) => kubectl.path);
 const newest = binaries.at(-1) as string;
@@ -112,7 +112,6 @@ describe('kubectl against the API server', () => {
   afterAll(async () => {
     await door.server.close();
     apiServer.stop();
-    rmSync(home, { recursive: true, force: true });
   });
 
   const pod =

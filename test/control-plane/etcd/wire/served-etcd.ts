@@ -1,5 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { Emitter, type EtcdUser, etcdEndpointsFile, etcdVariables } from '../../../../src/base/index.ts';
@@ -14,13 +13,14 @@ import {
 } from '../../../../src/control-plane/etcd/wire/index.ts';
 import type { World } from '../../../../src/platform/index.ts';
 import { createRealWorld } from '../../../../src/platform/real/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** Waits for something that will happen. The limit only ends a test that has failed. */
 export const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 60_000, interval: 5 });
 
 /** Serves members over TLS, as the host does, until the test ends. */
 export async function serveEtcd(members: Members = onlyMember(openMemoryStore()), parts: Partial<World> = {}) {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-wire-'));
+  const folder = temporaryFolder();
   const changed = new Emitter<void>();
   const open = () =>
     openEtcdDoor({
@@ -33,7 +33,6 @@ export async function serveEtcd(members: Members = onlyMember(openMemoryStore())
   onTestFinished(async () => {
     await close();
     await members.close();
-    rmSync(folder, { recursive: true, force: true });
   });
   const read = (file: string) => readFileSync(file, 'utf8');
   const variables = (user: EtcdUser = 'admin') =>

@@ -1,38 +1,18 @@
 // @module-tag mocks-vscode
-import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { parse } from 'yaml';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { Emitter } from '../../../../src/base/index.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
 import { followObjects } from '../../../../src/editor/extension/graph/follow-objects.ts';
 import type { DiagramLimits, GraphHostMessage } from '../../../../src/editor/protocol/index.ts';
-import { startHost } from '../../../../src/lab/cluster/index.ts';
-import { createRealWorld } from '../../../../src/platform/real/index.ts';
 import { apply, configMap, open } from '../other-cluster/any-server.ts';
-import { createHome } from '../other-cluster/home.ts';
 import { addRestrictedUser } from '../other-cluster/restricted-user.ts';
+import { startLabServer } from '../other-cluster/lab-server.ts';
 
 vi.mock('vscode', () => ({ CancellationError: class extends Error {}, l10n: { t: String }, workspace: {} }));
 
-const home = createHome();
-const host = await startHost({
-  world: createRealWorld(home.folder),
-  persistent: false,
-  port: 0,
-  nodes: 1,
-  unknownImages: 'error',
-  preloadPath: '',
-  programsFolder: path.join(home.folder, 'programs'),
-  log: () => undefined,
-});
-const { clusters, users } = parse(host.kubeconfig);
-const admin = { cluster: clusters[0].cluster, user: users[0].user };
-const server = { home, admin };
+const server = await startLabServer();
+const { home, admin } = server;
 home.setContexts({ admin });
-afterAll(async () => {
-  await host.stop();
-  home.remove();
-});
 
 /** A panel in sight, and what it gets. */
 function follow(session: ClusterSession) {

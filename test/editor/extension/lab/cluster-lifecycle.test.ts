@@ -1,13 +1,11 @@
 // @module-tag mocks-vscode
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { CancellationError, type ExtensionContext, type LogOutputChannel } from 'vscode';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createDeferred } from '../../../../src/base/index.ts';
 import { createCluster } from '../../../../src/editor/extension/lab/cluster-lifecycle.ts';
 import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open-lab.ts';
 import { findPlaces } from '../../../../src/editor/extension/lab/window-lab.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => ({
   CancellationError: class extends Error {},
@@ -22,14 +20,13 @@ vi.mock('../../../../src/editor/extension/lab/folder-trust.ts', () => ({
 
 let folder: string;
 beforeEach(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock-cluster-'));
+  folder = temporaryFolder();
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval', 'clearTimeout', 'clearInterval'] });
 });
 afterEach(async () => {
   vi.useRealTimers();
   vi.restoreAllMocks();
   vi.mocked(openLab).mockReset();
-  await rm(folder, { recursive: true, force: true });
 });
 
 const log = { info: () => undefined, error: () => undefined, debug: () => undefined } as unknown as LogOutputChannel;

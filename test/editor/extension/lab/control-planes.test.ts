@@ -1,8 +1,5 @@
 // @module-tag cpu-bound
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
-import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { inEnglish } from '../../../../src/base/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
@@ -13,6 +10,7 @@ import { memberLines } from '../../../../src/editor/extension/tree/control-plane
 import { memberRef, memberStates } from '../../../../src/kubernetes/health/index.ts';
 import type { GraphRaft } from '../../../../src/editor/protocol/index.ts';
 import { startLab } from '../../../lab/cluster/control-planes/lab.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let lab: Awaited<ReturnType<typeof startLab>>;
 let client: Client;
@@ -94,8 +92,7 @@ it('sends a slow Raft view nothing until it has drawn, and then only what is new
 });
 
 it('applies the setting once for each change, so that it does not undo kubectl', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'planes-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const wanted = async (setting: number) => {
     await applyPlanesSetting(client, folder, setting);
     return (await lab.count.get('lab'))['spec'].replicas;

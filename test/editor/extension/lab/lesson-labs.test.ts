@@ -1,8 +1,7 @@
 // @module-tag mocks-vscode
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { isLocked, readOpenPorts } from '../../../../src/editor/extension/lab/lab-folder.ts';
 import { labIdOf, projectLabId } from '../../../../src/editor/extension/lab/lab-ids.ts';
@@ -22,24 +21,13 @@ import { readPupil } from '../../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { realClock, realSockets } from '../../../../src/platform/real/index.ts';
 import { buildProgram } from '../../../support/program.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { screen } from '../../../support/fake-vscode.ts';
 
-vi.mock('vscode', () => ({
-  CancellationError: class extends Error {},
-  commands: { executeCommand: async () => undefined },
-  l10n: { t: (text: string, ...values: string[]) => text.replace(/\{(\d)\}/g, (_, at) => values[at] ?? '') },
-  workspace: {
-    isTrusted: true,
-    getConfiguration: () =>
-      new Map<string, unknown>([
-        ['autoStart', 'never'],
-        ['nodes', 1],
-      ]),
-    onDidGrantWorkspaceTrust: () => ({ dispose: () => undefined }),
-  },
-}));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
+screen.settings.set('autoStart', 'never').set('nodes', 1);
 
 const program = await buildProgram();
-afterAll(program.remove);
 const read = async (id: string): Promise<Lesson> => ({ ...(await readLessonAt(id, 'en')), ownLab: true });
 const lessons = await Promise.all(['pods', 'labels', 'rollout', 'probes', 'jobs', 'rbac', 'project-1'].map(read));
 const pods = await read('pods');
@@ -50,7 +38,7 @@ const finished = ({ steps }: Lesson): LessonProgress => ({
 });
 
 function openWindow() {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-labs-'));
+  const home = temporaryFolder();
   symlinkSync(path.dirname(program.cliPath), path.join(home, 'dist'), 'junction');
   const workspaceState = { get: () => undefined, update: () => undefined };
   const context = { extensionPath: home, globalStorageUri: { fsPath: home }, workspaceState };
@@ -63,7 +51,6 @@ function openWindow() {
   const cluster = createWindowLabs(context as never, log as never, { ...realClock, schedule });
   onTestFinished(async () => {
     await cluster.shutDown();
-    rmSync(home, { recursive: true, force: true });
   });
   const progress = new Map<string, LessonProgress>();
   const library = {

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type ClusterProcess, startClusterProcess } from '../../../../src/editor/extension/lab/cluster-process.ts';
@@ -8,28 +7,24 @@ import { type OpenLab, openLab } from '../../../../src/editor/extension/lab/open
 import { openOrSalvageLab } from '../../../../src/editor/extension/lab/salvage-lab.ts';
 import { tempVariables } from '../../../support/portable.ts';
 import { buildProgram, type Program } from '../../../support/program.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 describe('the windows of one lab', { timeout: 60_000 }, () => {
   let program: Program;
-  let folder: string;
+  const folder = temporaryFolder();
   const opened: OpenLab[] = [];
   const started: ClusterProcess[] = [];
   let onWaiting: ((holderPid: number) => void) | undefined;
 
   beforeAll(async () => {
     program = await buildProgram();
-    folder = await mkdtemp(path.join(tmpdir(), 'drydock-windows-'));
     for (const [name, value] of Object.entries(tempVariables(folder))) vi.stubEnv(name, value);
   }, 60_000);
   afterEach(async () => {
     for (const { session } of opened.splice(0)) session.dispose();
     await Promise.all(started.splice(0).map((child) => child.stop()));
   });
-  afterAll(async () => {
-    vi.unstubAllEnvs();
-    await program.remove();
-    await rm(folder, { recursive: true, force: true });
-  });
+  afterAll(() => vi.unstubAllEnvs());
 
   const optionsOf = (name: string) => ({
     cliPath: program.cliPath,

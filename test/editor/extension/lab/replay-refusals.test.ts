@@ -1,7 +1,5 @@
 // @module-tag rest
 // @module-tag mocks-vscode
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../../scripts/lesson/course.ts';
@@ -15,6 +13,7 @@ import {
 import { answerQuestionsWith } from '../../../../src/editor/extension/ui/ask.ts';
 import { type Lesson, noProgress } from '../../../../src/editor/lessons/index.ts';
 import { realSockets } from '../../../../src/platform/real/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => ({
   l10n: { t: (text: string) => text },
@@ -28,7 +27,7 @@ const target = { stepId: 'typo', isShown: false };
 
 /** A window whose lesson was begun in the user's lab. `deletes` stands for all that deletes in any lab. */
 function openWindow(lesson = firstApp) {
-  const home = mkdtempSync(path.join(tmpdir(), 'drydock-refusals-'));
+  const home = temporaryFolder();
   const dataDir = path.join(home, 'lab');
   const deletes = vi.fn();
   const tools = {
@@ -48,7 +47,6 @@ function openWindow(lesson = firstApp) {
   onTestFinished(() => {
     control.dispose();
     answerQuestionsWith(undefined);
-    rmSync(home, { recursive: true });
   });
   return { tools, control, dataDir, deletes };
 }

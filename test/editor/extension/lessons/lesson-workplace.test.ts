@@ -1,8 +1,7 @@
 // @module-tag mocks-vscode
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import * as vscode from 'vscode';
 import {
   lessonLayout,
@@ -18,6 +17,7 @@ import {
   terminalPlaceOf,
 } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
 import type { Lesson } from '../../../../src/editor/lessons/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => ({ TabInputText: class {}, Uri: { file: (file: string) => file }, window: {} }));
 
@@ -56,8 +56,7 @@ it('leaving a lesson closes its saved files, and nothing else', async () => {
 });
 
 it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted namespace', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-place-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const inDefault = path.join(folder, '.kubeconfig-default');
   writeFileSync(inDefault, '');
   const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: true }) } as never;
@@ -68,8 +67,7 @@ it('after the clean-up, a terminal no longer gets the kubeconfig of the deleted 
 });
 
 it('a summary’s file is created, and never overwritten', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-summary-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const library = { folderOf: async () => folder } as never;
   for (const content of ['first', 'second'])
     await createSummaryFile({ library }, {} as Lesson, { name: 'a.yaml', content });

@@ -5,11 +5,7 @@ import { openExec } from '../../../../src/editor/extension/connection/exec-chann
 import { openShell } from '../../../../src/editor/extension/objects/pod-shell.ts';
 import { createTerminal } from '../../../../src/editor/extension/terminal/terminal-dock.ts';
 
-vi.mock('vscode', async () => ({
-  EventEmitter: (await import('../../../../src/base/index.ts')).Emitter,
-  ThemeIcon: class {},
-  l10n: { t: (text: string) => text },
-}));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 vi.mock('../../../../src/editor/extension/connection/exec-channel.ts', () => ({ openExec: vi.fn() }));
 vi.mock('../../../../src/editor/extension/terminal/terminal-dock.ts', () => ({
   createTerminal: vi.fn(() => ({ show: () => undefined })),

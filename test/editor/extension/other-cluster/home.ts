@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { LoginOptions } from '../../../../src/editor/extension/other-cluster/login.ts';
 import { platform } from '../../../../src/platform/real/systems/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** A context with its own cluster and user. */
 export interface Entry {
@@ -23,7 +23,7 @@ export function kubeconfigOf(entries: Readonly<Record<string, Entry>>): string {
 }
 
 /** The home folder of a user who has clusters, with a clock that only the test moves. */
-export function createHome(folder = mkdtempSync(path.join(tmpdir(), 'drydock-home-'))) {
+export function createHome(folder = temporaryFolder()) {
   const write = (name: string, text: string) => {
     const file = path.join(folder, name);
     mkdirSync(path.dirname(file), { recursive: true });
@@ -60,7 +60,6 @@ export function createHome(folder = mkdtempSync(path.join(tmpdir(), 'drydock-hom
     },
     grant: (status: object) => write('status.json', JSON.stringify({ kind: 'ExecCredential', status })),
     pluginRuns: () => read('runs').length,
-    remove: () => rmSync(folder, { recursive: true, force: true }),
   };
 }
 

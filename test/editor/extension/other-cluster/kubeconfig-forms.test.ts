@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import {
   inNamespace,
   parseCredentials,
@@ -33,7 +33,6 @@ beforeEach(() => {
   home = createHome();
   file = home.write('.kube/config', '');
 });
-afterEach(() => home.remove());
 
 it.each(Object.entries(savedForms))('reads a kubeconfig that was saved as %s', async (_, save) => {
   writeFileSync(file, save(toYaml(config)));

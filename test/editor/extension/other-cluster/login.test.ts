@@ -5,7 +5,7 @@ import https from 'node:https';
 import net, { type AddressInfo } from 'node:net';
 import path from 'node:path';
 import type { TLSSocket } from 'node:tls';
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import {
   createAuthority,
   issueClientCertificate,
@@ -25,7 +25,6 @@ const serving = await issueServerCertificate(authority, 'api', ['api.example'], 
 
 let home: ReturnType<typeof createHome>;
 beforeEach(() => void (home = createHome()));
-afterEach(() => home.remove());
 
 async function listen(server: http.Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -15,14 +15,7 @@ import { createReasons } from '../../../../src/editor/extension/why/reasons.ts';
 import { apply, configMap, describeAnyServer, open } from './any-server.ts';
 import { startLabServer } from './lab-server.ts';
 
-vi.mock('vscode', () => ({
-  CancellationError: class extends Error {},
-  ProgressLocation: {},
-  commands: { executeCommand: async () => undefined },
-  l10n: { t: (text: string, ...values: unknown[]) => text.replace(/\{(\d)\}/g, (_, at) => String(values[at])) },
-  window: { withProgress: (_: unknown, run: () => unknown) => run() },
-  workspace: { getConfiguration: () => new Map() },
-}));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 const server = await startLabServer();
 const { home } = server;

@@ -4,10 +4,7 @@ import { prepareLab } from '../../../../src/editor/extension/terminal/prepare-la
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
 
 vi.mock('../../../../src/editor/extension/ui/l10n.ts', () => ({ t: String }));
-vi.mock('vscode', () => ({
-  ProgressLocation: {},
-  window: { withProgress: (_: unknown, work: () => unknown) => work() },
-}));
+vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 
 const { clock } = createSimulatedWorld(1);
 const running = (answerMs: number) => ({ session: { clock, transport: { get: () => clock.sleep(answerMs) } } });

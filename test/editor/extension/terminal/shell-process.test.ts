@@ -1,8 +1,8 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { startShellProcess } from '../../../../src/editor/extension/terminal/shell-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** A shell in the middle of a long message, as when a program floods the terminal. */
 const floodingShell = `const fs = require('node:fs');
@@ -13,8 +13,7 @@ fs.writeSync(3, '{"type":"prompt"}\\n{"type":"output","text":"y');`;
 
 // On Windows, the channel has frames that a plain write would break.
 it.skipIf(process.platform === 'win32')('lets a flooded terminal clean up when it is closed', async () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-shell-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryFolder();
   const cliPath = path.join(folder, 'cli.cjs');
   writeFileSync(cliPath, floodingShell);
   const onEvent = vi.fn();

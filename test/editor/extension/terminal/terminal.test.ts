@@ -1,15 +1,15 @@
 // @module-tag rest
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { chmod, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../../../scripts/root.ts';
 import { findProgram } from '../../../../src/editor/extension/terminal/find-program.ts';
 import { writeTerminalFiles } from '../../../../src/editor/extension/terminal/terminal-files.ts';
 import { completionScripts } from '../../../../src/tools/shared/index.ts';
 import { terminalShell, type TerminalShellOptions } from '../../../../src/editor/extension/terminal/terminal-shell.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -50,7 +50,7 @@ const shells = ['bash', 'zsh', 'fish'].map((name) => ({
 }));
 
 beforeAll(async () => {
-  home = await mkdtemp(path.join(tmpdir(), 'drydock 터미널-'));
+  home = temporaryFolder('drydock 터미널-');
   const programs = path.join(home, 'programs');
   const bin = path.join(home, 'bin');
   await writeTerminalFiles(path.join(root, 'media', 'terminal'), bin);
@@ -83,7 +83,6 @@ beforeAll(async () => {
     readyFile: path.join(home, 'ready'),
   };
 });
-afterAll(() => rm(home, { recursive: true, force: true, maxRetries: 5 }), 30_000); // fish goes on writing for a moment
 
 /** What a shell answers in which somebody types lines, in a terminal as VS Code has them. */
 function typeInto(shell: string, args: readonly string[], lines: readonly string[], settings = options): string {

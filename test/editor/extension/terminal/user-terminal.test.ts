@@ -1,7 +1,6 @@
 // @module-tag rest
 // @module-tag mocks-vscode
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
@@ -10,6 +9,7 @@ import { Emitter } from '../../../../src/base/index.ts';
 import { terminalPlaceOf } from '../../../../src/editor/extension/lessons/lesson-workplace.ts';
 import { Terminals } from '../../../../src/editor/extension/terminal/terminals.ts';
 import { CommandQueue } from '../../../../src/editor/extension/terminal/command-queue.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const { settings, listeners, opened } = vi.hoisted(() => ({
   settings: new Map<string, string>(),
@@ -67,7 +67,7 @@ vi.mock('vscode', () => {
 
 /** Terminals on the system's shell, in a lesson with a repository. */
 async function setUp(setting: readonly [string, string] = ['terminal', 'system']) {
-  const folder = mkdtempSync(path.join(tmpdir(), 'drydock-terminal-'));
+  const folder = temporaryFolder();
   settings.clear();
   settings.set('kubectl', 'builtin').set(...setting);
   opened.length = 0;
@@ -87,7 +87,6 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
   onTestFinished(() => {
     terminals.dispose();
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true });
   });
   const library = { folderOf: async () => folder, progressOf: () => ({ isCleanedUp: false }) } as never;
   const lesson = { id: 'gitops', title: 'GitOps', namespace: 'gitops', repository: true } as never;

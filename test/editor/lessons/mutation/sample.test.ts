@@ -1,7 +1,7 @@
 // @module-tag rest
 // @module-tag isolated
 import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../../src/editor/extension/replay/learner-script.ts';
 import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
@@ -36,7 +36,6 @@ it('reports wrong passes and wrong refusals', async () => {
 
 it('refuses a wrong image, variable or token, and accepts another container name', async () => {
   const program = await buildProgram();
-  onTestFinished(program.remove);
   const reports: SweepReport[] = [];
   const only = /write .*(image|env.1.name|TOKEN|containers.0.name) changed/;
   await playLesson('configuration', { program, beforeStep: sweepSteps((_, report) => reports.push(report), only) });

@@ -5,6 +5,7 @@ import { Ensemble } from '../../../../src/lab/cluster/control-planes/etcd-member
 import { folderHome } from '../../../../src/lab/cluster/control-planes/index.ts';
 import type { Disk } from '../../../../src/platform/index.ts';
 import { createSimulatedWorld, type SimulatedDisk } from '../../../../src/platform/simulated/index.ts';
+import { passUntil } from '../../../support/pass-until.ts';
 
 function createLab() {
   const { clock, random, disk } = createSimulatedWorld(1);
@@ -29,13 +30,7 @@ function createLab() {
     };
   };
   /** Lets time pass until the work is done. */
-  const finish = async <T>(work: Promise<T>) => {
-    let isDone = false;
-    const ended = work.finally(() => (isDone = true));
-    ended.catch(() => undefined);
-    await clock.advanceUntil(() => isDone, 60_000);
-    return ended;
-  };
+  const finish = <T>(work: Promise<T>) => passUntil(clock, work, 60_000);
   return { clock, disk, lines, open, finish };
 }
 

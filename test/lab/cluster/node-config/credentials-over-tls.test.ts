@@ -1,6 +1,5 @@
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { request } from 'node:https';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
@@ -8,24 +7,16 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { decodeText, etcdEndpointsFile } from '../../../../src/base/index.ts';
 import { dockerEngines, folderGroup, nodes } from '../../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../../src/kubernetes/client/index.ts';
-import { type ClusterHost, startHost } from '../../../../src/lab/cluster/index.ts';
-import { createRealWorld } from '../../../../src/platform/real/index.ts';
+import type { ClusterHost } from '../../../../src/lab/cluster/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { startLabInProcess } from '../../../support/in-process-lab.ts';
 
 const pki = '/etc/kubernetes/pki';
-let folder: string;
+const folder = temporaryFolder();
 let host: ClusterHost;
 
 beforeAll(async () => {
-  folder = await mkdtemp(path.join(tmpdir(), 'drydock-node-keys-'));
-  const programs = { unknownImages: 'error', preloadPath: '', programsFolder: path.join(folder, 'programs') } as const;
-  host = await startHost({
-    world: createRealWorld(folder),
-    persistent: true,
-    port: 0,
-    nodes: 2,
-    log: () => undefined,
-    ...programs,
-  });
+  host = await startLabInProcess(folder, { persistent: true, nodes: 2 });
   await host.ready;
   await ssh(
     'node-1',
@@ -36,7 +27,6 @@ beforeAll(async () => {
   await ssh('node-1', 'true', ['stranger']);
   return async () => {
     await host.stop();
-    await rm(folder, { recursive: true, force: true });
   };
 });
 

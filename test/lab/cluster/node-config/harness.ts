@@ -4,10 +4,11 @@ import { openDiskStore, type Store } from '../../../../src/control-plane/etcd/in
 import { folderGroup, type NodeConfig, nodeConfigs } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
 import type { ClusterSpec } from '../../../../src/lab/cluster/cluster-spec.ts';
-import { type Cluster, startCluster } from '../../../../src/lab/cluster/index.ts';
+import type { Cluster } from '../../../../src/lab/cluster/index.ts';
 import { subDisk } from '../../../../src/platform/index.ts';
 import { createSimulatedWorld, type SimulatedWorld } from '../../../../src/platform/simulated/index.ts';
-import { tokenSigner } from '../../../support/simulated-lab.ts';
+import { bootSimulatedLab } from '../../../support/simulated-lab.ts';
+import { passUntil } from '../../../support/pass-until.ts';
 
 /** A cluster in virtual time, on a disk that outlives it. */
 export class NodeLab {
@@ -35,11 +36,8 @@ export class NodeLab {
   }
 
   /** Lets time pass until the promise settles. */
-  async passUntil<T>(promise: Promise<T>): Promise<T> {
-    let isSettled = false;
-    void Promise.allSettled([promise]).then(() => (isSettled = true));
-    await this.world.clock.advanceUntil(() => isSettled, 600_000);
-    return promise;
+  passUntil<T>(promise: Promise<T>): Promise<T> {
+    return passUntil(this.world.clock, promise, 600_000);
   }
 
   /** Runs a command line for these untrusted folders. Resolves with stdout and stderr. */
@@ -64,11 +62,10 @@ export class NodeLab {
   async start(): Promise<void> {
     const { world } = this;
     const log = (line: string) => void this.log.push(line);
-    const spec = { nodes: 2, tokenSigner, volumesDisk: subDisk(world.disk, 'volumes'), log, ...this.spec };
+    const spec = { systemPods: true, volumesDisk: subDisk(world.disk, 'volumes'), log, ...this.spec };
     this.store = await this.passUntil(openDiskStore({ disk: world.disk, revive: reviveStoredValue }));
-    this.cluster = await this.passUntil(startCluster({ world, store: this.store, spec }));
+    this.cluster = (await bootSimulatedLab(spec, { world, store: this.store })).cluster;
     this.client = createClient(this.cluster.adminTransport);
-    await this.passUntil(this.cluster.ready);
   }
 
   async stop(): Promise<void> {

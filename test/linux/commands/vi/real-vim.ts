@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { closingKeys, type ViCase } from './vi-case.ts';
 
 /** Vim can't forget the command for `.`, `;` or `n`, so each case starts after harmless ones. */
@@ -37,16 +37,12 @@ qall!
 
 /** The text that Vim has after each case. All cases run in one process. */
 export function runInVim(cases: readonly ViCase[]): string[] {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'vim-'));
-  try {
-    const closed = cases.map((each) => ({ ...each, keys: each.keys + closingKeys }));
-    writeFileSync(path.join(cwd, 'cases.json'), JSON.stringify(closed));
-    writeFileSync(path.join(cwd, 'run.vim'), script);
-    // With -Z, random keys can't start a shell command.
-    const flags = '-Z -u NONE -i NONE -N -n -T dumb --not-a-term -S run.vim'.split(' ');
-    execFileSync('vim', flags, { cwd, stdio: 'ignore', timeout: 300_000, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
-    return JSON.parse(readFileSync(path.join(cwd, 'results.json'), 'utf8'));
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
+  const cwd = temporaryFolder();
+  const closed = cases.map((each) => ({ ...each, keys: each.keys + closingKeys }));
+  writeFileSync(path.join(cwd, 'cases.json'), JSON.stringify(closed));
+  writeFileSync(path.join(cwd, 'run.vim'), script);
+  // With -Z, random keys can't start a shell command.
+  const flags = '-Z -u NONE -i NONE -N -n -T dumb --not-a-term -S run.vim'.split(' ');
+  execFileSync('vim', flags, { cwd, stdio: 'ignore', timeout: 300_000, env: { ...process.env, LC_ALL: 'C.UTF-8' } });
+  return JSON.parse(readFileSync(path.join(cwd, 'results.json'), 'utf8'));
 }

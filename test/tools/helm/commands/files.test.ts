@@ -56,7 +56,6 @@ it('reads values as Windows PowerShell writes them', async () => {
 let program: Program;
 beforeAll(async () => {
   program = await buildProgram();
-  return program.remove;
 });
 
 it("pushes to the lab's registry and pulls from it, and leads an installed helm there", async () => {

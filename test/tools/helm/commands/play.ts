@@ -1,5 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { toDisposable } from '../../../../src/base/index.ts';
@@ -9,13 +8,13 @@ import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { startSimulatedLab } from '../../../support/simulated-lab.ts';
 import { openScriptShell, type ScriptShell } from '../../../control-plane/controllers/script-shell.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../kubectl/transcript.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 export const testdata = path.join(import.meta.dirname, 'testdata');
 
-/** A copy of the test's charts, until the test ends. */
+/** A copy of the test's charts, in a temporary folder. */
 export function copyCharts(): string {
-  const folder = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-helm-')));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryFolder();
   cpSync(path.join(import.meta.dirname, 'charts'), folder, { recursive: true });
   return folder;
 }

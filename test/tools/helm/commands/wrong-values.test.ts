@@ -1,7 +1,6 @@
 // @module-tag also-long
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { toYaml } from '../../../../src/formats/index.ts';
@@ -10,6 +9,7 @@ import { ownItems } from '../../../../src/tools/helm/release/objects.ts';
 import type { Cluster, Release } from '../../../../src/tools/helm/release/release.ts';
 import { machineWith } from '../../docker/machine-with.ts';
 import { javaScriptError, mutantsOf, realVerdicts } from '../../../wrong-values.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { copyCharts, openHelmShell } from './play.ts';
 
 type Documents = Readonly<Record<string, unknown>>;
@@ -72,11 +72,10 @@ const real = process.env['UPDATE'] && process.env['REAL_HELM'];
 const verdictsFile = (name: string) => path.join(import.meta.dirname, 'verdicts', `${name.replace(' ', '-')}.txt`);
 
 function askReal(documents: Documents, ...lines: readonly string[]): boolean {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'drydock-helm-'));
+  const cwd = temporaryFolder();
   writeAll(cwd, documents);
   const env = { HOME: cwd, KUBECONFIG: process.env['REAL_KUBECONFIG'] ?? path.join(cwd, 'none') };
   const [first] = lines.map((line) => spawnSync(real as string, line.split(' '), { cwd, env }));
-  rmSync(cwd, { recursive: true });
   return first?.status === 0;
 }
 

@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, readlinkSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { mkdirSync, mkdtempSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
 import { cleanPath } from '../../../../src/base/index.ts';
 import { archiveOf } from '../../../../src/tools/kubectl/commands/cp.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
@@ -9,16 +8,13 @@ import { createTarReader, type TarEntry, writeEntry } from '../../../../src/form
 import path from 'node:path';
 import { tarEnd } from '../../../../src/formats/tar-header.ts';
 import { isWindows, skipWithoutLinks } from '../../../support/portable.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 // The tar of Git for Windows copies files instead of linking them.
 const hasTar = !isWindows && String(spawnSync('tar', ['--version']).stdout).includes('GNU tar');
 const noTar = 'it compares with GNU tar on a POSIX system';
 
-let folder: string;
-beforeAll(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'drydock-tar-'));
-});
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryFolder();
 
 const longName = `${'deep/'.repeat(30)}배.txt`;
 const longTarget = `${'../'.repeat(40)}배`;

@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { StatusError } from '../../../../src/kubernetes/api/index.ts';
 import type { ApiRequest } from '../../../../src/kubernetes/client/index.ts';
 import { findKubectls, kubectlEnvironment } from '../kubectl.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { readDescriptions, type Recorded, writeDescriptions } from './descriptions.ts';
 import { objects, readRecorded, resourceOf, resources } from './recorded-objects.ts';
 
@@ -41,7 +41,7 @@ export async function recordDescriptions(only: readonly string[]): Promise<void>
   const before = new Map(only.length === 0 ? [] : readDescriptions().map((each) => [keyOf(each), each]));
   const kubectl = findKubectls()[0];
   if (kubectl === undefined) throw new Error('No kubectl on this machine');
-  const folder = await mkdtemp(path.join(tmpdir(), 'drydock-describe-'));
+  const folder = temporaryFolder();
   const denied: string[] = [];
   const server = await serve(denied);
   const kubeconfig = path.join(folder, 'config');
@@ -98,7 +98,6 @@ export async function recordDescriptions(only: readonly string[]): Promise<void>
   }
   server.close();
   server.closeAllConnections();
-  await rm(folder, { recursive: true, force: true });
   writeDescriptions(recorded);
 }
 

@@ -1,16 +1,15 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { createFakeMachine } from '../fake-machine.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = realpathSync.native(mkdtempSync(path.join(tmpdir(), 'drydock-kustomize-')));
+  folder = temporaryFolder();
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const build = (name: string) =>
   buildKustomization({ ...createFakeMachine(), files: createNodeFiles(folder) }, name).catch(

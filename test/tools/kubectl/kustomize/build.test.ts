@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
 import { createFakeMachine } from '../fake-machine.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Scenario, scenarios, single } from './scenarios.ts';
 
 // testdata has the output of the real kubectl 1.34. KUBECTL=/path/to/kubectl records it again.
@@ -23,14 +23,13 @@ function buildOurs(scenario: Scenario): Promise<string> {
 }
 
 function buildReal(program: string, scenario: Scenario): string {
-  const cwd = mkdtempSync(path.join(tmpdir(), 'drydock-kustomize-'));
+  const cwd = temporaryFolder();
   for (const [file, text] of filesOf({ ...scenario, kubeconfig: '' }, cwd)) {
     mkdirSync(path.dirname(file), { recursive: true });
     writeFileSync(file, text);
   }
   const env = { HOME: cwd, KUBECONFIG: path.join(cwd, 'kubeconfig') };
   const { status, stdout, stderr } = spawnSync(program, ['kustomize'], { cwd, env, encoding: 'utf8' });
-  rmSync(cwd, { recursive: true });
   // Some errors go on to print whole objects. Ours don't.
   return status === 0 ? stdout : `${stderr.split('\n')[0]}\n`;
 }

@@ -1,14 +1,13 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { runKubectl } from '../../../../src/tools/kubectl/run-kubectl.ts';
 import { createFakeMachine } from '../fake-machine.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
-let folder: string;
+const folder = temporaryFolder();
 beforeAll(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'drydock-folders-'));
   mkdirSync(path.join(folder, 'all/inner'), { recursive: true });
   for (const [name, file] of [
     ['a', 'all/a.yaml'],
@@ -19,7 +18,6 @@ beforeAll(() => {
   symlinkSync(path.join(folder, 'all'), path.join(folder, 'all/once-more'), 'junction');
   symlinkSync(path.join(folder, 'all'), path.join(folder, 'link'), 'junction');
 });
-afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Texts are those of the real kubectl. */
 it.each([

@@ -1,8 +1,7 @@
 // @module-tag also-long
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
@@ -13,6 +12,7 @@ import { startServer } from '../../../control-plane/apiserver/harness.ts';
 import { openDoor } from '../../../control-plane/apiserver/http/harness.ts';
 import { javaScriptError, mutantsOf, realVerdicts } from '../../../wrong-values.ts';
 import { createFakeMachine } from '../fake-machine.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { files, scenarios } from './scenarios.ts';
 
 /*
@@ -33,11 +33,10 @@ globalThis.require ??= createRequire(import.meta.url);
 const { connect, clock } = createNodeMachine();
 const { server } = await startServer();
 const door = await openDoor(server);
-const folder = mkdtempSync(path.join(tmpdir(), 'drydock-wrong-values-'));
+const folder = temporaryFolder();
 afterAll(async () => {
   await door.server.close();
   server.stop();
-  rmSync(folder, { recursive: true });
 });
 
 async function runOurs(args: readonly string[], texts: Record<string, string>) {
