@@ -6,15 +6,16 @@ import {
   type RequestTrace,
 } from '../../kubernetes/api/index.ts';
 import { formerPodName, podsByFormerName, systemNamespace } from './former-pods.ts';
-import type { LessonCheck, LessonKind, LessonResource } from './lesson-check.ts';
+import type { BaseCheck, LessonKind, LessonResource } from './lesson-check.ts';
+import { matchText, slot } from './match-command.ts';
 import type { Project } from './project.ts';
 
 /** What checks can ask about the cluster. All answers are known already, so that checks send no requests. */
 export interface ClusterView {
   /** All known objects of a resource in a namespace. */
   list(resource: LessonKind, namespace: string): readonly KubernetesObject[];
-  /** True if a check's objects could not be read yet, because the API server is down. */
-  lacksObjects?(check: LessonCheck): boolean;
+  /** True if the objects of a kind could not be read yet, because the API server is down. */
+  lacksObjects?(kind: LessonKind): boolean;
   /** The lines of a pod's log that have been read so far. */
   logLines(podUid: string): readonly string[];
   /** True if a pod has started, but every read of its log has failed. */
@@ -22,7 +23,7 @@ export interface ClusterView {
   /** The latest requests to the API server that a check asks for, oldest first. */
   requests(checkId: string): readonly RequestTrace[];
   /** See ExitCodeTracker. */
-  awaitedCommand?(check: LessonCheck, requestKeys: readonly string[]): string | undefined;
+  awaitedCommand?(check: BaseCheck, requestKeys: readonly string[]): string | undefined;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
   answer(checkId: string): string | undefined;
   /** The saved text of a file of the lesson. See LessonReach. */
@@ -32,22 +33,31 @@ export interface ClusterView {
   written(checkId: string): string | undefined;
 }
 
+/** How checks reach what no watch of an object shows. */
+export interface LessonReach {
+  /** Reads a pod's log from a time on, with the time before each line. Rejects if there is none yet. */
+  readLog(namespace: string, pod: string, sinceTime: string | undefined, container: string): Promise<string>;
+  /**
+   * The saved text of a file in the learner's folder, or undefined. It is not awaited: with an older text, a build
+   * that follows a save would seem to have come first.
+   */
+  readFile?(path: string): string | undefined;
+  /** Reads a page from this machine. Rejects if nothing answers. */
+  readPage(url: string): Promise<string>;
+  /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
+  countSeries(namespace: string, query: string): Promise<number>;
+  /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */
+  runInPod(namespace: string, pod: string, command: readonly string[], container?: string): Promise<string>;
+  /** The same for a line of sh on a node, which is ended after this time. It needs no API server. */
+  runOnNode?(node: string, line: string, secondsMax: number): Promise<string>;
+}
+
 export const podKind = { group: '', resource: 'pods' } as const;
-export const serviceKind = { group: '', resource: 'services' } as const;
 export const eventKind = { group: '', resource: 'events' } as const;
-export const packetKind = { group: 'lab.drydock.dev', resource: 'packettraces' } as const;
-export const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
 
 /** The pods with a label. */
 export function podsOf(view: ClusterView, namespace: string, labelSelector: string): readonly Pod[] {
   return selected(view.list(podKind, namespace) as readonly Pod[], labelSelector);
-}
-
-/** The uids of the PacketTraces of a namespace that have these labels. */
-export function packetsOf(view: ClusterView, namespace: string, labelSelector: string): readonly string[] {
-  return selected(view.list(packetKind, namespace), `${labelSelector},namespace=${namespace}`).map(
-    ({ metadata }) => metadata.uid,
-  );
 }
 
 /** The objects that a lesson means by a resource with a name or a label. */
@@ -69,6 +79,9 @@ export function eventsAbout(view: ClusterView, namespace: string, about: string 
     .filter((event) => about === undefined || isAbout(event, about))
     .toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion));
 }
+
+/** An event that happens again has another key. */
+export const eventKey = ({ metadata }: KubernetesObject): string => `${metadata.uid}/${metadata.resourceVersion}`;
 
 function isAbout({ involvedObject, source }: Event, about: string): boolean {
   const { kind = '', name = '', namespace } = involvedObject;
@@ -92,4 +105,18 @@ export function valueAt(object: object, path: string): unknown {
     value = (value as Record<string, unknown>)[key];
   }
   return value;
+}
+
+/** Reads the values that the cluster has in place of a check's `slot`. */
+export type SlotReader = (view: ClusterView) => readonly (string | undefined)[];
+
+/** Reads a slot in a resource's name from the names of all objects, oldest first. Undefined if the name has none. */
+export function nameReader(resource: LessonResource, namespace: string): SlotReader | undefined {
+  const { name = '' } = resource;
+  if (!name.includes(slot)) return undefined;
+  return (view) =>
+    view
+      .list(resource, namespace)
+      .toSorted((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))
+      .map(({ metadata }) => matchText(name, metadata.name));
 }

@@ -1,7 +1,8 @@
 import { createMutex } from '../../base/index.ts';
 import type { RequestTrace } from '../../kubernetes/api/index.ts';
+import type { CheckOf, LessonCheck } from './check-table.ts';
 import { endsWithCommand } from './command-line.ts';
-import type { CheckOf, LessonCheck } from './lesson-check.ts';
+import type { BaseCheck } from './lesson-check.ts';
 import { requestKey } from './own-commands.ts';
 
 /** The exit code after Ctrl-C, which is the normal end of a watch. */
@@ -29,7 +30,7 @@ export interface ExitCodeTracker {
    */
   review(requestsOf: (checkId: string) => readonly RequestTrace[]): Promise<void>;
   /** The running command on which it depends whether any of these requests counts for a check. */
-  awaitedCommand(check: LessonCheck, requestKeys: readonly string[]): string | undefined;
+  awaitedCommand(check: BaseCheck, requestKeys: readonly string[]): string | undefined;
 }
 
 interface Run {

@@ -1,6 +1,6 @@
 export { evaluateExpression, loadCel } from './cel-expression.ts';
-export { evaluateCheck, rightAnswersOf, takeBaseline } from './evaluate-step.ts';
-export { type ClusterView, valueAt } from './cluster-view.ts';
+export { evaluateCheck, takeBaseline } from './evaluate-step.ts';
+export { type ClusterView, type LessonReach, valueAt } from './cluster-view.ts';
 export {
   type Course,
   type CourseGroup,
@@ -21,7 +21,8 @@ export {
   withReplay,
 } from './replayed-progress.ts';
 export { type FoundObject, wordsOfFound } from './found-object.ts';
-export type { LessonReach } from './poll-checks.ts';
+export { checkKindOf, type CheckOf, type LessonCheck, targetOf } from './check-table.ts';
+export { rightAnswersOf } from './checks/answer.ts';
 export * from './lesson.ts';
 export type * from './lesson-check.ts';
 export { facts } from '../graph/index.ts';
@@ -78,7 +79,7 @@ export { fileButtonsOf } from './shown-text.ts';
 export { hasOwnWords } from './own-words.ts';
 export { NewerLessonError } from './format-version.ts';
 export { byLesson } from './own-commands.ts';
-export { ownersCheck } from './poll-checks.ts';
+export { ownersCheck } from './checks/request.ts';
 export { isApiDown, isApiOutage } from './api-outage.ts';
 export { checkDiagrams, drawPicture, flawsOfDiagrams, picturesOf } from './pictures.ts';
 export { doneStepsOf, readingsBefore } from './readings.ts';

@@ -1,16 +1,15 @@
 // Takes the value of an `ask` from what the learner does, so that right work counts whatever its input box holds.
 // Each function takes the lesson as it is written, with its {{names}}, and returns the same progress if nothing is new.
 import { missing } from './check-result.ts';
-import { type ClusterView, objectsOf, valueAt } from './cluster-view.ts';
+import { checkKindOf, type LessonCheck } from './check-table.ts';
+import type { ClusterView, SlotReader } from './cluster-view.ts';
 import { evaluateCheck } from './evaluate-step.ts';
 import { fillIn } from './fill-in.ts';
-import type { CheckResult, LessonCheck } from './lesson-check.ts';
+import type { CheckResult } from './lesson-check.ts';
 import type { Lesson, LessonAsk, LessonStep } from './lesson.ts';
-import { matchCommand, matchText, slot } from './match-command.ts';
-import { serviceNamed } from './missing-object.ts';
+import { matchCommand, slot } from './match-command.ts';
 import type { LessonProgress } from './progress.ts';
 import { fitsAsk, isExcepted, personalWords, shownStepOf } from './step-goals.ts';
-import { countedPods } from './workload-pods.ts';
 
 /** At most so many values are tried at each change of the cluster. */
 const candidatesMax = 10;
@@ -106,35 +105,7 @@ function updateAsks(
 }
 
 /** Reads what the cluster has in place of a check's slot. Undefined if the check has none that can be read. */
-function readerOf(check: LessonCheck): ((view: ClusterView) => readonly (string | undefined)[]) | undefined {
-  const { namespace } = check;
-  if (check.kind === 'pods' && check.ready === slot && !check.labelSelector.includes(slot))
-    return (view) => [
-      String(
-        countedPods({ ...check, node: undefined }, view).filter(({ metadata }) => !metadata.deletionTimestamp).length,
-      ),
-    ];
-  const resource =
-    check.kind === 'object' || check.kind === 'condition' || check.kind === 'answer' || check.kind === 'cel'
-      ? check.resource
-      : check.kind === 'endpoints' && serviceNamed(check.service);
-  if (!resource || resource.labelSelector?.includes(slot)) return undefined;
-  const { name = '' } = resource;
-  if (name.includes(slot))
-    return (view) =>
-      view
-        .list(resource, namespace)
-        .toSorted((a, b) => Date.parse(a.metadata.creationTimestamp) - Date.parse(b.metadata.creationTimestamp))
-        .map(({ metadata }) => matchText(name, metadata.name));
-  const field = check.kind === 'object' && [...check.equals].find(([, wanted]) => String(wanted).includes(slot));
-  if (!field) return undefined;
-  // The status passes through other numbers on its way to the one that the learner has chosen.
-  const path = field[0].replace(/^status\.\w*replicas$/i, 'spec.replicas');
-  return (view) =>
-    objectsOf(view, resource, namespace).map((object) =>
-      matchText(String(field[1]), String(valueAt(object, path) ?? '')),
-    );
-}
+const readerOf = (check: LessonCheck): SlotReader | undefined => checkKindOf(check).slotReader?.(check);
 
 /** The first command with the value chooses it. Later ones only use it, and may be tried on other objects. */
 const commandWith = ({ commands }: LessonStep, { id }: LessonAsk): string | undefined =>

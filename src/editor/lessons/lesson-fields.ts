@@ -1,4 +1,5 @@
-import { checkFields, requestFields } from './parse-check.ts';
+import { requestFields } from './checks/request.ts';
+import { checkFields } from './parse-check.ts';
 
 /** The fields of lesson.yaml: of the lesson, and of the items of its lists. docs/writing-lessons.md explains them. */
 export const fields = {

@@ -1,5 +1,6 @@
 import type { Fact } from '../graph/index.ts';
-import type { LessonCheck, LessonResource } from './lesson-check.ts';
+import type { LessonCheck } from './check-table.ts';
+import type { LessonResource } from './lesson-check.ts';
 
 /** A lesson: its structure is from lesson.yaml, its texts are from the file of one language. */
 export interface Lesson {

@@ -1,9 +1,11 @@
 import { compileRegex, messageOf } from '../../base/index.ts';
+import { resourceAt } from './check-fields.ts';
 import { placeholder } from './fill-in.ts';
 import { checkLessonFormat } from './format-version.ts';
 import type { LessonResource } from './lesson-check.ts';
 import { fields } from './lesson-fields.ts';
 import {
+  allChecksOf,
   type Lesson,
   type LessonAsk,
   type LessonCommand,
@@ -16,16 +18,15 @@ import {
   type NodeLine,
   type StepTexts,
   type StepType,
-  allChecksOf,
   stepTypes,
 } from './lesson.ts';
 import { estimateMinutes } from './minutes.ts';
-import { parseCheck, resourceAt } from './parse-check.ts';
+import { parseCheck } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
 import { parseFigures } from './parse-pictures.ts';
 import { parseSubject, parseView, parseWindowFields } from './parse-stage.ts';
 import { parsePlaces, type Place } from './place.ts';
-import { parseMilestone } from './project.ts';
+import { milestoneId } from './project.ts';
 
 /** A name that can be a folder and a namespace. */
 const plainName = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
@@ -413,4 +414,12 @@ function parseCommand(place: Place): LessonCommand {
     keepsRunning: place.at('keepsRunning').value === true,
     ...(place.has('isInput') ? { isInput: place.at('isInput').flag() } : {}),
   };
+}
+
+/** Reads the field `milestone` of a lesson. Throws LessonError. */
+function parseMilestone(lesson: Place, steps: readonly LessonStep[]): number | undefined {
+  const { value } = lesson.at('milestone');
+  if (value === undefined && !steps.flatMap(allChecksOf).some(({ kind }) => kind === 'trial')) return undefined;
+  if (typeof value === 'number' && lesson.at('id').value === milestoneId(value)) return value;
+  return lesson.at('milestone').fail('only the lessons of the course’s project have a milestone or a trial');
 }

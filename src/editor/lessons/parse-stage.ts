@@ -8,7 +8,7 @@ import {
   stepPanes,
   stepViews,
 } from './lesson.ts';
-import { resourceAt } from './parse-check.ts';
+import { resourceAt } from './check-fields.ts';
 import type { Place } from './place.ts';
 
 const rowsMin = 3;

@@ -1,8 +1,5 @@
-import { type Listen, type Message, message } from '../../base/index.ts';
+import type { Listen, Message } from '../../base/index.ts';
 import type { Reason } from '../../kubernetes/health/index.ts';
-import type { CheckResult } from './lesson-check.ts';
-import { allChecksOf, type LessonStep } from './lesson.ts';
-import type { Place } from './place.ts';
 import type { TrialName } from './trial-names.ts';
 
 /** What a trial is doing, or what it has found. */
@@ -36,17 +33,3 @@ export interface Project {
 
 /** The id of a milestone's lesson. The first is 1. */
 export const milestoneId = (milestone: number): string => `project-${milestone}`;
-
-/** Reads the field `milestone` of a lesson. Throws LessonError. */
-export function parseMilestone(lesson: Place, steps: readonly LessonStep[]): number | undefined {
-  const { value } = lesson.at('milestone');
-  if (value === undefined && !steps.flatMap(allChecksOf).some(({ kind }) => kind === 'trial')) return undefined;
-  if (typeof value === 'number' && lesson.at('id').value === milestoneId(value)) return value;
-  return lesson.at('milestone').fail('only the lessons of the course’s project have a milestone or a trial');
-}
-
-/** The result of a `trial` check. */
-export function evaluateTrial(report: TrialReport | undefined): CheckResult {
-  if (report?.phase !== 'failed') return { passed: report?.phase === 'passed' };
-  return { passed: false, missing: message('The trial has failed. Fix the cause, and run it again.') };
-}

@@ -1,9 +1,10 @@
 import { type Disposable, type Message, message } from '../../base/index.ts';
 import { controlPlaneName, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
+import { checkKindOf, type LessonCheck } from './check-table.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, takeBaseline } from './evaluate-step.ts';
 import { findObject } from './found-object.ts';
-import type { Baseline, LessonCheck } from './lesson-check.ts';
+import type { Baseline } from './lesson-check.ts';
 import { allChecksOf, type Lesson, type LessonStep } from './lesson.ts';
 import type { LessonProgress } from './progress.ts';
 import type { LessonSessionOptions } from './session-options.ts';
@@ -13,16 +14,6 @@ import type { StepEvaluator } from './step-evaluator.ts';
 const pollMs = 300;
 /** After this time the learner may skip a wait, because they may have broken something on purpose. */
 const skipAfterMs = 15_000;
-/** A restart erases the evidence for these checks, or makes evidence that is not the learner's. */
-const volatileKinds: readonly LessonCheck['kind'][] = [
-  'logs',
-  'request',
-  'packet',
-  'restarts',
-  'event',
-  'order',
-  'answer',
-];
 
 /**
  * Takes a lesson over a restart of the lab. It waits for the pods, for the step's `afterRestart` commands and their
@@ -162,7 +153,7 @@ function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean 
 /** Volatile checks count from now on. Those that had passed stay passed. */
 function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined): Baseline {
   const fresh = takeBaseline(step, view);
-  const volatile = allChecksOf(step).flatMap(({ id, kind }) => (volatileKinds.includes(kind) ? id : []));
+  const volatile = allChecksOf(step).flatMap((check) => (checkKindOf(check).onRestart ? check.id : []));
   // In a step that has not begun, an invariant with `after` is not due yet.
   const passed = old?.passed ?? step.invariants.flatMap(({ id, after }) => (after === undefined ? id : []));
   const awaited = step.checks.flatMap((check) => (isAwaited(check, passed) ? check.id : []));
@@ -176,8 +167,8 @@ function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined):
 }
 
 /** The learner has done what comes before this check, so the restart may pass it. A step may ask for that restart. */
-const isAwaited = ({ kind, after }: LessonCheck, passed: readonly string[] = []): boolean =>
-  ['restarts', 'event', 'order'].includes(kind) && after !== undefined && passed.includes(after);
+const isAwaited = (check: LessonCheck, passed: readonly string[] = []): boolean =>
+  checkKindOf(check).onRestart === 'resetUnlessAwaited' && check.after !== undefined && passed.includes(check.after);
 
 /** False while the restart itself passes a check, makes a mistake or breaks an invariant. */
 function isAsBefore(step: LessonStep, view: ClusterView, baseline: Baseline): boolean {

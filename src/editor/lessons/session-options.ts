@@ -3,7 +3,7 @@ import type { Client, Informer } from '../../kubernetes/client/index.ts';
 import type { Clock } from '../../platform/index.ts';
 import type { LessonKind } from './lesson-check.ts';
 import type { Lesson } from './lesson.ts';
-import type { LessonReach } from './poll-checks.ts';
+import type { LessonReach } from './cluster-view.ts';
 import type { LessonProgress } from './progress.ts';
 import type { Project } from './project.ts';
 

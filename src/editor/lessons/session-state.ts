@@ -1,6 +1,7 @@
 import type { Message } from '../../base/index.ts';
-import { withFailedRequests } from './evaluate-step.ts';
-import type { Baseline, CheckResult, LessonCheck } from './lesson-check.ts';
+import { withFailedRequests } from './checks/request.ts';
+import type { LessonCheck } from './check-table.ts';
+import type { Baseline, CheckResult } from './lesson-check.ts';
 import type { Lesson, LessonStep } from './lesson.ts';
 import { isAtFinish, isHalfBuilt, withNewStepsReopened } from './new-steps.ts';
 import type { LessonProgress } from './progress.ts';

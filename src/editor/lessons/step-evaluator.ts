@@ -1,13 +1,15 @@
 import type { Disposable } from '../../base/index.ts';
+import { checkKindOf, type LessonCheck } from './check-table.ts';
+import { listRequests } from './checks/request.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline } from './evaluate-step.ts';
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
 import { withClusterValues, withEmptyBoxes } from './infer-values.ts';
-import type { Baseline, LessonCheck } from './lesson-check.ts';
+import type { Baseline } from './lesson-check.ts';
 import { allChecksOf, isBrokenCluster, type LessonStep } from './lesson.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
-import { createInquiry, listRequests, needsInquiry } from './poll-checks.ts';
+import { createInquiry, needsInquiry } from './poll-checks.ts';
 import { Poller } from './poller.ts';
 import type { LessonProgress } from './progress.ts';
 import type { LessonSessionOptions } from './session-options.ts';
@@ -159,7 +161,7 @@ export class StepEvaluator implements Disposable {
       project: options.scene.project,
       fileText: (path) => options.reach.readFile?.(path),
       list: (kind, namespace) => watched.list(kind, namespace),
-      lacksObjects: (check) => watched.lacks(check),
+      lacksObjects: (kind) => watched.lacks(kind),
       awaitedCommand: this.exitCodes.awaitedCommand,
       written: (checkId) => store.state().progress.texts[keyOf(store.state().step, checkId)],
       // The poller replaces its inquiry at each step.
@@ -200,7 +202,7 @@ const resultsOfSolved = ({ checks, invariants }: LessonStep): SessionState['resu
 
 /** Only a page or a command costs the learner's app something. All else is always asked, because baselines need it. */
 function checksToAsk({ step, results }: SessionState): readonly LessonCheck[] {
-  return allChecksOf(step).filter((check) => !['http', 'exec', 'env'].includes(check.kind) || isDue(check, results));
+  return allChecksOf(step).filter((check) => !checkKindOf(check).reachesApp || isDue(check, results));
 }
 
 /** The checks of the shown step that have not passed. */

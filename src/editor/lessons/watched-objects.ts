@@ -1,11 +1,10 @@
-import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../base/index.ts';
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { Client, Informer } from '../../kubernetes/client/index.ts';
 import { loadCel } from './cel-expression.ts';
-import { eventKind, packetKind, podKind, serviceKind, sliceKind } from './cluster-view.ts';
-import type { LessonCheck, LessonKind } from './lesson-check.ts';
+import { checkKindOf, kindsWatchedBy, type LessonCheck } from './check-table.ts';
+import type { LessonKind } from './lesson-check.ts';
 import { allChecksOf, type Lesson } from './lesson.ts';
-import { replicaSetKind } from './workload-pods.ts';
 
 /** The objects of all kinds that a lesson's checks and texts need. */
 export class WatchedObjects implements Disposable {
@@ -33,16 +32,16 @@ export class WatchedObjects implements Disposable {
       this.handlers.add(informer.addEventHandler({ onBatchEnd: onChange }));
     }
     const hasPreference = lesson.steps.some(({ objects }) => objects.some(({ prefer }) => prefer !== undefined));
-    if (hasPreference || lesson.steps.flatMap(allChecksOf).some(({ kind }) => kind === 'cel')) await loadCel();
+    const needsCel = lesson.steps.flatMap(allChecksOf).some((check) => checkKindOf(check).needsCel);
+    if (hasPreference || needsCel) await loadCel();
     const synced = [...this.informers.values()].map((informer) => informer.waitForSync());
     if (!isApiDown) await Promise.all(synced);
     else for (const one of synced) one.then(onChange, () => undefined);
   }
 
-  /** True until the objects of a check have been read once. */
-  lacks(check: LessonCheck): boolean {
-    const kinds = [kindOf(check), check.kind === 'cel' ? check.others : undefined];
-    return kinds.some((kind) => kind !== undefined && this.informers.get(kindKey(kind))?.hasSynced === false);
+  /** True until the objects of a kind have been read once. */
+  lacks(kind: LessonKind): boolean {
+    return this.informers.get(kindKey(kind))?.hasSynced === false;
   }
 
   /** Objects without a namespace count as objects of every namespace. */
@@ -58,7 +57,7 @@ export class WatchedObjects implements Disposable {
    */
   async withLatest(checks: readonly LessonCheck[], client: Client, use: () => void): Promise<void> {
     if (++this.rereadCalls > 1) return;
-    const kinds = checks.flatMap(kindsOf).filter(({ inSecondCluster }) => !inSecondCluster);
+    const kinds = checks.flatMap(kindsWatchedBy).filter(({ inSecondCluster }) => !inSecondCluster);
     const lists = [...new Set(kinds.map(kindKey))].map(async (key) => {
       const ref = this.informers.get(key)?.ref;
       const list = await (ref && client.resource(ref).list())?.catch(() => undefined);
@@ -84,42 +83,9 @@ export class WatchedObjects implements Disposable {
 export function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
   const kinds = steps.flatMap((step) => [
     ...step.objects.map(({ resource }) => resource),
-    ...allChecksOf(step).flatMap(kindsOf),
+    ...allChecksOf(step).flatMap(kindsWatchedBy),
   ]);
   return new Map(kinds.map((kind) => [kindKey(kind), kind]));
-}
-
-function kindsOf(check: LessonCheck): readonly LessonKind[] {
-  if (check.kind === 'env' && check.sameAs !== undefined) return [check.sameAs, podKind];
-  const second = check.kind === 'cel' ? check.others : check.kind === 'endpoints' ? serviceKind : undefined;
-  const owners = 'workload' in check ? [check.workload, replicaSetKind, podKind] : [];
-  return [...owners, second, kindOf(check)].filter((kind) => kind !== undefined);
-}
-
-function kindOf(check: LessonCheck): LessonKind | undefined {
-  switch (check.kind) {
-    case 'object':
-    case 'absent':
-    case 'condition':
-    case 'answer':
-    case 'cel':
-      return check.resource;
-    case 'endpoints':
-      return sliceKind;
-    case 'event':
-    case 'order':
-      return eventKind;
-    case 'packet':
-      return packetKind;
-    case 'exec':
-      return check.ssh === undefined ? podKind : undefined;
-    case 'request':
-    case 'access':
-    case 'file':
-      return undefined;
-    default:
-      return podKind;
-  }
 }
 
 const kindKey = ({ resource, group, inSecondCluster = false }: LessonKind) => `${resource}.${group} ${inSecondCluster}`;

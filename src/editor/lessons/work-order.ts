@@ -1,11 +1,7 @@
 // Checks with `inOrder`. Work is judged once, when it is first seen, and again only after it is undone or recreated.
+import { checkKindOf, type LessonCheck, targetOf } from './check-table.ts';
 import { type ClusterView, objectsOf } from './cluster-view.ts';
-import type { Baseline, CheckResult, LessonCheck } from './lesson-check.ts';
-import { targetOf } from './missing-object.ts';
-import { countedPods } from './workload-pods.ts';
-
-/** The kinds of checks whose work is a set of objects. */
-export const orderedKinds: readonly LessonCheck['kind'][] = ['object', 'condition', 'cel', 'endpoints', 'pods'];
+import type { Baseline, CheckResult } from './lesson-check.ts';
 
 /** For a check whose goal is reached: true if that happened before its turn. */
 export function wasEarly(check: LessonCheck, view: ClusterView, { seen }: Baseline, isDue: boolean): boolean {
@@ -29,10 +25,7 @@ export function withVerdict(
 
 function uidsOf(check: LessonCheck, view: ClusterView): string {
   const target = targetOf(check);
-  const objects =
-    check.kind === 'pods'
-      ? countedPods({ ...check, node: undefined }, view)
-      : target && objectsOf(view, target, check.namespace);
+  const objects = checkKindOf(check).work?.(check, view) ?? (target && objectsOf(view, target, check.namespace));
   return (objects ?? [])
     .flatMap(({ metadata }) => (metadata.deletionTimestamp === undefined ? metadata.uid : []))
     .toSorted()

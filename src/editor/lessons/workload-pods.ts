@@ -1,16 +1,12 @@
 import { controllerOf, type OwnerReference, type Pod } from '../../kubernetes/api/index.ts';
-import { type ClusterView, objectsOf, podsOf } from './cluster-view.ts';
-import type { CheckOf, LessonResource } from './lesson-check.ts';
+import { type ClusterView, objectsOf, podKind } from './cluster-view.ts';
+import type { LessonKind, LessonResource } from './lesson-check.ts';
 
-export const replicaSetKind = { group: 'apps', resource: 'replicasets' } as const;
+const replicaSetKind = { group: 'apps', resource: 'replicasets' } as const;
 
-/** The pods that a `pods` or `podsOf` check counts. */
-export function countedPods(check: CheckOf<'pods'>, view: ClusterView): readonly Pod[] {
-  const { namespace, labelSelector, node, workload } = check;
-  return podsOf(view, namespace, labelSelector)
-    .filter(({ spec }) => node === undefined || spec.nodeName === node)
-    .filter((pod) => workload === undefined || belongsTo(pod, workload, view));
-}
+/** What has to be watched to find the pods of a workload. */
+export const workloadKinds = (workload: LessonResource | undefined): readonly LessonKind[] =>
+  workload === undefined ? [] : [workload, replicaSetKind, podKind];
 
 /** True if a workload controls a pod, directly or through a ReplicaSet. */
 export function belongsTo(pod: Pod, workload: LessonResource, view: ClusterView): boolean {

@@ -12,8 +12,9 @@ import {
   parseLesson,
 } from '../../../src/editor/lessons/index.ts';
 import { withEmptyBoxes } from '../../../src/editor/lessons/infer-values.ts';
-import type { Baseline, CheckOf, CheckResult } from '../../../src/editor/lessons/lesson-check.ts';
-import { listRequests } from '../../../src/editor/lessons/poll-checks.ts';
+import type { CheckOf } from '../../../src/editor/lessons/check-table.ts';
+import type { Baseline, CheckResult } from '../../../src/editor/lessons/lesson-check.ts';
+import { listRequests } from '../../../src/editor/lessons/checks/request.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
 const empty: Baseline = { seen: {}, logLines: {} };

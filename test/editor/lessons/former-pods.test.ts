@@ -3,7 +3,7 @@ import { type CheckOf, type ClusterView, evaluateCheck, loadCel } from '../../..
 import { selectedPods } from '../../../src/editor/lessons/container-check.ts';
 import { parseCheck } from '../../../src/editor/lessons/parse-check.ts';
 import { parsePlaces } from '../../../src/editor/lessons/place.ts';
-import { listRequests } from '../../../src/editor/lessons/poll-checks.ts';
+import { listRequests } from '../../../src/editor/lessons/checks/request.ts';
 
 await loadCel();
 const namespace = 'kube-system';

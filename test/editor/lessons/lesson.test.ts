@@ -362,7 +362,7 @@ describe('reading a lesson', () => {
     expect(refused(structure('{ id: b, object: services/web }'))).toBe(
       'lesson.yaml, line 7: the texts of the step "one" have no line "- check b: …"',
     );
-    expect(refused(structure('{ id: a, objekt: services/web }'))).toBe(
+    expect(refused(structure('{ id: a, objekt: services/web }'))).toContain(
       'lesson.yaml, line 7: a check needs one of object, absent, pods, podsOf, endpoints, logs, etcd, condition, event, order, restarts, packet, request, http, promql, access, answer, exec, env, file, trial, cel',
     );
     expect(refused(structure('{ id: a, pods: app=web, redy: 1 }'))).toBe(

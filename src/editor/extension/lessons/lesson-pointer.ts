@@ -1,10 +1,12 @@
 import { apiVersionOf, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import {
+  checkKindOf,
   type FoundObject,
   layoutOf,
   type LessonCheck,
   type LessonState,
   type LessonSubject,
+  targetOf,
 } from '../../lessons/index.ts';
 import type { GraphPoint, LessonStepView } from '../../protocol/index.ts';
 import { type Discovery, findResource } from '../connection/discovery.ts';
@@ -86,9 +88,10 @@ export function checkedObjects(
   discovery: Pick<Discovery, 'resources'> | undefined,
 ): readonly ObjectRef[] {
   return checks.flatMap((check) => {
-    if (check.kind !== 'object' && check.kind !== 'condition') return [];
-    const { name, inSecondCluster } = check.resource;
-    const served = discovery && findResource(discovery, check.resource);
+    const target = checkKindOf(check).isPointedAt && targetOf(check);
+    if (target === undefined) return [];
+    const { name, inSecondCluster } = target;
+    const served = discovery && findResource(discovery, target);
     if (name === undefined || served === undefined || inSecondCluster === true) return [];
     return { apiVersion: apiVersionOf(served), kind: served.kind, namespace: check.namespace, name };
   });

@@ -5,7 +5,7 @@ import { connectSession } from '../../../../src/editor/extension/connection/sess
 import { root } from '../../../../scripts/root.ts';
 import { grantAccess } from '../../../../src/editor/extension/monitoring/outside-monitoring.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
-import { listRequests } from '../../../../src/editor/lessons/poll-checks.ts';
+import { listRequests } from '../../../../src/editor/lessons/checks/request.ts';
 import { apply, configMap } from '../other-cluster/any-server.ts';
 import { startLabServer } from '../other-cluster/lab-server.ts';
 import { describeApply } from './apply-law.ts';

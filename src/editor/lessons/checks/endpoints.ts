@@ -1,4 +1,3 @@
-// The `endpoints` check: a Service has its pods, and they accept its connections.
 import {
   type EndpointSlice,
   labelServiceName,
@@ -6,13 +5,21 @@ import {
   type PacketTrace,
   resourceRefs,
   type Service,
-} from '../../kubernetes/api/index.ts';
-import type { Client } from '../../kubernetes/client/index.ts';
-import { missing, passed, pending } from './check-result.ts';
-import { type ClusterView, objectsOf, podsOf, sliceKind } from './cluster-view.ts';
-import type { CheckOf, CheckResult } from './lesson-check.ts';
-import { describeAbsence, serviceNamed } from './missing-object.ts';
-import { belongsTo, topOwnerName } from './workload-pods.ts';
+} from '../../../kubernetes/api/index.ts';
+import { numberAt, workloadAt } from '../check-fields.ts';
+import type { CheckKind, PollContext, StepContext } from '../check-kind.ts';
+import { missing, notThere, passed, pending } from '../check-result.ts';
+import { type ClusterView, nameReader, objectsOf, podsOf } from '../cluster-view.ts';
+import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
+import { belongsTo, topOwnerName, workloadKinds } from '../workload-pods.ts';
+
+/** Exactly this many endpoints of a Service are ready. port: they accept the connections to this port of it. */
+export interface EndpointsCheck extends BaseCheck {
+  readonly service: string;
+  readonly ready: LessonNumber;
+  readonly port?: LessonNumber;
+  readonly workload?: LessonResource;
+}
 
 /** Where a Service sends the connections to one of its ports. */
 interface Backend {
@@ -24,9 +31,26 @@ interface Backend {
 
 /** Only so many endpoints of a Service are probed. */
 const probesMax = 20;
+const serviceKind = { group: '', resource: 'services' } as const;
+const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
 
-/** tellsAnswer: the sentence may name the field that is wrong. */
-export function evaluateEndpoints(check: CheckOf<'endpoints'>, view: ClusterView, tellsAnswer: boolean): CheckResult {
+export const endpointsCheck: CheckKind<EndpointsCheck> = {
+  fields: ['ready', 'port', 'of'],
+  parse: (place) => ({
+    service: place.at('endpoints').text(),
+    ready: numberAt(place.at('ready')),
+    ...(place.has('port') && { port: numberAt(place.at('port')) }),
+    ...(place.has('of') && { workload: workloadAt(place.at('of')) }),
+  }),
+  watch: ({ workload }) => [...workloadKinds(workload), serviceKind, sliceKind],
+  target: ({ service }) => serviceNamed(service),
+  slotReader: ({ service, namespace }) => nameReader(serviceNamed(service), namespace),
+  needsPolling: ({ port }) => port !== undefined,
+  poll: probeEndpoints,
+  evaluate: evaluateEndpoints,
+};
+
+function evaluateEndpoints(check: EndpointsCheck, view: ClusterView, { tellsAnswer }: StepContext): CheckResult {
   const { namespace, service: name, ready, port } = check;
   const [service, backends] = [serviceOf(check, view), backendsOf(check, view)];
   const stranger = findOtherWorkload(check, backends, view);
@@ -34,7 +58,7 @@ export function evaluateEndpoints(check: CheckOf<'endpoints'>, view: ClusterView
     return missing('{0} leads to {1}. If that is an earlier try: {2}', name, stranger, `kubectl delete ${stranger}`);
   const hasCount = backends.length === Number(ready);
   if (hasCount && port === undefined) return passed;
-  if (service === undefined) return { passed: false, missing: describeAbsence(serviceNamed(name), namespace) };
+  if (service === undefined) return notThere(serviceNamed(name), namespace);
   if (!hasCount || port === undefined)
     return missing('{0} has {1} ready endpoints. It should have {2}.', name, backends.length, ready);
 
@@ -56,15 +80,11 @@ export function evaluateEndpoints(check: CheckOf<'endpoints'>, view: ClusterView
 
 /**
  * Asks the network what would become of a connection to each endpoint, from its own node. Nothing is sent, so the app's
- * log and the graph show no traffic. Returns entries for `ClusterView.answer`. Never rejects.
+ * log and the graph show no traffic.
  */
-export async function probeEndpoints(
-  check: CheckOf<'endpoints'>,
-  view: ClusterView,
-  client: Client,
-): Promise<readonly (readonly [key: string, verdict: string])[]> {
+async function probeEndpoints(check: EndpointsCheck, { view, client, answers }: PollContext): Promise<void> {
   const backends = backendsOf(check, view);
-  if (check.port === undefined || backends.length !== Number(check.ready)) return [];
+  if (check.port === undefined || backends.length !== Number(check.ready)) return;
   const probe = async ({ node, address, port }: Backend): Promise<string | undefined> => {
     if (port === undefined) return undefined;
     const question: NewObject<PacketTrace> = {
@@ -76,16 +96,16 @@ export async function probeEndpoints(
     const trace = client.resource(resourceRefs.PacketTrace).create(question, { dryRun: 'All' });
     return (await trace.catch(() => undefined))?.status?.verdict;
   };
-  return Promise.all(
+  await Promise.all(
     backends
       .slice(0, probesMax)
-      .map(async (one) => [probeKey(check, one), (await probe(one)) ?? 'Unreachable'] as const),
+      .map(async (one) => answers.set(probeKey(check, one), (await probe(one)) ?? 'Unreachable')),
   );
 }
 
 /** The owner of a backend that does not belong to the check's workload. */
 function findOtherWorkload(
-  { workload, namespace }: CheckOf<'endpoints'>,
+  { workload, namespace }: EndpointsCheck,
   backends: readonly Backend[],
   view: ClusterView,
 ): string | undefined {
@@ -97,13 +117,13 @@ function findOtherWorkload(
 }
 
 /** It has the address and the port, so that an old verdict does not count for a changed Service. */
-const probeKey = ({ id }: CheckOf<'endpoints'>, { address, port }: Backend): string => `${id} ${address}:${port}`;
+const probeKey = ({ id }: EndpointsCheck, { address, port }: Backend): string => `${id} ${address}:${port}`;
 
-const serviceOf = ({ service, namespace }: CheckOf<'endpoints'>, view: ClusterView): Service | undefined =>
+const serviceOf = ({ service, namespace }: EndpointsCheck, view: ClusterView): Service | undefined =>
   objectsOf(view, serviceNamed(service), namespace)[0] as Service | undefined;
 
 function servicePortOf(
-  check: CheckOf<'endpoints'>,
+  check: EndpointsCheck,
   view: ClusterView,
 ): NonNullable<Service['spec']['ports']>[number] | undefined {
   if (check.port === undefined) return undefined;
@@ -111,7 +131,7 @@ function servicePortOf(
   return ports?.find(({ port, protocol = 'TCP' }) => port === Number(check.port) && protocol === 'TCP');
 }
 
-function backendsOf(check: CheckOf<'endpoints'>, view: ClusterView): readonly Backend[] {
+function backendsOf(check: EndpointsCheck, view: ClusterView): readonly Backend[] {
   const servicePort = servicePortOf(check, view);
   const portIn = ({ ports }: EndpointSlice): number | undefined => {
     if (servicePort === undefined) return undefined;
@@ -131,3 +151,5 @@ function backendsOf(check: CheckOf<'endpoints'>, view: ClusterView): readonly Ba
         })),
     );
 }
+
+const serviceNamed = (name: string): LessonResource => ({ ...serviceKind, name, labelSelector: undefined });

@@ -1,0 +1,20 @@
+import { resourceAt } from '../check-fields.ts';
+import type { CheckKind } from '../check-kind.ts';
+import { missing, passed } from '../check-result.ts';
+import { objectsOf } from '../cluster-view.ts';
+import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+
+/** No such object exists. */
+export interface AbsentCheck extends BaseCheck {
+  readonly resource: LessonResource;
+}
+
+export const absentCheck: CheckKind<AbsentCheck> = {
+  fields: [],
+  parse: (place) => ({ resource: resourceAt(place.at('absent')) }),
+  watch: ({ resource }) => [resource],
+  evaluate(check, view) {
+    const [object] = objectsOf(view, check.resource, check.namespace);
+    return object === undefined ? passed : missing('{0} is still there.', object.metadata.name);
+  },
+};

@@ -1,0 +1,57 @@
+import { type NewObject, resourceRefs, type SubjectAccessReview } from '../../../kubernetes/api/index.ts';
+import { toResource } from '../check-fields.ts';
+import type { CheckKind } from '../check-kind.ts';
+import { missing, passed, pending } from '../check-result.ts';
+import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+
+/** A user may do something, or may not. */
+export interface AccessCheck extends BaseCheck {
+  readonly user: string;
+  readonly verb: string;
+  readonly resource: LessonResource;
+  readonly allowed: boolean;
+}
+
+export const accessCheck: CheckKind<AccessCheck> = {
+  fields: ['user', 'allowed'],
+  parse(place) {
+    const [verb = '', resource = '', ...rest] = place.at('access').text().split(' ');
+    if (resource === '' || rest.length > 0) place.at('access').fail('access has to be like "delete pods"');
+    return {
+      verb,
+      resource: toResource(resource) ?? place.at('access').fail(`"${resource}" is not a resource such as "pods"`),
+      user: place.at('user').text(),
+      allowed: place.at('allowed').value !== false,
+    };
+  },
+  isPolledTwice: true,
+  async poll({ id, user, verb, resource, namespace }, { client, answers }) {
+    const review: NewObject<SubjectAccessReview> = {
+      apiVersion: 'authorization.k8s.io/v1',
+      kind: 'SubjectAccessReview',
+      metadata: {},
+      spec: {
+        user,
+        groups: groupsOf(user),
+        resourceAttributes: { namespace, verb, group: resource.group, resource: resource.resource },
+      },
+    };
+    const { status } = await client.resource(resourceRefs.SubjectAccessReview).create(review);
+    answers.set(id, status?.allowed === true ? 'yes' : 'no');
+  },
+  evaluate(check, view) {
+    const answer = view.answer(check.id);
+    if (answer === (check.allowed ? 'yes' : 'no')) return passed;
+    if (answer === undefined) return pending;
+    return check.allowed
+      ? missing('{0} may not {1} {2} yet.', check.user, check.verb, check.resource.resource)
+      : missing('{0} may still {1} {2}.', check.user, check.verb, check.resource.resource);
+  },
+};
+
+/** The groups that the API server gives to a user with this name. */
+function groupsOf(user: string): readonly string[] {
+  const [, namespace] = /^system:serviceaccount:([^:]+):/.exec(user) ?? [];
+  const ofAccount = namespace === undefined ? [] : ['system:serviceaccounts', `system:serviceaccounts:${namespace}`];
+  return ['system:authenticated', ...ofAccount];
+}

@@ -1,0 +1,59 @@
+import { shortText } from '../../../base/index.ts';
+import { evaluateExpression, explainExpression } from '../cel-expression.ts';
+import { resourceAt } from '../check-fields.ts';
+import type { CheckKind } from '../check-kind.ts';
+import { missing, notThere } from '../check-result.ts';
+import { nameReader, objectsOf } from '../cluster-view.ts';
+import { withFormerNames } from '../former-pods.ts';
+import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+
+/** An expression of CEL is true. It sees what `resource` selects as `objects`, and the first of them as `object`. */
+export interface CelCheck extends BaseCheck {
+  readonly expression: string;
+  readonly resource: LessonResource;
+  /** What it sees as `others`. */
+  readonly others?: LessonResource;
+}
+
+const namesLengthMax = 60;
+
+export const celCheck: CheckKind<CelCheck> = {
+  fields: ['of', 'with'],
+  parse: (place) => ({
+    expression: place.at('cel').text(),
+    resource: resourceAt(place.at('of')),
+    ...(place.has('with') ? { others: resourceAt(place.at('with')) } : {}),
+  }),
+  needsCel: true,
+  watch: ({ resource, others }) => (others === undefined ? [resource] : [others, resource]),
+  target: ({ resource }) => resource,
+  slotReader: ({ resource, namespace }) => nameReader(resource, namespace),
+  evaluate({ expression, resource, others, namespace }, view) {
+    const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
+    if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace);
+    const outcome = evaluateExpression(
+      expression,
+      objects,
+      others && withFormerNames(objectsOf(view, others, namespace), expression),
+    );
+    return typeof outcome === 'boolean' ? { passed: outcome } : missing('This check has a mistake: {0}', outcome);
+  },
+  explain({ expression, resource, others, namespace }, view) {
+    const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
+    // A learner does not write the lab's own kinds, so their fields are no help.
+    if (objects.length === 0 || resource.group === 'lab.drydock.dev') return undefined;
+    if (resource.resource === 'secrets' || others?.resource === 'secrets') return undefined; // it would quote their data
+    return explainExpression(
+      expression,
+      objects,
+      others && withFormerNames(objectsOf(view, others, namespace), expression),
+    );
+  },
+  describeUnmet(check, view, isPending) {
+    if (isPending) return undefined;
+    const names = objectsOf(view, check.resource, check.namespace).map(({ metadata }) => metadata.name);
+    if (check.resource.group === 'lab.drydock.dev') return missing('The lab does not show this yet.');
+    if (names.length === 0) return notThere(check.resource, check.namespace);
+    return missing('Found {0}, but this is not true yet.', shortText(names.join(', '), namesLengthMax));
+  },
+};

@@ -1,0 +1,39 @@
+import { resourceAt } from '../check-fields.ts';
+import type { CheckKind } from '../check-kind.ts';
+import { missing, notThere, passed } from '../check-result.ts';
+import { nameReader, objectsOf, valueAt } from '../cluster-view.ts';
+import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+
+/** A condition in the object's status has this status. */
+export interface ConditionCheck extends BaseCheck {
+  readonly resource: LessonResource;
+  readonly condition: string;
+  readonly status: string;
+}
+
+export const conditionCheck: CheckKind<ConditionCheck> = {
+  fields: ['of', 'status'],
+  parse: (place) => ({
+    condition: place.at('condition').text(),
+    resource: resourceAt(place.at('of')),
+    status: place.at('status').optionalText() ?? 'True',
+  }),
+  watch: ({ resource }) => [resource],
+  target: ({ resource }) => resource,
+  isPointedAt: true,
+  slotReader: ({ resource, namespace }) => nameReader(resource, namespace),
+  evaluate(check, view) {
+    const [object] = objectsOf(view, check.resource, check.namespace);
+    if (object === undefined) return notThere(check.resource, check.namespace);
+    const conditions = valueAt(object, 'status.conditions') as
+      | readonly { readonly type: string; readonly status: string }[]
+      | undefined;
+    const status = conditions?.find(({ type }) => type === check.condition)?.status;
+    if (status === undefined) return missing('{0} has no condition {1} yet.', object.metadata.name, check.condition);
+    if (check.condition === 'Ready' && check.status === 'True' && status !== 'True')
+      return missing('{0} is not ready yet.', object.metadata.name);
+    return status === check.status
+      ? passed
+      : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, check.condition, status, check.status);
+  },
+};

@@ -1,0 +1,81 @@
+import { isPodReady, type Pod, podStatusText } from '../../../kubernetes/api/index.ts';
+import { numberAt, selectorAt, workloadAt } from '../check-fields.ts';
+import type { CheckKind, Goal, StepContext } from '../check-kind.ts';
+import { missing, notThere, passed } from '../check-result.ts';
+import { type ClusterView, objectsOf, podKind, podsOf } from '../cluster-view.ts';
+import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
+import { slot } from '../match-command.ts';
+import type { Place } from '../place.ts';
+import { belongsTo, workloadKinds } from '../workload-pods.ts';
+
+/**
+ * Exactly this many pods with the label are ready. replaced: also, all pods from the start of the step must be gone;
+ * ready is then optional. none: there must be no pod with the label.
+ */
+export interface PodsCheck extends BaseCheck {
+  readonly labelSelector: string;
+  readonly ready: LessonNumber | undefined;
+  readonly replaced: boolean;
+  readonly none: boolean;
+  /** Only the pods that it controls count. */
+  readonly workload?: LessonResource;
+  /** Only the pods on this node count. */
+  readonly node: string | undefined;
+}
+
+export const podsCheck: CheckKind<PodsCheck> = {
+  fields: ['ready', 'replaced', 'none', 'node'],
+  parse: (place) => podsGoal(place, selectorAt(place.at('pods'))),
+  shorthands: {
+    podsOf: {
+      fields: ['ready', 'replaced', 'node'],
+      parse: (place) => ({ ...podsGoal(place, ''), workload: workloadAt(place.at('podsOf')) }),
+    },
+  },
+  watch: ({ workload }) => [...workloadKinds(workload), podKind],
+  target: ({ workload }) => workload,
+  work: podsOnAnyNode,
+  slotReader: (check) =>
+    check.ready === slot && !check.labelSelector.includes(slot)
+      ? (view) => [String(podsOnAnyNode(check, view).filter(({ metadata }) => !metadata.deletionTimestamp).length)]
+      : undefined,
+  baseline: (check, view) => (check.replaced ? countedPods(check, view).map(({ metadata }) => metadata.uid) : []),
+  evaluate: evaluatePods,
+};
+
+function podsGoal(place: Place, labelSelector: string): Goal<PodsCheck> {
+  return {
+    labelSelector,
+    ready: place.has('ready') ? numberAt(place.at('ready')) : undefined,
+    replaced: place.at('replaced').flag(),
+    none: place.at('none').flag(),
+    node: place.at('node').optionalText(),
+  };
+}
+
+function evaluatePods(check: PodsCheck, view: ClusterView, { seen }: StepContext): CheckResult {
+  const { workload, namespace } = check;
+  if (workload && objectsOf(view, workload, namespace).length === 0) return notThere(workload, namespace);
+  const pods = countedPods(check, view);
+  const names = (some: readonly Pod[]) => some.map(({ metadata }) => metadata.name).join(', ');
+  if (check.none) return pods.length === 0 ? passed : missing('Still there: {0}', names(pods));
+  const alive = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const remaining = alive.filter(({ metadata }) => seen.includes(metadata.uid));
+  if (check.replaced && remaining.length > 0) return missing('Still there: {0}', names(remaining));
+  if (check.replaced && seen.length === 0) return missing('No pod has been replaced yet.');
+  if (check.ready === undefined) return passed;
+  const ready = alive.filter(isPodReady).length;
+  if (ready === Number(check.ready)) return passed;
+  const waiting = alive.find((pod) => !isPodReady(pod));
+  if (waiting === undefined) return missing('{0} pods are ready. There should be {1}.', ready, check.ready);
+  const { name } = waiting.metadata;
+  return missing('{0} pods are ready. There should be {1}. {2}: {3}', ready, check.ready, name, podStatusText(waiting));
+}
+
+function countedPods(check: PodsCheck, view: ClusterView): readonly Pod[] {
+  return podsOnAnyNode(check, view).filter(({ spec }) => check.node === undefined || spec.nodeName === check.node);
+}
+
+function podsOnAnyNode({ namespace, labelSelector, workload }: PodsCheck, view: ClusterView): readonly Pod[] {
+  return podsOf(view, namespace, labelSelector).filter((pod) => !workload || belongsTo(pod, workload, view));
+}

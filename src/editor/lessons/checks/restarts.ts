@@ -1,0 +1,32 @@
+import type { Pod } from '../../../kubernetes/api/index.ts';
+import { selectorAt } from '../check-fields.ts';
+import type { CheckKind } from '../check-kind.ts';
+import { missing, passed } from '../check-result.ts';
+import { podKind, podsOf } from '../cluster-view.ts';
+import type { BaseCheck } from '../lesson-check.ts';
+
+/** A container of a pod with the label was restarted, and its pod is still the same. */
+export interface RestartsCheck extends BaseCheck {
+  readonly labelSelector: string;
+}
+
+export const restartsCheck: CheckKind<RestartsCheck> = {
+  fields: [],
+  parse: (place) => ({ labelSelector: selectorAt(place.at('restarts')) }),
+  watch: () => [podKind],
+  baseline: (check, view) => podsOf(view, check.namespace, check.labelSelector).map(restartKey),
+  onRestart: 'resetUnlessAwaited',
+  evaluate(check, view, { seen }) {
+    const before = new Map(seen.map((key) => key.split('/') as [string, string]));
+    const restarted = podsOf(view, check.namespace, check.labelSelector).some(
+      (pod) => restartsOf(pod) > Number(before.get(pod.metadata.uid) ?? 0),
+    );
+    return restarted ? passed : missing('No container has been restarted in its pod yet.');
+  },
+};
+
+const restartKey = (pod: Pod) => `${pod.metadata.uid}/${restartsOf(pod)}`;
+
+function restartsOf(pod: Pod): number {
+  return (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
+}
