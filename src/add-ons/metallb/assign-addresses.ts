@@ -1,27 +1,26 @@
 import { isOfLabNginx, loadBalancerFinalizer, serverText } from '../../base/index.ts';
+import { ControlLoop } from '../../control-plane/controllers/shared/index.ts';
 import { namespaces, oldestFirst, type Service, services } from '../../kubernetes/api/index.ts';
 import { ipAddressPools } from '../../kubernetes/api/metallb/index.ts';
-import { createEventRecorder, objectKey, objectReference, unlessGone } from '../../kubernetes/client/index.ts';
+import { objectKey, objectReference, unlessGone } from '../../kubernetes/client/index.ts';
+import { controllerContext } from '../shared/controller-context.ts';
 import type { AddOnContext } from '../shared/define-add-on.ts';
 import type { InCluster } from '../shared/in-cluster.ts';
 import { allocate, type Allocation } from './allocator.ts';
-import { reconcileOnChange } from './reconcile-on-change.ts';
 import { readPools } from './validation.ts';
 
+const collectMs = 100;
+
 /** Keeps the status of LoadBalancer Services in line with the pools. MetalLB: controller/service.go. */
-export function assignAddresses(
-  context: AddOnContext<'lb-class'>,
-  { client, informers, namespace }: InCluster,
-): Promise<void> {
-  const { process, flags, disposables, log } = context;
-  const recorder = disposables.add(
-    createEventRecorder({ client, clock: process.system.clock, component: 'metallb-controller' }),
-  );
+export function assignAddresses(context: AddOnContext<'lb-class'>, cluster: InCluster): Promise<void> {
+  const { flags, disposables, log } = context;
+  const { client, informers, namespace } = cluster;
+  const loop = disposables.add(new ControlLoop(controllerContext(context, cluster, 'metallb-controller')));
   const [serviceInformer, namespaceInformer] = [informers.informer(services), informers.informer(namespaces)];
   const poolInformer = informers.informer(ipAddressPools, { namespace });
   /** The problems of the last pass, and of this one. Each is reported once. */
   let [known, found] = [new Set<string>(), new Set<string>()];
-  return reconcileOnChange(context, [serviceInformer, namespaceInformer, poolInformer], assignAll);
+  return loop.runOnChange([serviceInformer, namespaceInformer, poolInformer], collectMs, assignAll);
 
   async function assignAll(): Promise<void> {
     [known, found] = [found, new Set()];
@@ -48,7 +47,7 @@ export function assignAddresses(
 
   async function assign(service: Service, allocation: Allocation): Promise<void> {
     const tell = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
-      recorder.event(objectReference(services, service), type, reason, message);
+      loop.context.recorder.event(objectReference(services, service), type, reason, message);
     if ('problem' in allocation && isNew(`${service.metadata.uid} ${allocation.problem}`)) {
       const message = `Failed to allocate IP for "${objectKey(service)}": ${allocation.problem}`;
       tell('Warning', 'AllocationFailed', message);

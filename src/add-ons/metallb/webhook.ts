@@ -1,18 +1,20 @@
+import { ControlLoop } from '../../control-plane/controllers/shared/index.ts';
 import { type Secret, secrets, validatingWebhookConfigurations } from '../../kubernetes/api/index.ts';
 import { ipAddressPools } from '../../kubernetes/api/metallb/index.ts';
 import { ignoring, unlessGone } from '../../kubernetes/client/index.ts';
 import type { TlsIdentity } from '../../platform/index.ts';
 import { answerReview } from '../shared/admission-review.ts';
+import { controllerContext } from '../shared/controller-context.ts';
 import type { AddOnContext } from '../shared/define-add-on.ts';
 import type { InCluster } from '../shared/in-cluster.ts';
 import { makeIdentity, readRequiredFile } from '../shared/serving.ts';
-import { reconcileOnChange } from './reconcile-on-change.ts';
 import { validate } from './validation.ts';
 
 type Context = AddOnContext<'cert-dir' | 'cert-service-name' | 'webhook-secret' | 'disable-cert-rotation'>;
 
 /** The Secret's name in the manifests of 0.13. */
 const formerSecretName = 'webhook-server-cert';
+const collectMs = 100;
 
 /** Serves the validating webhooks. MetalLB has no Job for their certificate: its controller makes it. */
 export async function serveWebhooks(context: Context, cluster: InCluster): Promise<void> {
@@ -38,7 +40,8 @@ async function manageCertificate(context: Context, cluster: InCluster): Promise<
   const { data = {}, metadata } = await ensureSecret(context, cluster);
   const secret = informers.informer(secrets, { namespace, fieldSelector: `metadata.name=${metadata.name}` });
   const configurations = informers.informer(validatingWebhookConfigurations);
-  await reconcileOnChange(context, [configurations, secret], async () => {
+  const loop = context.disposables.add(new ControlLoop(controllerContext(context, cluster, 'metallb-controller')));
+  await loop.runOnChange([configurations, secret], collectMs, async () => {
     // The Secret decides, so that replicas agree.
     const caBundle = secret.lister.list()[0]?.data?.['ca.crt'] ?? data['ca.crt'] ?? '';
     const found = configurations.lister.getByKey('metallb-webhook-configuration');

@@ -1,4 +1,5 @@
-import { createMutex, type Disposable, jsonEqual, messageOf, toDisposable } from '../../base/index.ts';
+import { jsonEqual, messageOf } from '../../base/index.ts';
+import { ControlLoop } from '../../control-plane/controllers/shared/index.ts';
 import {
   configMaps,
   customResourceDefinitions,
@@ -10,8 +11,15 @@ import {
   type NewObject,
   type ResourceRef,
 } from '../../kubernetes/api/index.ts';
-import { type Client, unlessGone } from '../../kubernetes/client/index.ts';
+import {
+  type Client,
+  type RateLimits,
+  reconciled,
+  type ReconcileResult,
+  unlessGone,
+} from '../../kubernetes/client/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
+import { controllerContext } from '../shared/controller-context.ts';
 import { defineAddOn } from '../shared/define-add-on.ts';
 import { connectInCluster } from '../shared/in-cluster.ts';
 import {
@@ -38,6 +46,7 @@ const ofOperator = { group: operatorGroup, version: 'v1', namespaced: false };
 const installations: ResourceRef<Installation> = { ...ofOperator, kind: 'Installation', resource: 'installations' };
 const statuses: ResourceRef<TigeraStatus> = { ...ofOperator, kind: 'TigeraStatus', resource: 'tigerastatuses' };
 const retryMs = 5000;
+const retryLimits: RateLimits = { baseDelayMs: retryMs, maxDelayMs: retryMs, tokensPerSecond: 10, burst: 100 };
 
 /** Calico's operator. The Installation `default` owns all that it creates, so deleting that removes Calico. */
 export const tigeraOperator: Program = defineAddOn({
@@ -47,7 +56,8 @@ export const tigeraOperator: Program = defineAddOn({
   async start(context) {
     const { log, disposables, flags } = context;
     const { clock } = context.process.system;
-    const { client, informers } = connectInCluster(context);
+    const cluster = connectInCluster(context);
+    const { client, informers } = cluster;
     log('It runs calico-node and calico-kube-controllers, but no Typha, CSI driver, APIServer, Goldmane or Whisker.');
     log("An Installation's ipPools are only checked against kubeadm's pod network. Its other fields have no effect.");
     if (flags['manage-crds'] === 'true')
@@ -55,27 +65,19 @@ export const tigeraOperator: Program = defineAddOn({
         await ensure<KubernetesObject>(client, customResourceDefinitions, definition);
 
     const wanted = informers.informer(installations);
-    const mutex = createMutex();
-    let timer: Disposable | undefined;
-    const sync = async (): Promise<void> => {
+    const reconcile = async (): Promise<ReconcileResult> => {
       const installation = wanted.lister.get(undefined, 'default');
-      if (installation === undefined || installation.metadata.deletionTimestamp !== undefined) return;
+      if (installation === undefined || installation.metadata.deletionTimestamp !== undefined) return reconciled;
       const outcome = await install(client, installation);
       if (await report(client, installation, outcome, clock.nowMs())) log(outcome.join(': '));
-      if (outcome[0] === 'Degraded') syncAfter(retryMs);
+      return outcome[0] === 'Degraded' ? { requeueAfterMs: retryMs } : reconciled;
     };
-    const retry = (error: unknown): void => {
-      log(`Reconciler error: ${messageOf(error)}`);
-      syncAfter(retryMs);
-    };
-    const syncAfter = (delayMs: number): void => {
-      timer?.dispose();
-      if (!disposables.isDisposed) timer = clock.schedule(delayMs, () => void mutex(sync).catch(retry));
-    };
-    disposables.add(toDisposable(() => timer?.dispose()));
+
+    const loop = disposables.add(new ControlLoop(controllerContext(context, cluster, 'tigera-operator'), retryLimits));
     const own = { namespace: calicoNamespace };
     for (const informer of [wanted, informers.informer(daemonSets, own), informers.informer(deployments, own)])
-      informer.addEventHandler({ onBatchEnd: () => syncAfter(0) });
+      loop.on<KubernetesObject>(informer, { onBatchEnd: () => loop.queue.add('') });
+    loop.run(reconcile, { concurrency: 1, onError: (_key, error) => log(`Reconciler error: ${messageOf(error)}`) });
     return undefined;
   },
 });

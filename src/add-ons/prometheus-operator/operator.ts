@@ -1,4 +1,5 @@
 import { messageOf, type MetricTable, tableText } from '../../base/index.ts';
+import { type ControllerContext, ControlLoop } from '../../control-plane/controllers/shared/index.ts';
 import {
   events,
   nodes,
@@ -6,15 +7,9 @@ import {
   type ResourceName,
   selfSubjectAccessReviews,
 } from '../../kubernetes/api/index.ts';
-import {
-  createEventRecorder,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  retryLater,
-  runWorkers,
-} from '../../kubernetes/client/index.ts';
+import { reconciled, type ReconcileResult, retryLater } from '../../kubernetes/client/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
+import { controllerContext } from '../shared/controller-context.ts';
 import { type AddOnContext, defineAddOn } from '../shared/define-add-on.ts';
 import { connectInCluster, type InCluster } from '../shared/in-cluster.ts';
 import { ClusterCache, type Scope } from './cluster-cache.ts';
@@ -72,14 +67,17 @@ export const prometheusOperator: Program = defineAddOn({
     let dependencies: ServerDependencies | undefined;
     serveWebhook(context, () => tableText(metrics, [dependencies !== undefined]));
 
-    const requestPass = createLoop(context, () => (dependencies ? reconcileAll(dependencies) : reconciled));
+    const controller = controllerContext(context, cluster, 'prometheus-operator', (_key, error) => {
+      if (error !== undefined) log(`Sync failed: ${messageOf(error)}`);
+    });
+    const loop = disposables.add(new ControlLoop(controller, retryLimits));
+    loop.run(() => (dependencies ? reconcileAll(dependencies) : reconciled), { concurrency: 1 });
+    const requestPass = (): void => loop.queue.addAfter('', debounceMs);
     const cache = new ClusterCache(informers, scopeOf(context), requestPass);
     // This comes before any other request: after a restart of the lab, the API server is not reachable at once.
     await informers.waitForSync();
 
-    const recorder = (await isAllowed(cluster, 'create', events))
-      ? disposables.add(createEventRecorder({ client, clock: process.system.clock, component: 'prometheus-operator' }))
-      : undefined;
+    const recorder = (await isAllowed(cluster, 'create', events)) ? controller.recorder : undefined;
     const reporter = new Reporter(recorder, log);
     const generator = new ConfigGenerator(cache, reporter);
     const kindsWithStatus = new Set<string>();
@@ -94,7 +92,7 @@ export const prometheusOperator: Program = defineAddOn({
         informers.informer(ref).addEventHandler({
           onAdd: (object) => reporter.report(object, 'Warning', 'NoEffect', 'has no effect in the lab'),
         });
-    if (flags['kubelet-service'] !== '') maintainKubeletServices(context, cluster);
+    if (flags['kubelet-service'] !== '') maintainKubeletServices(context, controller);
     return undefined;
   },
 });
@@ -116,20 +114,6 @@ async function isAllowed(
   return (await client.resource(selfSubjectAccessReviews).create(review)).status?.allowed === true;
 }
 
-/** Returns a function that requests a pass. Passes never overlap, and a failed one is retried. */
-function createLoop(
-  { process, disposables, log }: Context,
-  reconcile: () => ReconcileResult | Promise<ReconcileResult>,
-): () => void {
-  const { clock } = process.system;
-  const queue = new RateLimitedQueue<'all'>(clock, retryLimits);
-  const onError = (_key: string, error: unknown): void => {
-    if (error !== undefined) log(`Sync failed: ${messageOf(error)}`);
-  };
-  disposables.add(runWorkers({ clock, queue, concurrency: 1, reconcile, onError }));
-  return () => queue.addAfter('all', debounceMs);
-}
-
 async function reconcileAll(dependencies: ServerDependencies): Promise<ReconcileResult> {
   const { cache } = dependencies;
   let result = reconciled;
@@ -144,14 +128,17 @@ async function reconcileAll(dependencies: ServerDependencies): Promise<Reconcile
   return result;
 }
 
-function maintainKubeletServices(context: Context, { client, informers }: InCluster): void {
+function maintainKubeletServices(context: Context, controller: ControllerContext): void {
+  const { client, informers } = controller;
   const services = context.flags['kubelet-service'].split(',').map(parseKubeletService);
   const informer = informers.informer(nodes, { labelSelector: context.flags['kubelet-selector'] });
-  const requestPass = createLoop(context, async () => {
+  const reconcile = async (): Promise<ReconcileResult> => {
     for (const service of services) await writeKubeletService(client, service, informer.lister.list());
     return { requeueAfterMs: kubeletResyncMs };
-  });
-  informer.addEventHandler({
+  };
+  const loop = context.disposables.add(new ControlLoop(controller, retryLimits)).run(reconcile, { concurrency: 1 });
+  const requestPass = (): void => loop.queue.addAfter('', debounceMs);
+  loop.on(informer, {
     onAdd: requestPass,
     onDelete: requestPass,
     onUpdate(old, node) {

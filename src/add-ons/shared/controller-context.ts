@@ -5,16 +5,16 @@ import type { InCluster } from './in-cluster.ts';
 import { hasReason } from '../../kubernetes/api/index.ts';
 import { createEventRecorder, runWorkers } from '../../kubernetes/client/index.ts';
 
-/** What a controller of the lab needs to run in a pod. `component` is the source of its events. */
+/** What a controller or a `ControlLoop` needs to run in a pod. `component` is the source of its events. */
 export function controllerContext(
   { process, disposables, log }: AddOnContext,
   { client, informers }: InCluster,
   component: string,
+  onError = (key: unknown, error: unknown): void => {
+    if (!hasReason(error, 'Conflict')) log(`Failed to sync${key ? ` ${key}` : ''}: ${messageOf(error)}`);
+  },
 ): ControllerContext {
   const { clock, host } = process.system;
-  const onError = (key: unknown, error: unknown): void => {
-    if (!hasReason(error, 'Conflict')) log(`Failed to sync${key ? ` ${key}` : ''}: ${messageOf(error)}`);
-  };
   return {
     client,
     informers,

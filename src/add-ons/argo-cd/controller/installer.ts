@@ -1,13 +1,8 @@
 import { applications, customResourceDefinitions, type Namespace, namespaces } from '../../../kubernetes/api/index.ts';
-import { argoCdLabel, argoCdNamespace, DisposableStore, ownDefinitionLabel } from '../../../base/index.ts';
+import { argoCdLabel, argoCdNamespace, ownDefinitionLabel } from '../../../base/index.ts';
+import { reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
 import {
-  onEveryChange,
-  RateLimitedQueue,
-  reconciled,
-  type ReconcileResult,
-  unlessGone,
-} from '../../../kubernetes/client/index.ts';
-import {
+  ControlLoop,
   createUnlessThere,
   type StartController,
   whenNeeded,
@@ -19,18 +14,14 @@ function asksForApplications({ metadata }: Namespace): boolean {
 }
 
 const startInstaller: StartController = (context) => {
-  const { client, clock, informers } = context;
-  const disposables = new DisposableStore();
-  const queue = new RateLimitedQueue<string>(clock);
+  const { client, informers } = context;
+  const loop = new ControlLoop(context);
   const informer = informers.informer(namespaces);
-  disposables.add(onEveryChange(informer, (each) => asksForApplications(each) && queue.add('')));
-  disposables.add(
-    informers.informer(customResourceDefinitions).addEventHandler({
-      onDelete: ({ metadata }) => metadata.name === applicationDefinition.metadata.name && queue.add(''),
-    }),
-  );
-  disposables.add(context.runWorkers({ queue, concurrency: 1, reconcile }));
-  return disposables;
+  loop.onChange(informer, (each) => asksForApplications(each) && loop.queue.add(''));
+  loop.on(informers.informer(customResourceDefinitions), {
+    onDelete: ({ metadata }) => metadata.name === applicationDefinition.metadata.name && loop.queue.add(''),
+  });
+  return loop.run(reconcile, { concurrency: 1 });
 
   async function reconcile(): Promise<ReconcileResult> {
     const definitions = client.resource(customResourceDefinitions);

@@ -73,6 +73,17 @@ export class ControlLoop extends Wiring {
     return this;
   }
 
+  /** Once the informers have synced, runs one pass for all their changes within collectMs. Passes never overlap. */
+  async runOnChange(
+    informers: readonly Informer<KubernetesObject>[],
+    collectMs: number,
+    pass: () => Promise<void>,
+  ): Promise<void> {
+    await Promise.all(informers.map((informer) => informer.waitForSync()));
+    for (const informer of informers) this.onChange(informer, () => this.queue.addAfter('', collectMs));
+    this.run(() => pass().then(() => reconciled), { concurrency: 1 });
+  }
+
   /** Starts workers for the objects of one kind. Each that `needsWork` gets a pass when it is written or enqueued. */
   workOn<T extends KubernetesObject>(
     informer: Informer<T>,
