@@ -1,7 +1,7 @@
 /** The beginnings of paths, by folder. What only these modules import is left out too. */
 const byFolder: Readonly<Record<string, string>> = {
   'src/add-ons': 'find-leftovers images programs',
-  'src/add-ons/argo-cd/controller': 'desired-objects health installations live-objects reconcile',
+  'src/add-ons/argo-cd/controller': 'desired-objects health live-objects reconcile',
   'src/base': 'regexp/',
   'src/control-plane/apiserver':
     'audit/ authentication/oidc/ authentication/static-token authorization/explain encryption/configuration openapi/documents openapi/schemas',

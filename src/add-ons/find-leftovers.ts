@@ -1,4 +1,4 @@
-import { ingressNginxRepositories, isArgoCdController, isImageOf, metalLbRepositories } from '../base/index.ts';
+import { handovers, runsControllerOf } from '../base/index.ts';
 import { parseImageReference } from '../formats/index.ts';
 import { catalog, createRegistry } from '../images/index.ts';
 import {
@@ -39,9 +39,7 @@ export async function findLeftovers(client: Client): Promise<ReadonlyMap<string,
 
 /** These count without a failed pull: the lab steps aside also if they wait for a Secret, or have no pod. */
 function replacesBuiltIn(container: Container): boolean {
-  return (
-    isImageOf([...ingressNginxRepositories, ...metalLbRepositories], container.image) || isArgoCdController(container)
-  );
+  return Object.values(handovers).some((handover) => runsControllerOf(handover, container));
 }
 
 /** Leaves out an image that some pod has run, such as one that the user has loaded under an add-on's name. */

@@ -1,4 +1,4 @@
-import { ingressNginxRepositories } from '../../base/index.ts';
+import { handovers } from '../../base/index.ts';
 import { alpineLayer, commandsIn, script } from '../../images/catalog/index.ts';
 import type { AddOnImage } from '../../images/index.ts';
 
@@ -25,9 +25,7 @@ const nginxLayer = {
 /** The controller of ingress-nginx, also as Bitnami's image, and the default backend of its chart. */
 export const ingressNginxImages: readonly AddOnImage[] = [
   {
-    get repositories() {
-      return ingressNginxRepositories.join(' ');
-    },
+    repositories: handovers.ingressNginx.repositories.join(' '),
     newest: 'v1.15.1',
     image: (tag) => ({
       config: { command: ['/nginx-ingress-controller'], user: '101', environment: { INGRESS_NGINX_VERSION: tag } },

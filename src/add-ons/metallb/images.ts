@@ -1,4 +1,4 @@
-import { metalLbRepositories } from '../../base/index.ts';
+import { handovers } from '../../base/index.ts';
 import { alpineLayer, commandsIn, script } from '../../images/catalog/index.ts';
 import { placeholderLayer, placeholderScript } from '../shared/placeholder-script.ts';
 import type { AddOnImage, LayerEntry } from '../../images/index.ts';
@@ -16,9 +16,7 @@ exec /usr/bin/add-on-placeholder "This is a placeholder for ${notice}" "$port" $
 /** MetalLB's controller, and placeholders for its speaker and for FRR. */
 export const metalLbImages: readonly AddOnImage[] = [
   {
-    get repositories() {
-      return metalLbRepositories.join(' ');
-    },
+    repositories: handovers.metalLb.repositories.join(' '),
     newest: 'v0.15.3',
     image: () => ({
       config: { entrypoint: ['/controller'], user: '65534' },

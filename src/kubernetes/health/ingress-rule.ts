@@ -1,4 +1,4 @@
-import { compileRegex, ingressAddon, ingressNginxRepositories, isImageOf } from '../../base/index.ts';
+import { compileRegex, handovers, ingressAddon, runsControllerOf } from '../../base/index.ts';
 import { type CallPod, type Ingress, type IngressBackend, oldestFirst } from '../api/index.ts';
 import type { FieldPath } from './reason.ts';
 import type { HealthView } from './viewed-objects.ts';
@@ -30,7 +30,7 @@ export function isIngressController(pod: CallPod, view: HealthView): boolean {
   );
   if (isBuiltIn) return true;
   const containers = view.get('Pod', pod.namespace, pod.name)?.spec.containers ?? [];
-  return containers.some(({ image }) => isImageOf(ingressNginxRepositories, image));
+  return containers.some((container) => runsControllerOf(handovers.ingressNginx, container));
 }
 
 /** The host or closest wildcard whose rules get a request. */

@@ -1,5 +1,5 @@
 import { type Application, applications, customResourceDefinitions, foldersOf } from '../../../kubernetes/api/index.ts';
-import { type Disposable, toDisposable } from '../../../base/index.ts';
+import { type Disposable, handovers, toDisposable } from '../../../base/index.ts';
 import {
   createFolderTrust,
   createInformerFactory,
@@ -14,10 +14,10 @@ import {
   ControlLoop,
   type ServedResources,
   type StartController,
+  watchInstallations,
 } from '../../../control-plane/controllers/shared/index.ts';
 import { applicationDefinition } from './definition.ts';
 import { finalize } from './finalize.ts';
-import { watchArgoCdNamespaces } from './installations.ts';
 import { LiveObjects } from './live-objects.ts';
 import { ManifestCache } from './manifest-cache.ts';
 import { Memory } from './memory.ts';
@@ -79,7 +79,7 @@ function start(
   const informer = own.informer(applications, namespace === undefined ? {} : { namespace });
   loop.onChange(informer, loop.enqueue);
   const enqueueAll = (): void => informer.lister.list().forEach(loop.enqueue);
-  const installations = namespace === undefined ? loop.add(watchArgoCdNamespaces(informers, enqueueAll)) : undefined;
+  const installations = namespace === undefined ? watchInstallations(loop, handovers.argoCd, enqueueAll) : undefined;
   own.start();
   loop.add(served.onChange(lookAtAll));
   loop.run(reconcile, { concurrency: 2 });
@@ -88,7 +88,9 @@ function start(
 
   /** It reads the Application from the API server: with an old one, a sync would run twice. */
   async function reconcile(key: string): Promise<ReconcileResult> {
-    if (await installations?.has(splitKey(key).namespace ?? '')) return forget(key);
+    await installations?.known;
+    if (installations?.list().some(({ workload }) => workload.metadata.namespace === splitKey(key).namespace))
+      return forget(key);
     const application = await unlessGone(client.resource(applications).get(splitKey(key)));
     const refusal = application && (await waitsForTrust(application));
     if (application === undefined || loop.isDisposed) return forget(key);

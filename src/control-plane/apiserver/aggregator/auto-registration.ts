@@ -1,7 +1,6 @@
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, metricsApiServiceName } from '../../../base/index.ts';
 import { type APIService, type KubernetesObject, type NewObject, StatusError } from '../../../kubernetes/api/index.ts';
 import type { ApiRequest, Transport } from '../../../kubernetes/client/index.ts';
-import { metricsApiServiceName } from '../registry/replace-built-in.ts';
 import type { ResourceTable } from '../served-resources.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { automanaged, localApiServices } from './local-api-services.ts';

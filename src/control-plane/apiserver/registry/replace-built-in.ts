@@ -1,6 +1,6 @@
 // The lab has some objects that add-ons bring too, such as the APIService of metrics. Helm would refuse to adopt one,
 // and `kubectl create` would fail. So for an installer such an object does not exist. Upstream has nothing like this.
-import { ownDefinitionLabel, ownGatewayApproval } from '../../../base/index.ts';
+import { metricsApiServiceName, ownDefinitionLabel, ownGatewayApproval } from '../../../base/index.ts';
 import { type APIService, isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { type Call, innerCall } from '../call.ts';
 import { newNotFound } from '../errors.ts';
@@ -9,9 +9,6 @@ import type { RegistryDeps } from './deps.ts';
 import { isApply } from './field-management.ts';
 import { patchObject } from './patch.ts';
 import { updateObject } from './update.ts';
-
-/** The APIService of the built-in metrics. Stored labs have it without `ownDefinitionLabel`. */
-export const metricsApiServiceName = 'v1beta1.metrics.k8s.io';
 
 /** Serves an installer's request for a built-in object. Undefined for every other request. Throws StatusError. */
 export function replaceBuiltIn(deps: RegistryDeps, call: Call): Promise<KubernetesObject> | undefined {

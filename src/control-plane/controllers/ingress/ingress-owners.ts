@@ -1,4 +1,4 @@
-import { ingressNginxRepositories, serverText } from '../../../base/index.ts';
+import { handovers, serverText } from '../../../base/index.ts';
 import { type Ingress, ingressClasses, namespaces, type Service, services } from '../../../kubernetes/api/index.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { flagOf, type Installation, type Installations, watchInstallations } from '../shared/installations.ts';
@@ -22,7 +22,7 @@ export class IngressOwners {
 
   constructor(loop: ControlLoop) {
     this.loop = loop;
-    this.installations = watchInstallations(loop, ingressNginxRepositories, () => loop.queue.addAfter('', collectMs));
+    this.installations = watchInstallations(loop, handovers.ingressNginx, () => loop.queue.addAfter('', collectMs));
   }
 
   /** The installation that has taken over the class nginx: in one namespace, or by default in all. */
@@ -34,13 +34,9 @@ export class IngressOwners {
   successorService(): Service | undefined {
     const successor = this.successor();
     if (successor === undefined) return undefined;
-    const { metadata, spec } = successor.workload;
+    const { workload, podLabels, container } = successor;
     const all = this.loop.context.informers.informer(services).lister.list();
-    const pod = {
-      namespace: metadata.namespace,
-      labels: spec.template.metadata?.labels,
-      containers: [successor.container],
-    };
+    const pod = { namespace: workload.metadata.namespace, labels: podLabels, containers: [container] };
     return findEntrance(all, pod, flagsOf(successor))?.service;
   }
 

@@ -1,8 +1,8 @@
 import {
   type Disposable,
+  handovers,
   isOfLabNginx,
   loadBalancerFinalizer as finalizer,
-  metalLbRepositories,
   toDisposable,
 } from '../../../base/index.ts';
 import {
@@ -62,7 +62,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       if (involvesLoadBalancer(service)) loop.enqueue(service);
     };
     loop.onChange(informer, onChange);
-    const metalLb = watchInstallations(loop, metalLbRepositories, () => informer.lister.list().forEach(onChange));
+    const metalLb = watchInstallations(loop, handovers.metalLb, () => informer.lister.list().forEach(onChange));
     // One at a time: if two Services want one port, the first gets it.
     return loop.run(reconcile, { concurrency: 1 });
 

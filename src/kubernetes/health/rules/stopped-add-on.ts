@@ -1,5 +1,5 @@
 // Objects that wait for the controller of an add-on. That controller writes no event while it does not run.
-import { ingressNginxRepositories, isImageOf, message, metalLbRepositories } from '../../../base/index.ts';
+import { type Handover, handovers, message, runsControllerOf } from '../../../base/index.ts';
 import type { KubernetesObject, PodSpec } from '../../api/index.ts';
 import { findInstallations, unreadyPodsOf } from '../dependencies.ts';
 import { openDescription } from '../fixes.ts';
@@ -15,9 +15,7 @@ const quietMs = 5_000;
 export const stoppedBalancerRule: Rule<'Service'> = stateRule('Service', (service, view) => {
   const { type, loadBalancerClass = 'metallb' } = service.spec;
   if (type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return undefined;
-  return loadBalancerClass.includes('metallb')
-    ? stoppedReason(service, 'MetalLB', metalLbRepositories, view)
-    : undefined;
+  return loadBalancerClass.includes('metallb') ? stoppedReason(service, handovers.metalLb, view) : undefined;
 });
 
 /** An Ingress without an address, while the installed ingress-nginx is down. */
@@ -25,17 +23,12 @@ export const stoppedIngressRule: Rule<'Ingress'> = stateRule('Ingress', (ingress
   const name = ingress.spec?.ingressClassName;
   if (name === undefined || ingress.status?.loadBalancer?.ingress?.length) return undefined;
   if (view.get('IngressClass', undefined, name)?.spec?.controller !== 'k8s.io/ingress-nginx') return undefined;
-  return stoppedReason(ingress, 'ingress-nginx', ingressNginxRepositories, view);
+  return stoppedReason(ingress, handovers.ingressNginx, view);
 });
 
-function stoppedReason(
-  waiting: KubernetesObject,
-  addOn: string,
-  repositories: readonly string[],
-  view: HealthView,
-): PartialReason | undefined {
+function stoppedReason(waiting: KubernetesObject, addOn: Handover, view: HealthView): PartialReason | undefined {
   if (!isOlderThan(waiting, quietMs, view)) return undefined;
-  const runsIt = ({ containers }: PodSpec): boolean => containers.some(({ image }) => isImageOf(repositories, image));
+  const runsIt = ({ containers }: PodSpec): boolean => containers.some((each) => runsControllerOf(addOn, each));
   const installations = findInstallations(runsIt, view);
   const ref = installations[0]?.ref;
   if (ref === undefined || installations.some(({ hasReadyPod }) => hasReadyPod)) return undefined;
@@ -45,9 +38,9 @@ function stoppedReason(
   if (isStarting) return undefined;
   return {
     id: 'add-on-down',
-    lesson: addOn === 'MetalLB' ? 'service-types/load-balancer' : 'ingress/one-entrance',
+    lesson: addOn === handovers.metalLb ? 'service-types/load-balancer' : 'ingress/one-entrance',
     health: 'warning',
-    sentence: message('It gets no address, because the controller of {0} has no ready pod.', addOn),
+    sentence: message('It gets no address, because the controller of {0} has no ready pod.', addOn.name),
     short: message('no controller'),
     proof: quote(message('It waits for'), `${ref.kind} ${ref.namespace}/${ref.name}`),
     fixes: [openDescription(ref)],
