@@ -125,7 +125,7 @@ export function createSession({
     const found = findIn(kinds.current) ?? findIn(await kinds.refresh());
     if (found !== undefined) return found;
     const problem = `no matches for kind "${kind}" in version "${apiVersion}"`;
-    const advice = parts.other === undefined ? unknownKindAdvice(apiVersion) : undefined;
+    const advice = parts.other === undefined ? unknownKindAdvice(apiVersion, kind) : undefined;
     throw advice === undefined ? new Error(problem) : new MessageError(message('{0}\n{1}', problem, advice));
   };
   return {

@@ -33,7 +33,7 @@ async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesO
     if (!(error instanceof CommandError)) throw error;
     return fail(
       `resource mapping not found for name: "${name}" namespace: "${metadata?.namespace ?? ''}" from "": ${messageOf(error)}\nensure CRDs are installed first`,
-      unknownKindAdvice(apiVersion),
+      unknownKindAdvice(apiVersion, kind),
     );
   });
   const namespace = mapping.namespaced ? metadata?.namespace || usual : '';

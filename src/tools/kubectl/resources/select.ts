@@ -252,7 +252,7 @@ async function targetOf(
         if (!(error instanceof CommandError)) throw error; // the server has not said that it lacks the kind
         const name = metadata.name ?? '';
         fail(
-          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source}": ${messageOf(error)}\nensure CRDs are installed first${unknownKindHint(apiVersion, kubectl.machine.errors.t)}`,
+          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source}": ${messageOf(error)}\nensure CRDs are installed first${unknownKindHint(apiVersion, kind, kubectl.machine.errors.t)}`,
         );
       });
   if (!mapping.namespaced) {
