@@ -9,7 +9,7 @@ import { until } from '../../scripts/lesson/until.ts';
 import { readOpenPorts } from '../../src/editor/extension/lab/lab-folder.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
-import { argoCdManifest } from '../images/add-ons/argo-cd-manifest.ts';
+import { argoCdManifest } from '../add-ons/argo-cd/argo-cd-manifest.ts';
 import { connectToLab } from '../support/window/lesson-labs.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 

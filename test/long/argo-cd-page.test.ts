@@ -7,10 +7,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { findChromium, launchChromium } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { findViolations } from '../browser/axe.ts';
-import { argoCdManifest } from '../images/add-ons/argo-cd-manifest.ts';
-import { deployment, manifest, service } from '../images/add-ons/manifests.ts';
+import { argoCdManifest } from '../add-ons/argo-cd/argo-cd-manifest.ts';
+import { deployment, manifest, service } from '../add-ons/manifests.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
-import { startGitServer } from '../tools/repo-server/git-server.ts';
+import { startGitServer } from '../add-ons/argo-cd/repo-server/git-server.ts';
 import { buildProgram, sharedCacheFolder } from '../support/program.ts';
 
 const hostile = `"'></textarea><img src=x onerror=alert(1)>`;

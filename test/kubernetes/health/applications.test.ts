@@ -4,7 +4,7 @@ import { diffTexts } from '../../../src/editor/extension/argo-cd/application-dif
 import { type HealthView, needsLook, reasonOf, stateOf } from '../../../src/kubernetes/health/index.ts';
 import { tell } from './clinic.ts';
 
-// The statuses are those of test/control-plane/controllers/application.
+// The statuses are those of test/add-ons/argo-cd/application.
 const revision = '6d48f7ba85fc43bd6035288c508d5ef9f056202d';
 const at = '2026-01-01T00:00:00Z';
 const web = { group: 'apps', version: 'v1', kind: 'Deployment', namespace: 'shop', name: 'web' };

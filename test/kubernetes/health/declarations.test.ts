@@ -15,7 +15,7 @@ it('each reason has a test, in which the cluster says a sentence of its rule', (
   const ids = new Set(declarations.map(({ id }) => id));
   ids.delete('refused-manifest'); // the editor finds it, and has its tests
   // What the tests expect after an id, up to the next one.
-  const parts = ['test/kubernetes/health', 'test/lab/cluster', 'test/images/add-ons']
+  const parts = ['test/kubernetes/health', 'test/lab/cluster', 'test/add-ons']
     .flatMap(readAll)
     .join('\n')
     .split(new RegExp(`'(${[...ids].join('|')})'`));

@@ -4,8 +4,8 @@ import { chooseCause } from '../../../src/editor/extension/project/trial-cause.t
 import { type ObjectRef, refKey } from '../../../src/kubernetes/api/index.ts';
 import { isProblem } from '../../../src/kubernetes/health/index.ts';
 import { newTestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
-import { account, deployment, manifest, service } from '../../images/add-ons/manifests.ts';
-import { webhook } from '../../images/add-ons/network-lab.ts';
+import { account, deployment, manifest, service } from '../../add-ons/manifests.ts';
+import { webhook } from '../../add-ons/network-lab.ts';
 import { say, tell } from './clinic.ts';
 import { adviceOf, apply, openTerminal, type Terminal } from './terminal.ts';
 

@@ -3,8 +3,8 @@ import { nodes, pods } from '../../../src/kubernetes/api/index.ts';
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';
 import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { account, deployment } from '../../images/add-ons/manifests.ts';
-import { type NetworkLab, startNetworkLab } from '../../images/add-ons/network-lab.ts';
+import { account, deployment } from '../../add-ons/manifests.ts';
+import { type NetworkLab, startNetworkLab } from '../../add-ons/network-lab.ts';
 
 const repoServer: RepoServer = {
   ask: async () => ({

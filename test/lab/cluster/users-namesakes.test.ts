@@ -2,8 +2,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { gatewayApiLabel, ingressAddon } from '../../../src/base/index.ts';
 import { openMemoryStore } from '../../../src/control-plane/etcd/index.ts';
 import { createSeededRandom, createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
-import { deployment, manifest, service } from '../../images/add-ons/manifests.ts';
-import { startNetworkLab } from '../../images/add-ons/network-lab.ts';
+import { deployment, manifest, service } from '../../add-ons/manifests.ts';
+import { startNetworkLab } from '../../add-ons/network-lab.ts';
 
 const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [1, 2];
 const label = (change: string) => `kubectl label namespace kube-system ${change}`;

@@ -6,7 +6,7 @@ import { Clone } from '../../../src/tools/workflow/git/clone.ts';
 import { openRepository } from '../../../src/tools/workflow/git/repository.ts';
 import { stepPush } from '../../../src/tools/workflow/git/step-push.ts';
 import { RunLog } from '../../../src/tools/workflow/run/run-log.ts';
-import { createRepository } from '../repo-server/repository.ts';
+import { createRepository } from '../../add-ons/argo-cd/repo-server/repository.ts';
 
 /** A job's clone of a folder, which is also the user's home. */
 async function startJob(folder: string, meanwhile?: () => void) {

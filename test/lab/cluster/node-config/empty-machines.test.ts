@@ -16,7 +16,7 @@ import { findReasons } from '../../../../src/kubernetes/health/keeper/index.ts';
 import { nodeConfigReason } from '../../../../src/kubernetes/health/rules/node-config.ts';
 import { parseUpOptions } from '../../../../src/lab/cli/options.ts';
 import { testCertificates } from '../../../control-plane/apiserver/http/harness.ts';
-import { account, deployment } from '../../../images/add-ons/manifests.ts';
+import { account, deployment } from '../../../add-ons/manifests.ts';
 import { serveApi } from '../../../monitoring/simulated-https.ts';
 import { type NodeLab, startNodeLab } from './harness.ts';
 

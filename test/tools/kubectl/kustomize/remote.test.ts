@@ -7,7 +7,7 @@ import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/buil
 import { parseGitAddress } from '../../../../src/tools/kubectl/kustomize/git-address.ts';
 import { withDownloads } from '../../../../src/tools/kubectl/kustomize/with-downloads.ts';
 import { createNodeFiles, type Machine } from '../../../../src/tools/shared/index.ts';
-import { startGitServer } from '../../repo-server/git-server.ts';
+import { startGitServer } from '../../../add-ons/argo-cd/repo-server/git-server.ts';
 import { createFakeMachine } from '../fake-machine.ts';
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;

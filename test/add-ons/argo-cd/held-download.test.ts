@@ -1,3 +1,4 @@
+// @module-tag core
 import { expect, it } from 'vitest';
 import { heldDownload } from '../../../src/add-ons/argo-cd/controller/held-download.ts';
 import { type Application, refreshAnnotation } from '../../../src/kubernetes/api/index.ts';

@@ -1,8 +1,8 @@
 // @module-tag core
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { foldersAnnotation } from '../../../src/kubernetes/api/index.ts';
-import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
-import { readText } from '../../nodes/containers/lab.ts';
+import { foldersAnnotation } from '../../src/kubernetes/api/index.ts';
+import { type MonitoringLab, startMonitoringLab } from '../monitoring/lab.ts';
+import { readText } from '../nodes/containers/lab.ts';
 import { environment, grafanaObjects, labelled, password } from './grafana-manifests.ts';
 import { account, deployment, manifest, service } from './manifests.ts';
 

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { createSite, html } from '../../../src/add-ons/shared/web-page/index.ts';
-import type { HttpRequest } from '../../../src/linux/lib/index.ts';
-import type { World } from '../../../src/platform/index.ts';
+import { createSite, html } from '../../src/add-ons/shared/web-page/index.ts';
+import type { HttpRequest } from '../../src/linux/lib/index.ts';
+import type { World } from '../../src/platform/index.ts';
 
 function startSite(password = 'secret') {
   const time = { nowMs: 0 };

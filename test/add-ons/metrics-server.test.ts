@@ -1,8 +1,8 @@
 // @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { nodeMetrics, podMetrics } from '../../../src/kubernetes/api/index.ts';
-import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
+import { nodeMetrics, podMetrics } from '../../src/kubernetes/api/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { type MonitoringLab, startMonitoringLab } from '../monitoring/lab.ts';
 import { account, deployment, manifest, service } from './manifests.ts';
 
 const image = `registry.k8s.io/metrics-server/metrics-server:v0.99.1@sha256:${'ab'.repeat(32)}`;

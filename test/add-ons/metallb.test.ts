@@ -1,9 +1,9 @@
 // @module-tag core
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Ipv4Range, rangesContain } from '../../../src/formats/index.ts';
-import { allocate } from '../../../src/add-ons/metallb/allocator.ts';
-import { readPools } from '../../../src/add-ons/metallb/validation.ts';
-import { foldersAnnotation, services } from '../../../src/kubernetes/api/index.ts';
+import { type Ipv4Range, rangesContain } from '../../src/formats/index.ts';
+import { allocate } from '../../src/add-ons/metallb/allocator.ts';
+import { readPools } from '../../src/add-ons/metallb/validation.ts';
+import { foldersAnnotation, services } from '../../src/kubernetes/api/index.ts';
 import { deployment, service } from './manifests.ts';
 import { type NetworkLab, startNetworkLab, webhook } from './network-lab.ts';
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { newTestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
-import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
+import { newTestCertificate } from '../control-plane/apiserver/http/outbound/tls-server.ts';
+import { type MonitoringLab, startMonitoringLab } from '../monitoring/lab.ts';
 import { account, deployment, manifest, service } from './manifests.ts';
 
 const group = 'monitoring.coreos.com';

@@ -6,12 +6,12 @@ import { createServer } from 'node:http';
 import { type AddressInfo, connect } from 'node:net';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Clock } from '../../../src/platform/index.ts';
-import { createRepoServer, openDownload } from '../../../src/platform/real/index.ts';
-import { answer, readServerStamp } from '../../../src/add-ons/argo-cd/repo-server/answer.ts';
-import { isPublicAddress } from '../../../src/tools/remote/public-address.ts';
-import { packed } from '../helm/commands/chart-server.ts';
-import { buildParts } from '../../support/program.ts';
+import type { Clock } from '../../../../src/platform/index.ts';
+import { createRepoServer, openDownload } from '../../../../src/platform/real/index.ts';
+import { answer, readServerStamp } from '../../../../src/add-ons/argo-cd/repo-server/answer.ts';
+import { isPublicAddress } from '../../../../src/tools/remote/public-address.ts';
+import { packed } from '../../../tools/helm/commands/chart-server.ts';
+import { buildParts } from '../../../support/program.ts';
 import { startGitServer } from './git-server.ts';
 
 const named = (name: string) => ({ 'k8s/map.yaml': `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}` });
@@ -182,7 +182,7 @@ it('does not download again and again for a hash that the repository lacks', asy
 });
 
 it('ends a busy process whose buffers outgrow the limit', () => {
-  const file = new URL('../../../src/platform/real/limit-memory.ts', import.meta.url);
+  const file = new URL('../../../../src/platform/real/limit-memory.ts', import.meta.url);
   const program = `(await import('${file}')).limitMemory(2e8); globalThis.kept = Buffer.alloc(2e8, 1); for (;;);`;
   const { error, stderr, status } = spawnSync(process.execPath, ['-e', program], { timeout: 20_000, encoding: 'utf8' });
   expect({ error, stderr }).toEqual({ error: undefined, stderr: '' });

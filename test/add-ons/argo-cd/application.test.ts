@@ -6,8 +6,8 @@ import { answer } from '../../../src/add-ons/argo-cd/repo-server/answer.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { type Exchange, formatTranscript, parseTranscript } from '../../tools/kubectl/transcript.ts';
-import { createRepository } from '../../tools/repo-server/repository.ts';
-import { openScriptShell } from './script-shell.ts';
+import { createRepository } from './repo-server/repository.ts';
+import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 
 const folder = new URL('./application/', import.meta.url);
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { mutatingWebhookConfigurations, secrets } from '../../../src/kubernetes/api/index.ts';
-import { createClient } from '../../../src/kubernetes/client/index.ts';
-import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
+import { mutatingWebhookConfigurations, secrets } from '../../src/kubernetes/api/index.ts';
+import { createClient } from '../../src/kubernetes/client/index.ts';
+import { type MonitoringLab, startMonitoringLab } from '../monitoring/lab.ts';
 import { account, manifest } from './manifests.ts';
 
 const image = 'k8s.gcr.io/ingress-nginx/kube-webhook-certgen:v20221220-controller-v1.5.1-58-g787ea74b6';

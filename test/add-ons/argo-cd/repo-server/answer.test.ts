@@ -3,11 +3,11 @@ import { existsSync, rmSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { ApplicationSource } from '../../../src/kubernetes/api/index.ts';
-import { createDeferred } from '../../../src/base/index.ts';
-import { answer } from '../../../src/add-ons/argo-cd/repo-server/answer.ts';
-import { folderOfUrl } from '../../../src/add-ons/argo-cd/repo-server/repo-url.ts';
-import { createRepoServer, stampOf, type Stamps } from '../../../src/platform/real/index.ts';
+import type { ApplicationSource } from '../../../../src/kubernetes/api/index.ts';
+import { createDeferred } from '../../../../src/base/index.ts';
+import { answer } from '../../../../src/add-ons/argo-cd/repo-server/answer.ts';
+import { folderOfUrl } from '../../../../src/add-ons/argo-cd/repo-server/repo-url.ts';
+import { createRepoServer, stampOf, type Stamps } from '../../../../src/platform/real/index.ts';
 import { createRepository } from './repository.ts';
 
 afterEach(() => vi.unstubAllEnvs());

@@ -4,7 +4,7 @@ import type { RenderRequest } from '../../../src/kubernetes/api/index.ts';
 import type { RepoServer } from '../../../src/platform/index.ts';
 import { type MonitoringLab, startMonitoringLab } from '../../monitoring/lab.ts';
 import { argoCdManifest, image } from './argo-cd-manifest.ts';
-import { manifest } from './manifests.ts';
+import { manifest } from '../manifests.ts';
 
 const asked: string[] = [];
 const repoServer: RepoServer = {

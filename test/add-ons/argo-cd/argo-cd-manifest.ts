@@ -1,4 +1,4 @@
-import { account, deployment, manifest, service } from './manifests.ts';
+import { account, deployment, manifest, service } from '../manifests.ts';
 
 export const image = 'quay.io/argoproj/argocd:v3.99.0';
 

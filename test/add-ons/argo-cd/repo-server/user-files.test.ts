@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import type { ApplicationSource } from '../../../src/kubernetes/api/index.ts';
-import { messageOf } from '../../../src/base/index.ts';
-import { toYaml } from '../../../src/formats/index.ts';
-import { CommitFiles } from '../../../src/tools/shared/index.ts';
-import { render } from '../../../src/add-ons/argo-cd/repo-server/render.ts';
-import type { SavedFiles } from '../docker/machine-with.ts';
-import { asCp949, savedForms } from '../../saved-forms.ts';
-import { javaScriptError, mutantsOf } from '../../wrong-values.ts';
+import type { ApplicationSource } from '../../../../src/kubernetes/api/index.ts';
+import { messageOf } from '../../../../src/base/index.ts';
+import { toYaml } from '../../../../src/formats/index.ts';
+import { CommitFiles } from '../../../../src/tools/shared/index.ts';
+import { render } from '../../../../src/add-ons/argo-cd/repo-server/render.ts';
+import type { SavedFiles } from '../../../tools/docker/machine-with.ts';
+import { asCp949, savedForms } from '../../../saved-forms.ts';
+import { javaScriptError, mutantsOf } from '../../../wrong-values.ts';
 
 /** The objects of a commit with these files, or the problem. */
 function renderFiles(saved: SavedFiles, source: Partial<ApplicationSource> = {}) {

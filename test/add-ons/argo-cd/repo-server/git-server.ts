@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import type { RequestListener } from 'node:http';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { newTestCertificate, startTestServer } from '../../control-plane/apiserver/http/outbound/tls-server.ts';
+import { newTestCertificate, startTestServer } from '../../../control-plane/apiserver/http/outbound/tls-server.ts';
 import { createRepository } from './repository.ts';
 
 /** Serves a new repository as /shop.git on loopback, with the real git. `other` gets all other requests. */
