@@ -2,7 +2,7 @@
 const byFolder: Readonly<Record<string, string>> = {
   'src/add-ons': 'find-leftovers images programs',
   'src/add-ons/argo-cd/controller': 'desired-objects health live-objects reconcile',
-  'src/base': 'regexp/',
+  'src/base': 'regexp/ tar/',
   'src/control-plane/apiserver':
     'audit/ authentication/oidc/ authentication/static-token authorization/explain encryption/configuration openapi/documents openapi/schemas',
   'src/control-plane/apiserver/admission':
@@ -13,7 +13,7 @@ const byFolder: Readonly<Record<string, string>> = {
     'attachdetach/ cronjob/ expand/ job/controller persistentvolume/ podautoscaler/ service/address-pools shared/installations statefulset/ validatingadmissionpolicystatus/type-checks',
   'src/control-plane/controllers/ingress':
     'default-certificate gateway-routes ingress-events ingress-nginx/ ingress-owners ingress-routes ingress-site nginx-objects',
-  'src/formats': 'tar template/ yaml/parser yaml/read yaml/scan yaml/write',
+  'src/formats': 'template/ yaml/parser yaml/read yaml/scan yaml/write',
   'src/images': 'agnhost/ apps/demo-servers apps/grpc-health-server nginx/ nodejs/ original-commands',
   'src/kubernetes': 'cel/',
   'src/kubernetes/api':

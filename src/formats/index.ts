@@ -14,8 +14,6 @@ export * from './lab-addresses.ts';
 export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';
-export * from './tar.ts';
-export * from './tar-header.ts';
 export * from './text-file.ts';
 export { byYamlOrder } from './yaml/key-order.ts';
 export { yamlDepthMax } from './yaml/depth-limit.ts';

@@ -2,9 +2,8 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { buffer } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
-import { pack } from 'tar-stream';
+import { tarEnd, writeEntry } from '../../../src/base/index.ts';
 
 export interface TestPackage {
   readonly manifest: { readonly name: string; readonly version: string; readonly [field: string]: unknown };
@@ -15,7 +14,7 @@ export interface TestPackage {
 
 /** An npm registry on the loopback. The package `node` stands for that of every kind of machine. */
 export async function startRegistry(packages: readonly TestPackage[]) {
-  const archives = await Promise.all(packages.map(archiveOf));
+  const archives = packages.map(archiveOf);
   const requests: string[] = [];
   const server = createServer(({ url: path = '' }, response) => {
     requests.push(path);
@@ -39,10 +38,9 @@ export async function startRegistry(packages: readonly TestPackage[]) {
 
 const pathOf = ({ manifest: { name, version } }: TestPackage) => `/${name}/-/${name}-${version}.tgz`;
 
-async function archiveOf({ manifest, files }: TestPackage): Promise<Buffer> {
-  const archive = pack();
-  for (const [name, text] of Object.entries({ 'package.json': JSON.stringify(manifest), ...files }))
-    archive.entry({ name: `package/${name}` }, text);
-  archive.finalize();
-  return gzipSync(await buffer(archive as unknown as NodeJS.ReadableStream));
+function archiveOf({ manifest, files }: TestPackage): Buffer {
+  const entries = Object.entries({ 'package.json': JSON.stringify(manifest), ...files }).map(([name, text]) =>
+    writeEntry({ name: `package/${name}`, type: 'file', mode: 0o644, modifiedMs: 0, data: Buffer.from(text) }),
+  );
+  return gzipSync(Buffer.concat([...entries, tarEnd]));
 }

@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import path from 'node:path';
-import { buffer, text } from 'node:stream/consumers';
-import { pack } from 'tar-stream';
+import { text } from 'node:stream/consumers';
+import { tarEnd, writeEntry } from '../../../src/base/index.ts';
 import { dockerEngines } from '../../../src/kubernetes/api/index.ts';
 import { issueClientCertificate, loadOrCreateCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
@@ -75,12 +75,13 @@ export async function startEngineLab() {
 }
 
 /** An archive of these files. */
-export function tarOf(files: Readonly<Record<string, string | Buffer | { linkname: string }>>): Promise<Buffer> {
-  const archive = pack();
-  for (const [name, content] of Object.entries(files))
-    if (typeof content === 'string' || Buffer.isBuffer(content))
-      archive.entry({ name, type: name.endsWith('/') ? 'directory' : 'file' }, content);
-    else archive.entry({ name, type: 'symlink', ...content });
-  archive.finalize();
-  return buffer(archive as AsyncIterable<Uint8Array>);
+export async function tarOf(files: Readonly<Record<string, string | Buffer | { linkname: string }>>): Promise<Buffer> {
+  const entries = Object.entries(files).map(([name, content]) => {
+    const entry = { name, mode: 0o644, modifiedMs: Date.now(), data: new Uint8Array() };
+    if (name.endsWith('/')) return writeEntry({ ...entry, name: name.slice(0, -1), type: 'folder', mode: 0o755 });
+    return typeof content === 'string' || Buffer.isBuffer(content)
+      ? writeEntry({ ...entry, type: 'file', data: Buffer.from(content) })
+      : writeEntry({ ...entry, type: 'link', target: content.linkname });
+  });
+  return Buffer.concat([...entries, tarEnd]);
 }

@@ -1,7 +1,6 @@
 // What the random lines of test/lab/terminal/differential don't reach, and the worst losses, for machines that skip those.
 import { expect, it } from 'vitest';
-import { concatBytes, encodeBase64 } from '../../../src/base/index.ts';
-import { writeTarHeader } from '../../../src/formats/index.ts';
+import { concatBytes, encodeBase64, writeTarHeader } from '../../../src/base/index.ts';
 import { createSimulatedLab } from '../../nodes/containers/lab.ts';
 
 async function outputOf(script: string): Promise<string> {

@@ -1,7 +1,5 @@
 import { createHash } from 'node:crypto';
-import { buffer } from 'node:stream/consumers';
-import { pack } from 'tar-stream';
-import { decodeText } from '../../../base/index.ts';
+import { concatBytes, decodeText, tarEnd, tarFlags, writeTarHeader } from '../../../base/index.ts';
 import type { Pause } from '../engine-options.ts';
 import { digestOf } from './blobs.ts';
 import { slicesOf } from './file-tree.ts';
@@ -22,10 +20,9 @@ export async function* sealed(archive: AsyncIterable<Uint8Array>): AsyncGenerato
     hash.update(chunk);
     yield chunk;
   }
-  const seal = pack();
-  seal.entry({ name: `${sealPrefix}sha256:${hash.digest('hex')}`, type: 'fifo', mtime: new Date(0) });
-  seal.finalize();
-  yield await buffer(seal as AsyncIterable<Uint8Array>);
+  const name = `${sealPrefix}sha256:${hash.digest('hex')}`;
+  const seal = { name, flag: tarFlags.namedPipe, sizeBytes: 0, mode: 0o644, modifiedMs: 0, target: '' };
+  yield concatBytes([writeTarHeader(seal, 'layer'), tarEnd]);
 }
 
 /** True if an archive has changed since it was sealed. One of an older version has no seal, and passes. */

@@ -1,9 +1,17 @@
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
-import { extract, pack } from 'tar-stream';
-import { concatBytes, messageOf, serverText } from '../../../base/index.ts';
-import { tarPadding } from '../../../formats/index.ts';
+import {
+  concatBytes,
+  messageOf,
+  serverText,
+  streamTar,
+  tarBlockBytes,
+  tarEnd,
+  tarFlags,
+  tarPadding,
+  writeTarHeader,
+} from '../../../base/index.ts';
 import {
   baseName,
   createFileNode,
@@ -24,39 +32,15 @@ import { type Chunks, putNode, removeAll, slicesOf, type TreeEntry, treeBytesMax
 /** In a layer, a file with this beginning stands for a deleted one. OCI: image-spec, layer. */
 const whiteout = '.wh.';
 const opaque = '.wh..wh..opq';
-const blockBytes = 512;
 const chunkBytes = 128 * 1024;
-const types = { file: 'file', folder: 'directory', link: 'symlink' } as const;
+const defaultModes = { file: 0o644, folder: 0o755 };
 
 /** Makes a tar archive. */
 export async function* writeTar(entries: Iterable<TreeEntry>, pause: Pause): AsyncGenerator<Uint8Array> {
-  const archive = pack();
-  const write = async () => {
-    for (const { path, node } of entries) {
-      const item = node ?? createFileNode(undefined);
-      if (item.kind === 'device') continue;
-      const at = path.lastIndexOf('/') + 1;
-      const header = {
-        name: node === undefined ? path.slice(0, at) + whiteout + path.slice(at) : path,
-        type: types[item.kind],
-        mtime: new Date(item.modifiedAtMs),
-        uid: item.uid ?? 0,
-        gid: item.gid ?? 0,
-        ...(item.kind === 'link' ? { linkname: item.target, mode: 0o777 } : { mode: item.mode }),
-      };
-      const bytes = item.kind === 'file' ? fileBytes(item) : new Uint8Array();
-      await new Promise<void>((resolve, reject) =>
-        archive.entry(header, bytes, (error) => (error ? reject(error) : resolve())).on('error', reject),
-      );
-      await pause();
-    }
-    archive.finalize();
-  };
-  write().catch((error: Error) => archive.destroy(error));
   let parts: Uint8Array[] = [];
   let length = 0;
-  for await (const chunk of archive)
-    for (const slice of slicesOf(chunk as Uint8Array)) {
+  for await (const chunk of blocksOf(entries, pause))
+    for (const slice of slicesOf(chunk)) {
       parts.push(slice);
       length += slice.length;
       if (length < chunkBytes) continue;
@@ -65,6 +49,27 @@ export async function* writeTar(entries: Iterable<TreeEntry>, pause: Pause): Asy
       await pause();
     }
   yield concatBytes(parts);
+}
+
+async function* blocksOf(entries: Iterable<TreeEntry>, pause: Pause): AsyncGenerator<Uint8Array> {
+  for (const { path, node } of entries) {
+    const item = node ?? createFileNode(undefined);
+    if (item.kind === 'device') continue;
+    const at = path.lastIndexOf('/') + 1;
+    const bytes = item.kind === 'file' ? fileBytes(item) : new Uint8Array();
+    const header = {
+      name: node === undefined ? path.slice(0, at) + whiteout + path.slice(at) : path,
+      flag: tarFlags[item.kind],
+      sizeBytes: bytes.length,
+      mode: item.kind === 'link' ? 0o777 : (item.mode || defaultModes[item.kind]) & 0o7777,
+      modifiedMs: item.modifiedAtMs,
+      target: item.kind === 'link' ? item.target : '',
+      owner: { uid: item.uid ?? 0, gid: item.gid ?? 0 },
+    };
+    yield* [writeTarHeader(header, 'layer'), bytes, tarPadding(bytes.length)];
+    await pause();
+  }
+  yield tarEnd;
 }
 
 interface Unpacking {
@@ -81,10 +86,9 @@ interface Unpacking {
   readonly copied?: Set<FileSystemNode> | undefined;
 }
 
-/** What has arrived of an archive, after decompression. Zeros are counted only as far as one block needs. */
+/** What has arrived of an archive, after decompression. */
 interface ReadSoFar {
   lengthBytes: number;
-  zerosAtEnd: number;
 }
 
 /** Unpacks a tar archive, also a compressed one, into a folder. Throws DockerError. */
@@ -110,36 +114,30 @@ export async function readTar(
     const after = copied && files.find(path, false)?.node;
     if (after !== undefined && (after.kind !== 'folder' || after !== before)) copied?.add(after);
   };
-  const archive = extract();
-  const read: ReadSoFar = { lengthBytes: 0, zerosAtEnd: 0 };
+  const read: ReadSoFar = { lengthBytes: 0 };
   let entriesEnd = 0;
-  // An error of the pipeline also ends the loop below, which reports it.
-  pipeline(unzipped(chunks, !needsFullBlocks, pause, read), archive as unknown as NodeJS.WritableStream).catch(
-    () => undefined,
-  );
   try {
-    for await (const entry of archive) {
-      const { name, type, size = 0, mode = 0o644, uid = 0, gid = 0, mtime, linkname } = entry.header;
-      entriesEnd = entry.offset + blockBytes + (type === 'directory' ? 0 : size);
+    for await (const entry of streamTar(unzipped(chunks, !needsFullBlocks, pause, read))) {
+      const { name, flag, sizeBytes: size, mode, owner, modifiedMs, target } = entry;
+      entriesEnd = entry.dataOffset + size;
       const inside = (relative: string) => resolvePath(folder, `.${resolvePath('/', relative)}`);
       const path = inside(name);
       const [parent, base] = [folderName(path), baseName(path)];
-      const facts = { mode: mode & 0o7777, uid, gid, modifiedAtMs: mtime?.getTime() || 0 };
+      const facts = { mode: mode & 0o7777, uid: owner?.uid ?? 0, gid: owner?.gid ?? 0, modifiedAtMs: modifiedMs || 0 };
       if (isLayer && base.startsWith(whiteout)) {
         files.makeFolders(parent);
         for (const gone of base === opaque ? files.list(parent) : [base.slice(whiteout.length)])
           await removeAll(files, joinPath(parent, gone), pause);
-      } else if (type === 'file') {
+      } else if (flag === tarFlags.file) {
         if (size > Volume.fileBytesMax) fileTooLarge(name, size);
         const node = { ...createFileNode(undefined), ...facts, lengthBytes: size };
-        await put(path, node, entry as AsyncIterable<Uint8Array>);
-      } else if (type === 'directory') await put(path, { ...createFolderNode(undefined), ...facts });
-      else if (type === 'symlink') await put(path, { kind: 'link', target: linkname ?? '', ...facts });
-      else if (type === 'link') await put(path, files.get(inside(linkname ?? ''), false).node);
-      entry.resume();
+        await put(path, node, entry.content);
+      } else if (flag === tarFlags.folder) await put(path, { ...createFolderNode(undefined), ...facts });
+      else if (flag === tarFlags.link) await put(path, { kind: 'link', target, ...facts });
+      else if (flag === tarFlags.hardLink) await put(path, files.get(inside(target), false).node);
     }
-    if (isCutOff(read, entriesEnd)) throw new Error('unexpected EOF');
-    if (needsExactEnd && read.lengthBytes !== (Math.ceil(entriesEnd / blockBytes) + 2) * blockBytes)
+    if (read.lengthBytes < entriesEnd) throw new Error('unexpected EOF'); // in the block that we have filled
+    if (needsExactEnd && read.lengthBytes !== (Math.ceil(entriesEnd / tarBlockBytes) + 2) * tarBlockBytes)
       throw new Error('its end is zeroed or cut off');
   } catch (error) {
     if (error instanceof FileError && error.code === 'ENOSPC') tooLarge();
@@ -159,12 +157,6 @@ export async function readWholeTar(chunks: Chunks, files: FileSystem, pause: Pau
   };
   await readTar(keep(), trialOf(files), pause, { ...how, needsFullBlocks: true, copied: undefined });
   await readTar(kept, files, pause, how);
-}
-
-/** tar-stream does not notice if an archive ends in a block that we have filled, or after a long name. */
-function isCutOff({ lengthBytes, zerosAtEnd }: ReadSoFar, entriesEnd: number): boolean {
-  const hasMoreBlocks = lengthBytes > Math.ceil(entriesEnd / blockBytes) * blockBytes;
-  return lengthBytes < entriesEnd || (hasMoreBlocks && zerosAtEnd < blockBytes);
 }
 
 const kindText = ({ kind }: FileSystemNode) => (kind === 'folder' ? 'directory' : 'non-directory');
@@ -207,9 +199,6 @@ async function* unzipped(
   const gunzip = isGzip(first.value) ? createGunzip() : undefined;
   if (gunzip !== undefined) pipeline(all, gunzip).catch(() => undefined); // the loop gets the error
   for await (const chunk of gunzip ?? all()) {
-    const tail: Uint8Array = chunk.subarray(-blockBytes);
-    const last = tail.findLastIndex((byte) => byte !== 0);
-    read.zerosAtEnd = last < 0 ? read.zerosAtEnd + tail.length : tail.length - 1 - last;
     read.lengthBytes += chunk.length;
     if (read.lengthBytes > 1.25 * treeBytesMax) tooLarge(); // with room for the headers
     yield chunk;

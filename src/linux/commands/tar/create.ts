@@ -1,4 +1,4 @@
-import { tarEnd, type TarHeader, tarPadding, writeTarHeader } from '../../../formats/index.ts';
+import { tarEnd, type TarHeader, tarPadding, writeTarHeader } from '../../../base/index.ts';
 import { mayRead } from '../../kernel/files/file-rights.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
 import { joinPath, withoutEndSlashes } from '../../kernel/files/path.ts';

@@ -1,5 +1,4 @@
-import { serverText } from '../../../base/index.ts';
-import type { TarMember } from '../../../formats/index.ts';
+import { serverText, type TarMember } from '../../../base/index.ts';
 import type { FileSystem } from '../../kernel/files/file-system.ts';
 import { FileError, unlessFileError } from '../../kernel/files/inodes.ts';
 import { baseName, folderName, joinPath, withoutEndSlashes } from '../../kernel/files/path.ts';

@@ -1,4 +1,4 @@
-import { createTarParser, TarError, type TarMember } from '../../../formats/index.ts';
+import { createTarParser, TarError, type TarMember } from '../../../base/index.ts';
 import { withoutEndSlashes } from '../../kernel/files/path.ts';
 import { giveWay } from '../../lib/cpu-and-memory.ts';
 import { chunksOf } from '../../lib/input.ts';

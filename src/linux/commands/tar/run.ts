@@ -1,4 +1,4 @@
-import type { TarHeader } from '../../../formats/index.ts';
+import type { TarHeader } from '../../../base/index.ts';
 import { createFileNode, FileError } from '../../kernel/files/inodes.ts';
 import { joinPath, withoutEndSlashes } from '../../kernel/files/path.ts';
 import type { Process } from '../../kernel/process/process.ts';

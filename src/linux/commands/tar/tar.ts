@@ -1,4 +1,4 @@
-import { TarError } from '../../../formats/index.ts';
+import { TarError } from '../../../base/index.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
 import { hasBusybox } from '../../lib/error-messages.ts';
 import { defineCommand, flag, UsageError } from '../../lib/command/index.ts';

@@ -9,7 +9,7 @@ import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createGunzip } from 'node:zlib';
-import { extract } from 'tar-stream';
+import { streamTar } from '../../../base/index.ts';
 import type { DownloadProgress, NodeBinary } from '../../packages.ts';
 import { openDownload } from '../outbound/download.ts';
 import { lowerCaseFirst } from '../outbound/find-proxy.ts';
@@ -127,16 +127,11 @@ async function* checked(response: IncomingMessage, integrity: string | undefined
 
 /** Takes only the program out of the package. */
 async function unpack(archive: string, program: string): Promise<void> {
-  const entries = extract();
-  const take = async () => {
-    for await (const entry of entries) {
-      const { name, size = 0 } = entry.header;
-      if (name !== `package/bin/${path.basename(program)}` || size > nodeBytesMax) entry.resume();
-      else await writeFile(program, entry as AsyncIterable<Uint8Array>, { mode: 0o700 });
-    }
-  };
-  const unzip = createGunzip({ chunkSize: 256 * 1024 });
-  await Promise.all([take(), pipeline(createReadStream(archive), unzip, entries as unknown as NodeJS.WritableStream)]);
+  await pipeline(createReadStream(archive), createGunzip({ chunkSize: 256 * 1024 }), async (chunks) => {
+    for await (const { name, sizeBytes, content } of streamTar(chunks))
+      if (name === `package/bin/${path.basename(program)}` && sizeBytes <= nodeBytesMax)
+        await writeFile(program, content, { mode: 0o700 });
+  });
 }
 
 async function flagsOf(program: string): Promise<readonly string[]> {

@@ -1,5 +1,4 @@
-import { decodeBase64, decodeText } from '../../../base/index.ts';
-import { createTarReader } from '../../../formats/index.ts';
+import { createTarReader, decodeBase64, decodeText } from '../../../base/index.ts';
 import { flag, type HttpAnswer } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';

@@ -1,6 +1,6 @@
-import { decodeText, encodeText, messageOf } from '../../../base/index.ts';
+import { decodeText, encodeText, messageOf, type TarEntry } from '../../../base/index.ts';
 import type { Machine } from '../../shared/index.ts';
-import { decodeTextFile, readDockerignore, type TarEntry } from '../../../formats/index.ts';
+import { decodeTextFile, readDockerignore } from '../../../formats/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { packEntries, readTree } from './pack-files.ts';
 

@@ -1,6 +1,6 @@
-import { concatBytes, message, MessageError } from '../../../base/index.ts';
+import { concatBytes, message, MessageError, tarEnd, type TarEntry, writeEntry } from '../../../base/index.ts';
 import type { Machine } from '../../shared/index.ts';
-import { type PathFilter, tarEnd, type TarEntry, writeEntry } from '../../../formats/index.ts';
+import type { PathFilter } from '../../../formats/index.ts';
 
 /** An archive is made in memory. This stops `docker build` in a home folder early. */
 const archiveBytesMax = 256 * 1024 * 1024;

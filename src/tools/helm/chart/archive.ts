@@ -1,5 +1,4 @@
-import { cleanPath } from '../../../base/index.ts';
-import { readTarEntries } from '../../../formats/index.ts';
+import { cleanPath, readTarEntries } from '../../../base/index.ts';
 import type { ChartFiles } from './chart.ts';
 import { ChartError, explained } from './chart-error.ts';
 import type { ChartHost } from './host.ts';

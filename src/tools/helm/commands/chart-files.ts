@@ -1,7 +1,7 @@
 /** Charts on the disk: as folders, and as archives. */
-import { concatBytes, encodeText, message } from '../../../base/index.ts';
+import { concatBytes, encodeText, message, tarEnd, writeEntry } from '../../../base/index.ts';
 import type { Files } from '../../shared/index.ts';
-import { tarEnd, toYaml, writeEntry } from '../../../formats/index.ts';
+import { toYaml } from '../../../formats/index.ts';
 import { chartLimits } from '../chart/archive.ts';
 import type { Chart, ChartFiles } from '../chart/chart.ts';
 import { parseIgnore } from '../chart/ignore.ts';

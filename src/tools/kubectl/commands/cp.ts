@@ -1,11 +1,10 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import { cleanPath } from '../../../base/index.ts';
+import { cleanPath, createTarReader, tarEnd, writeEntry } from '../../../base/index.ts';
 import { type Call, command } from '../command-line/command.ts';
 import { boolean, type Files, integer, type Output, readBy, text } from '../../shared/index.ts';
 import { CommandError } from '../errors.ts';
 import { findContainer, podPath } from '../resources/pods.ts';
 import { joinProcess, type ProcessStreams } from '../server/process-streams.ts';
-import { createTarReader, tarEnd, writeEntry } from '../../../formats/index.ts';
 import { refuseCompleted } from './exec.ts';
 
 const cpFlags = {

@@ -1,6 +1,5 @@
-import { encodeText } from '../../../base/index.ts';
+import { encodeText, type TarEntry } from '../../../base/index.ts';
 import type { Files } from '../../shared/index.ts';
-import type { TarEntry } from '../../../formats/index.ts';
 import { fileEntry, folderEntry, type JobContainer } from './job-container.ts';
 import { pathInside, resolveIn } from './paths.ts';
 

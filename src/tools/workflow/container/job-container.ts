@@ -1,6 +1,5 @@
-import { decodeText, encodeText } from '../../../base/index.ts';
+import { createTarReader, decodeText, encodeText, type TarEntry } from '../../../base/index.ts';
 import { type EngineClient, ifFound, outputFrames, packEntries } from '../../docker/index.ts';
-import { createTarReader, type TarEntry } from '../../../formats/index.ts';
 import { type Call, type Print, serveCalls } from './agent-calls.ts';
 import { resolveIn } from './paths.ts';
 

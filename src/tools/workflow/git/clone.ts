@@ -1,8 +1,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { messageOf, workflowText } from '../../../base/index.ts';
-import type { TarEntry } from '../../../formats/index.ts';
+import { messageOf, type TarEntry, workflowText } from '../../../base/index.ts';
 import { type Git, gitText } from '../../../platform/real/index.ts';
 import { folderEntry, type JobContainer } from '../container/job-container.ts';
 import { pathInside } from '../container/paths.ts';

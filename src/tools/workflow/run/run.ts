@@ -1,6 +1,6 @@
 /** What the parts of a run share. */
+import type { TarEntry } from '../../../base/index.ts';
 import type { EngineClient } from '../../docker/index.ts';
-import type { TarEntry } from '../../../formats/index.ts';
 import type { JobContainer } from '../container/job-container.ts';
 import type { PublishedPorts } from '../container/published-ports.ts';
 import type { Lab } from '../container/step-docker.ts';

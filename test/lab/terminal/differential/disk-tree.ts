@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { createTarParser } from '../../../../src/formats/index.ts';
+import { createTarParser } from '../../../../src/base/index.ts';
 import type { Entry } from './random-tree.ts';
 
 /** Each path of a tree, with its type, mode, time and content. */

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { tarEnd, tarPadding, writeTarHeader } from '../../../../src/formats/index.ts';
+import { tarEnd, tarPadding, writeTarHeader } from '../../../../src/base/index.ts';
 import type { Dice } from './dice.ts';
 
 /** A part of a tree. Folders come before what they hold. */

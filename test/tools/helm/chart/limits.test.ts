@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { concatBytes, encodeText } from '../../../../src/base/index.ts';
+import { concatBytes, encodeText, tarEnd, writeEntry } from '../../../../src/base/index.ts';
 import {
   loadChart,
   nodeChartHost as host,
@@ -9,7 +9,6 @@ import {
   renderFiles,
   userValues,
 } from '../../../../src/tools/helm/index.ts';
-import { tarEnd, writeEntry } from '../../../../src/formats/index.ts';
 import { chartOf, errorOf, outputOf, release } from './small-chart.ts';
 
 const tooMuch = 'the chart needs too much time or memory';

@@ -1,12 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { cleanPath } from '../../../../src/base/index.ts';
+import { cleanPath, createTarReader, tarEnd, type TarEntry, writeEntry } from '../../../../src/base/index.ts';
 import { archiveOf } from '../../../../src/tools/kubectl/commands/cp.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
-import { createTarReader, type TarEntry, writeEntry } from '../../../../src/formats/tar.ts';
 import path from 'node:path';
-import { tarEnd } from '../../../../src/formats/tar-header.ts';
 import { isWindows, skipWithoutLinks } from '../../../support/portable.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 

@@ -1,7 +1,6 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { concatBytes, encodeBase64, encodeText } from '../../src/base/index.ts';
-import { createTarReader, tarEnd, writeEntry } from '../../src/formats/index.ts';
+import { concatBytes, createTarReader, encodeBase64, encodeText, tarEnd, writeEntry } from '../../src/base/index.ts';
 import { copyOf, emptyTree } from '../../src/lab/docker-engine/files/file-tree.ts';
 import { readTar } from '../../src/lab/docker-engine/files/tar-archive.ts';
 import { readArchive } from '../../src/tools/helm/chart/archive.ts';
@@ -40,9 +39,7 @@ const readers: Record<string, (bytes: Uint8Array) => Promise<unknown>> = {
 
 for (const [name, read] of Object.entries(readers)) {
   it.each(Object.entries(cuts))(`${name}: an archive that ends %s is refused`, async (_, lengthBytes) => {
-    await expect(read(archive.subarray(0, lengthBytes))).rejects.toThrow(
-      /unexpected (EOF|end of data)|invalid tar header/i,
-    );
+    await expect(read(archive.subarray(0, lengthBytes))).rejects.toThrow(/unexpected EOF|invalid tar header/i);
   });
 
   it(`${name}: a whole archive is taken, also without the zeros at its end, as by Go and GNU tar`, async () => {
