@@ -4,6 +4,7 @@ export * from './dns-name.ts';
 export * from './docker-api-values.ts';
 export * from './dockerignore.ts';
 export * from './duration.ts';
+export * from './go-flags.ts';
 export * from './go-json.ts';
 export * from './go-struct.ts';
 export * from './go-url.ts';

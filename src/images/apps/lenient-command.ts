@@ -1,6 +1,7 @@
+import { scanFlags } from '../../formats/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { type Command, type Flags, optionsBySpelling } from '../../linux/lib/index.ts';
-import { flagPattern, markAsRead } from './web-app.ts';
+import { isFlagName, markAsRead } from './web-app.ts';
 
 /**
  * For a server that starts whatever its flags are. They are read as in Go, with one dash or two. Those that it does not
@@ -22,18 +23,16 @@ function withDeclaredFlags(command: Command, args: readonly string[], process: P
   const switches = new Set<string>();
   const values: string[] = [];
   const operands: string[] = [];
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at] as string;
-    const [, name, attached] = flagPattern.exec(arg) ?? [];
-    if (name === undefined) {
-      operands.push(arg);
+  for (const { word, name, attached, next, takeValue } of scanFlags(args)) {
+    if (!isFlagName(name)) {
+      operands.push(word);
       continue;
     }
     const option = options.get(`-${name}`) ?? options.get(`--${name}`);
     if (option === undefined) continue;
     markAsRead(process, name);
-    if (option.placeholder !== undefined) values.push(`-${name}=${attached ?? args[++at] ?? ''}`);
-    else if ((attached ?? args[at + 1]) === 'false') switches.delete(`-${name}`);
+    if (option.placeholder !== undefined) values.push(`-${name}=${takeValue() ?? ''}`);
+    else if ((attached ?? next) === 'false') switches.delete(`-${name}`);
     else switches.add(`-${name}`);
   }
   return [...switches, ...values, '--', ...operands];

@@ -1,4 +1,5 @@
 import { decodeText } from '../../base/index.ts';
+import { findLastFlag, scanFlags } from '../../formats/index.ts';
 import { NetworkError } from '../../linux/kernel/net/index.ts';
 import {
   errorText,
@@ -64,16 +65,15 @@ export function text(body: string, status = 200): HttpResponse {
 
 const flagsRead = new WeakMap<Process, Set<string>>();
 
-/** The name of a flag, and its value if that is attached. */
-export const flagPattern = /^--?([a-z][^=\s]*)(?:=(.*))?$/is;
+/** False for the rest of a word that only begins like a flag, such as a negative number. */
+export const isFlagName = (name: string): boolean => /^[a-z]\S*$/i.test(name);
 
 /** The value of a flag, written as -text=x or --text x. The last one counts. */
 export function flag(process: Process, name: string): string | undefined {
-  const { args } = process;
-  const index = args.findLastIndex((arg) => flagPattern.exec(arg)?.[1] === name);
-  if (index < 0) return undefined;
+  const found = findLastFlag(process.args, name);
+  if (found === undefined) return undefined;
   markAsRead(process, name);
-  return flagPattern.exec(args[index] ?? '')?.[2] ?? args[index + 1] ?? '';
+  return found.attached ?? found.next ?? '';
 }
 
 /** Keeps `warnOfUnreadFlags` from naming a flag. */
@@ -83,11 +83,10 @@ export function markAsRead(process: Process, name: string): void {
 
 /** Names each flag in the log, once, that the app has not asked for. */
 export function warnOfUnreadFlags(process: Process): void {
-  for (const arg of process.args) {
-    const name = flagPattern.exec(arg)?.[1];
-    if (name === undefined || flagsRead.get(process)?.has(name)) continue;
+  for (const { dashes, name } of scanFlags(process.args)) {
+    if (!isFlagName(name) || flagsRead.get(process)?.has(name)) continue;
     markAsRead(process, name);
-    warnOfFlag(process, arg.split('=', 1).join(''));
+    warnOfFlag(process, dashes + name);
   }
 }
 

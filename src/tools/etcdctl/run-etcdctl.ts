@@ -58,7 +58,8 @@ function dialectFor(root: Tool<Command>, machine: Machine): Dialect<Command> {
     printHelp: (invocation) => print(helpLines(root, invocation)),
     warn: ({ warnings }) => warn(warnings(machine.errors.t)),
     flagError({ path }, message) {
-      const missing = root === etcdctl && lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
+      const missing =
+        root === etcdctl && lackingFlags.find((flag) => message.replaceAll('_', '-') === `unknown flag: --${flag}`);
       return missing ? lacking(`--${missing}`) : new EtcdctlExit('error', message, `Run '${path} --help' for usage.`);
     },
     runGroup(invocation) {

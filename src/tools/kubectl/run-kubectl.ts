@@ -47,7 +47,7 @@ const dialectFor = (machine: Machine): Dialect<Command> => ({
   flagError({ command, path, args }, message) {
     if (command.flagError !== undefined) return command.flagError(path, message);
     const [, unknown = ''] = /^unknown flag: --(.+)/.exec(message) ?? [];
-    const today = command.todaysCommand?.(unknown, args, machine.errors.t);
+    const today = command.todaysCommand?.(unknown.replaceAll('_', '-'), args, machine.errors.t);
     return new CommandError(`${message}\nSee '${path} --help' for usage.${today === undefined ? '' : `\n${today}`}`);
   },
   async runGroup(group) {

@@ -1,5 +1,5 @@
-import { inEnglish, messageOf, type Translate } from '../../base/index.ts';
-import { durationProblem, parseDuration } from '../../formats/index.ts';
+import { inEnglish, messageOf, parseBool, type Translate } from '../../base/index.ts';
+import { durationProblem, FlagError, parseDuration, readPflags } from '../../formats/index.ts';
 import { type Flag, type Flags, readersOf } from './flag.ts';
 
 /** The arguments of a command after parsing. */
@@ -19,26 +19,18 @@ export interface ParsedArguments {
   readonly warnedFlags: readonly string[];
 }
 
-/** The arguments do not fit the flags. The message is upstream's, without its last line about `--help`. */
-export class FlagError extends Error {}
+export { FlagError };
 
-/**
- * Reads arguments as pflag does: flags may stand anywhere, `-it` joins letters, `--` ends them. With flagsFirst, the
- * first positional argument ends them too. Throws FlagError.
- */
+/** Reads arguments as pflag does. With flagsFirst, the first positional one ends the flags. Throws FlagError. */
 export function parseFlags(flags: Flags, args: readonly string[], flagsFirst = false): ParsedArguments {
   const values: Record<string, unknown> = {};
   for (const [name, flag] of Object.entries(flags)) values[name] = flag.default;
   for (const [name, read] of Object.entries(readersOf(flags))) values[name] = read.bind(undefined, values as never);
-  const byLetter = new Map(
-    Object.entries(flags).flatMap(([name, flag]) => (flag.short ? [[flag.short, name]] : [])) as [string, string][],
-  );
   const given = new Set<string>();
   const written: string[] = [];
-  const positional: string[] = [];
-  let beforeDashes: number | undefined;
 
-  const set = (name: string, flag: Flag, value: string) => {
+  const set = (name: string, value: string) => {
+    const flag = flags[name] as Flag;
     try {
       values[name] = valueOf(flag, value, given.has(name) ? values[name] : undefined);
     } catch (error) {
@@ -49,49 +41,11 @@ export function parseFlags(flags: Flags, args: readonly string[], flagsFirst = f
     written.push(`--${name}=${value}`);
   };
 
-  for (let index = 0; index < args.length; index++) {
-    const arg = args[index] as string;
-    if (arg === '--') {
-      beforeDashes = positional.length;
-      positional.push(...args.slice(index + 1));
-      break;
-    }
-    if (arg === '-' || !arg.startsWith('-')) {
-      positional.push(...(flagsFirst ? args.slice(index) : [arg]));
-      if (flagsFirst) break;
-    } else if (arg.startsWith('--')) {
-      const equals = arg.indexOf('=');
-      const name = arg.slice(2, equals < 0 ? undefined : equals).replaceAll('_', '-');
-      const flag = Object.hasOwn(flags, name) ? flags[name] : undefined;
-      if (name === '' || name.startsWith('-')) throw new FlagError(`bad flag syntax: ${arg}`);
-      if (flag === undefined) throw new FlagError(`unknown flag: --${name}`);
-      if (equals >= 0) set(name, flag, arg.slice(equals + 1));
-      else if (flag.bare !== undefined) set(name, flag, flag.bare);
-      else if (index + 1 < args.length) set(name, flag, args[++index] as string);
-      else throw new FlagError(`flag needs an argument: --${name}`);
-    } else {
-      for (let letters = arg.slice(1); letters !== ''; ) {
-        const letter = letters[0] as string;
-        const name = byLetter.get(letter);
-        if (name === undefined) throw new FlagError(`unknown shorthand flag: '${letter}' in -${letters}`);
-        const flag = flags[name] as Flag;
-        const rest = letters.slice(1);
-        if (rest.startsWith('=')) set(name, flag, rest.slice(1));
-        else if (flag.bare !== undefined) {
-          set(name, flag, flag.bare);
-          letters = rest;
-          continue;
-        } else if (rest !== '') set(name, flag, rest);
-        else if (index + 1 < args.length) set(name, flag, args[++index] as string);
-        else throw new FlagError(`flag needs an argument: '${letter}' in -${letters}`);
-        break;
-      }
-    }
-  }
+  const { operands, beforeDashes } = readPflags(args, { flags: new Map(Object.entries(flags)), flagsFirst, set });
   const warningOf = (name: string, t: Translate) => warningFor(name, flags[name] as Flag, values[name], t);
   const warnedFlags = [...given].filter((name) => warningOf(name, inEnglish));
   const warnings = (t: Translate) => warnedFlags.flatMap((name) => warningOf(name, t) ?? []);
-  return { values, given, written, positional, beforeDashes, warnings, warnedFlags };
+  return { values, given, written, positional: operands, beforeDashes, warnings, warnedFlags };
 }
 
 function warningFor(name: string, flag: Flag, value: unknown, t: Translate): string | undefined {
@@ -104,18 +58,12 @@ function warningFor(name: string, flag: Flag, value: unknown, t: Translate): str
 export const findFlag = (flags: Flags, word: string): readonly [string, Flag] | undefined =>
   Object.entries(flags).find(([name, { short }]) => word === `--${name}` || (short && word === `-${short}`));
 
-/** Reads true or false as Go does. Returns undefined if the text is neither. Go: strconv.ParseBool. */
-export function truthOf(text: string): boolean | undefined {
-  if (/^(1|t|T|TRUE|true|True)$/.test(text)) return true;
-  return /^(0|f|F|FALSE|false|False)$/.test(text) ? false : undefined;
-}
-
 function valueOf(flag: Flag, value: string, before: unknown): unknown {
   switch (flag.kind) {
     case 'text':
       return value;
     case 'boolean':
-      if (truthOf(value) !== undefined) return truthOf(value);
+      if (parseBool(value) !== undefined) return parseBool(value);
       throw new Error(`strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`);
     case 'integer': {
       if (!/^[+-]?\d+$/.test(value))

@@ -59,7 +59,7 @@ function dialectFor(machine: Machine): Dialect<Command> {
     printHelp: (invocation) => print(helpText(invocation)),
     warn: ({ warnings }) => tell(warnings(machine.errors.t).join('\n')),
     flagError(_invocation, message) {
-      const missing = lackingFlags.find((flag) => message === `unknown flag: --${flag}`);
+      const missing = lackingFlags.find((flag) => message.replaceAll('_', '-') === `unknown flag: --${flag}`);
       return missing ? lacking(`--${missing}`) : new Error(message);
     },
     countError,

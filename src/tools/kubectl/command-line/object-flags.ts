@@ -1,5 +1,6 @@
+import { parseBool } from '../../../base/index.ts';
 import { fail } from '../errors.ts';
-import { boolean, type FlagValues, list, readBy, text, truthOf } from '../../shared/index.ts';
+import { boolean, type FlagValues, list, readBy, text } from '../../shared/index.ts';
 import { selectByFlags } from '../resources/select.ts';
 import type { FieldValidation } from '../server/write-objects.ts';
 
@@ -34,8 +35,8 @@ export const saveConfigFlag = {
 
 /** Reads --validate. Throws with upstream's text. Kubernetes: cmdutil.GetValidationDirective. */
 export function readValidation(value: string): FieldValidation {
-  if (value === 'strict' || truthOf(value) === true) return 'Strict';
-  if (value === 'ignore' || truthOf(value) === false) return 'Ignore';
+  if (value === 'strict' || parseBool(value) === true) return 'Strict';
+  if (value === 'ignore' || parseBool(value) === false) return 'Ignore';
   if (value === 'warn') return 'Warn';
   fail(`invalid - validate option ${JSON.stringify(value)}; must be one of: strict (or true), warn, ignore (or false)`);
 }

@@ -1,4 +1,5 @@
-import { boolean, type FlagValues, readBy, readUserText, text, truthOf } from '../../shared/index.ts';
+import { parseBool } from '../../../base/index.ts';
+import { boolean, type FlagValues, readBy, readUserText, text } from '../../shared/index.ts';
 import { fail } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { type DryRun, printNames } from '../printers/name.ts';
@@ -30,9 +31,9 @@ function readDryRun({ 'dry-run': value }: FlagValues<typeof dryRunFlag>, kubectl
     warn(kubectl, '--dry-run is deprecated and can be replaced with --dry-run=client.');
     return 'client';
   }
-  if (truthOf(value) !== undefined) {
+  if (parseBool(value) !== undefined) {
     warn(kubectl, `--dry-run=${value} is deprecated (boolean value) and can be replaced with --dry-run=client.`);
-    return truthOf(value) ? 'client' : 'none';
+    return parseBool(value) ? 'client' : 'none';
   }
   fail(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }

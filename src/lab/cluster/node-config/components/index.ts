@@ -1,3 +1,3 @@
-export { FlagError, type FlagTable, itemsOf, parseFlags } from './flags.ts';
+export { type FlagTable, itemsOf, parseFlags } from './flags.ts';
 export { componentsPart, manifestFile } from './part.ts';
 export { changedFlags, relayLog } from './running.ts';

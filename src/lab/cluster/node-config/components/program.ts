@@ -1,10 +1,10 @@
 import { messageOf, serverText } from '../../../../base/index.ts';
-import { parseIpv4 } from '../../../../formats/index.ts';
+import { FlagError, parseIpv4 } from '../../../../formats/index.ts';
 import { ProcessKilled, type Program } from '../../../../linux/kernel/index.ts';
 import type { ComponentName } from '../../control-planes/index.ts';
 import { version } from '../../version.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
-import { FlagError, type FlagTable, invalidValue, itemsOf, parseFlags } from './flags.ts';
+import { type FlagTable, invalidValue, itemsOf, parseFlags } from './flags.ts';
 import { FatalError, log, type Run } from './run.ts';
 import { changedFlags, relayLog } from './running.ts';
 

@@ -1,5 +1,6 @@
+import { FlagError } from '../../../../formats/index.ts';
 import { words } from '../../../../linux/lib/index.ts';
-import { FlagError, type FlagTable, itemsOf, parseFlags } from '../components/index.ts';
+import { type FlagTable, itemsOf, parseFlags } from '../components/index.ts';
 import { StartError } from './start-error.ts';
 
 const withExperimental = (names: string): string =>
@@ -68,11 +69,7 @@ export function parseEtcdFlags(args: readonly string[]): ReadonlyMap<string, str
 export function urlsOf(flags: ReadonlyMap<string, string>, name: string): readonly EtcdUrl[] {
   return itemsOf(flags.get(name)).map((text) => {
     const invalid = (reason: string) =>
-      new FlagError(
-        'invalid',
-        name,
-        `invalid value ${JSON.stringify(flags.get(name))} for flag -${name}: ${reason}: ${text}`,
-      );
+      new FlagError(`invalid value ${JSON.stringify(flags.get(name))} for flag -${name}: ${reason}: ${text}`);
     const [, scheme, host = '', port, path] = /^(https?|unixs?):\/\/([^:/]*)(?::(\d+))?(.*)/s.exec(text.trim()) ?? [];
     if (scheme === undefined) throw invalid('URL scheme must be http, https, unix, or unixs');
     if (port === undefined) throw invalid('URL address does not have the form "host:port"');
@@ -89,15 +86,15 @@ function parseAsGo(args: readonly string[]): ReturnType<typeof parseFlags> {
       table,
     );
   } catch (error) {
-    if (!(error instanceof FlagError)) throw error;
-    const { problem, flag } = error;
-    const value = JSON.stringify(error.value);
+    if (!(error instanceof FlagError) || error.mistake === undefined) throw error;
+    const { problem, flag } = error.mistake;
+    const value = JSON.stringify(error.mistake.value);
     const subject = words(table.bool).includes(flag) ? `boolean value ${value} for` : `value ${value} for flag`;
     const messages = {
       unknown: `flag provided but not defined: -${flag}`,
       missing: `flag needs an argument: -${flag}`,
       invalid: `invalid ${subject} -${flag}: parse error`,
     };
-    throw new FlagError(problem, flag, messages[problem]);
+    throw new FlagError(messages[problem]);
   }
 }

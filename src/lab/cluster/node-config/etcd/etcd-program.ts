@@ -1,7 +1,8 @@
 import { DisposableStore, serverText } from '../../../../base/index.ts';
+import { FlagError } from '../../../../formats/index.ts';
 import { programs } from '../../../../images/index.ts';
 import { type Process, type Program, unlessFileError } from '../../../../linux/kernel/index.ts';
-import { changedFlags, FlagError, relayLog } from '../components/index.ts';
+import { changedFlags, relayLog } from '../components/index.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
 import { addressInUse, openClientPort } from './client-port.ts';
 import { type ClientSettings, readClientSettings } from './client-settings.ts';

@@ -1,8 +1,8 @@
 import { jsonEqual, serverText } from '../../../../base/index.ts';
-import { readYaml } from '../../../../formats/index.ts';
+import { FlagError, readYaml } from '../../../../formats/index.ts';
 import { isJsonObject, type JsonObject, parseIp, type Taint } from '../../../../kubernetes/api/index.ts';
 import { type FileSystem, folderName, resolvePath } from '../../../../linux/kernel/index.ts';
-import { FlagError, itemsOf, parseFlags } from '../components/index.ts';
+import { itemsOf, parseFlags } from '../components/index.ts';
 import type { NodeIdentity } from '../types.ts';
 import { loadConfigFile } from './config-file.ts';
 import { defaultConfig, runtimeEndpoint } from './default-files.ts';
@@ -98,7 +98,7 @@ function readFlags(args: readonly string[], fileWith: (word: string) => string |
     return new Map(flags);
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    throw new StartError(`failed to parse kubelet flag: ${error.message}`, fileWith(`-${error.flag}`));
+    throw new StartError(`failed to parse kubelet flag: ${error.message}`, fileWith(`-${error.mistake?.flag}`));
   }
 }
 

@@ -1,4 +1,5 @@
-import { boolean, duration, integer, text, truthOf } from '../../../shared/index.ts';
+import { parseBool } from '../../../../base/index.ts';
+import { boolean, duration, integer, text } from '../../../shared/index.ts';
 import { fileFlags } from '../../command-line/object-flags.ts';
 import { fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
@@ -25,7 +26,7 @@ export async function readCascade(kubectl: Kubectl, value: string): Promise<Prop
   if (value === 'background') return 'Background';
   if (value === 'foreground') return 'Foreground';
   if (value === 'orphan') return 'Orphan';
-  const isTrue = truthOf(value);
+  const isTrue = parseBool(value);
   if (isTrue === undefined) fail(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`);
   await kubectl.tell(
     `warning: --cascade=${value} is deprecated (boolean value) and can be replaced with --cascade=${isTrue ? 'background' : 'orphan'}.`,
