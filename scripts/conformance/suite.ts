@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
+import { literally } from '../../src/base/index.ts';
 import type { SpecResult } from './results.ts';
 
 /** Upstream's e2e.test, and what it runs with. */
@@ -46,7 +47,7 @@ export async function runSpec(suite: Suite, name: string, kubeconfig: string, fo
     '--provider=skeleton',
     '--disable-log-dump',
     '--ginkgo.no-color',
-    `--ginkgo.focus=${name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/ +/g, ' +')}`,
+    `--ginkgo.focus=${literally(name).replace(/ +/g, ' +')}`,
     `--ginkgo.timeout=${limitSeconds}s`,
     '--ginkgo.grace-period=5s',
     `--ginkgo.json-report=${report}`,

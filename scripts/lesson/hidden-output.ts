@@ -1,4 +1,5 @@
 // Finds output that a step depends on, and that does not fit the step's `rows`.
+import { literally } from '../../src/base/index.ts';
 import { isBrokenCluster, type Lesson, type LessonStep, layoutOf } from '../../src/editor/lessons/index.ts';
 import type { PrintedOutput } from './terminal.ts';
 
@@ -64,5 +65,4 @@ const codeSpansOf = (texts: readonly string[]): readonly string[] =>
     [...text.matchAll(/`([^`\n]+)`/g)].map(([, code = '']) => code).filter((code) => /\w/.test(code)),
   );
 
-const hasWord = (text: string, word: string): boolean =>
-  new RegExp(`(?<!\\w)${word.replaceAll(/\W/g, '\\$&')}(?!\\w)`).test(text);
+const hasWord = (text: string, word: string): boolean => new RegExp(`(?<!\\w)${literally(word)}(?!\\w)`).test(text);

@@ -1,6 +1,7 @@
 import { build, type BuildOptions, type OutputFile, type Plugin } from 'esbuild';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { literally } from '../../src/base/text.ts';
 import { type Link, mainChunk } from './plan.ts';
 
 /** A program whose chunks are planned. */
@@ -16,8 +17,7 @@ export interface SplitProgram {
 
 const namespace = 'split';
 const quote = JSON.stringify;
-const anyOf = (texts: readonly string[]): RegExp =>
-  new RegExp(`^(${[...new Set(texts)].map((text) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('|')})$`);
+const anyOf = (texts: readonly string[]): RegExp => new RegExp(`^(${[...new Set(texts)].map(literally).join('|')})$`);
 
 /** Bundles the modules of one chunk. Its imports from other chunks go through the linker. */
 export async function buildChunk(program: SplitProgram, chunk: string): Promise<OutputFile[]> {

@@ -78,6 +78,11 @@ export function literally(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
 
+/** Makes a text safe inside an element, or inside an attribute in double quotes. */
+export function escapeHtml(text: string): string {
+  return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}
+
 /** A glob up to its first segment with a wildcard: `src/a*.js` gives `src/`. */
 export function globBase(pattern: string): string {
   const wildcard = pattern.search(/[*?[]/);

@@ -1,4 +1,4 @@
-import { messageOf } from '../../base/index.ts';
+import { literally, messageOf } from '../../base/index.ts';
 import type { Variable } from './dashboard.ts';
 import { type Ask, queryAt, readLabels, seriesText } from './prometheus.ts';
 import { stepMsOf, type TimeRange, timeVariables } from './time-range.ts';
@@ -104,7 +104,7 @@ function inQuery({ variable, options, chosen }: Choice, format: string | undefin
   if (format === 'pipe') return values.join('|');
   const isPattern = format === 'regex' || variable.isMulti || variable.hasAll;
   if (!isPattern) return (values[0] ?? '').replaceAll('\\', '\\\\');
-  const patterns = values.map((value) => value.replace(/[$^*{}[\]+?.()|\\]/g, '\\$&').replace(/["\\]/g, '\\$&'));
+  const patterns = values.map((value) => literally(value).replace(/["\\]/g, '\\$&'));
   return patterns.length > 1 ? `(${patterns.join('|')})` : patterns.join('');
 }
 

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../base/index.ts';
 import { FileError, type FileSystem, resolvePath } from '../../linux/kernel/index.ts';
 import {
   contentType,
@@ -7,7 +8,7 @@ import {
   type HttpResponse,
   sniffContentType,
 } from '../../linux/lib/index.ts';
-import { escapeHtml, serve, text } from '../apps/web-app.ts';
+import { serve, text } from '../apps/web-app.ts';
 import { lenient } from '../apps/lenient-command.ts';
 
 const readAccess = 4;

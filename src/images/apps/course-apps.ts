@@ -1,4 +1,4 @@
-import { messageOf, serverText } from '../../base/index.ts';
+import { escapeHtml, messageOf, serverText } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import { digitsMax, pi } from '../../linux/commands/index.ts';
 import { defineCommand, defineSubcommand, doWork, flag, warnOfFlag } from '../../linux/lib/index.ts';
@@ -6,7 +6,7 @@ import { countingShop } from './counting-shop.ts';
 import { countVotes, storingApps } from './storing-apps.ts';
 import { askServer, templatePage as page } from './template-page.ts';
 import { todoApp } from './todo-app.ts';
-import { type App, escapeHtml, formOf, htmlPage, readText, serve, text } from './web-app.ts';
+import { type App, formOf, htmlPage, readText, serve, text } from './web-app.ts';
 import { welcomeApp } from './welcome-app.ts';
 import { lenient } from './lenient-command.ts';
 

@@ -1,8 +1,8 @@
-import { messageOf } from '../../base/index.ts';
+import { escapeHtml, messageOf } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { connectToPostgres, sqlText } from '../postgres/client/postgres-client.ts';
 import { askRedis } from '../redis/redis-client.ts';
-import { type App, escapeHtml, formOf, htmlPage, text } from './web-app.ts';
+import { type App, formOf, htmlPage, text } from './web-app.ts';
 
 const redisHost = (process: Process, usual: string) => process.variable('REDIS_HOST') ?? usual;
 

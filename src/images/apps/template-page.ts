@@ -1,7 +1,7 @@
-import { decodeText, messageOf } from '../../base/index.ts';
+import { decodeText, escapeHtml, messageOf } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { parseUrl, sendRequest } from '../../linux/lib/index.ts';
-import { type App, escapeHtml, htmlPage, readText, text } from './web-app.ts';
+import { type App, htmlPage, readText, text } from './web-app.ts';
 
 /** Marks the request of one page for another. That one asks nobody, so no circle can form. */
 const askedByPage = 'x-asked-by-page';

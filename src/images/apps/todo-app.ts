@@ -1,7 +1,7 @@
-import { encodeText, messageOf } from '../../base/index.ts';
+import { encodeText, escapeHtml, messageOf } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import { connectToPostgres, sqlText } from '../postgres/client/postgres-client.ts';
-import { type App, escapeHtml, formOf, htmlPage, readText, text } from './web-app.ts';
+import { type App, formOf, htmlPage, readText, text } from './web-app.ts';
 
 /** The first that has a setting decides. Variables come before all. */
 const settingsFiles = ['/app/secrets/secrets.json', '/app/config/config.json', '/app/appsettings.json'];

@@ -99,8 +99,6 @@ export function htmlPage(html: string, ...headers: (readonly [string, string])[]
   };
 }
 
-export const escapeHtml = (text: string): string => text.replace(/[<>&"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
-
 /** The fields of a request's query and form. */
 export const formOf = ({ query, body }: HttpRequest): URLSearchParams =>
   new URLSearchParams(`${query}&${decodeText(body.subarray(0, 8192))}`);

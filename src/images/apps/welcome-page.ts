@@ -1,4 +1,4 @@
-import { escapeHtml } from './web-app.ts';
+import { escapeHtml } from '../../base/index.ts';
 
 /** The page of the first app, in the browser's language. It asks each second which pod answers, and loads nothing else. */
 export const welcomePage = (hostname: string): string => `<!DOCTYPE html>

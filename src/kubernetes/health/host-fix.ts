@@ -1,8 +1,8 @@
-import { message } from '../../base/index.ts';
+import { literally, message } from '../../base/index.ts';
 import type { Pod } from '../api/index.ts';
 import { changeInSpec } from './fixes.ts';
 import { setupsOf } from './mistakes/find-mistakes.ts';
-import { findInCommand, findInVariables, literalPattern } from './mistakes/written-texts.ts';
+import { findInCommand, findInVariables } from './mistakes/written-texts.ts';
 import { soleItem } from './near-miss/search.ts';
 import { sourceOf } from './pod-source.ts';
 import type { Fix } from './reason.ts';
@@ -13,7 +13,7 @@ export function changeHost(pod: Pod, host: string, meant: string, view: HealthVi
   const source = sourceOf(pod, view);
   if (source === undefined) return [];
   const pattern = new RegExp(
-    `(?<=//|@| -h |(?:HOST|HOSTNAME|SERVER|ADDR|ADDRESS|URL)=)${literalPattern(host)}(?=(?::\\d+)?(?:[/\\s"';?]|$))`,
+    `(?<=//|@| -h |(?:HOST|HOSTNAME|SERVER|ADDR|ADDRESS|URL)=)${literally(host)}(?=(?::\\d+)?(?:[/\\s"';?]|$))`,
   );
   const setups = setupsOf(source.object, source.path, { dataOf: () => undefined, services: () => [] });
   const written = soleItem(

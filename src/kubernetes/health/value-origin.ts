@@ -1,7 +1,7 @@
-import { shortText } from '../../base/index.ts';
+import { literally, shortText } from '../../base/index.ts';
 import type { Container, Pod } from '../api/index.ts';
 import { usesShell, wordsOf } from './mistakes/known-images.ts';
-import { literalPattern, searchedLengthMax } from './mistakes/written-texts.ts';
+import { searchedLengthMax } from './mistakes/written-texts.ts';
 import { setupsIn } from './rules/pod-mistake.ts';
 import { describeVariable, resolveVariables } from './values/variables.ts';
 import type { HealthView } from './viewed-objects.ts';
@@ -17,7 +17,7 @@ export function commandLineOf(container: Container): string | undefined {
 
 /** The variable and the command line from which a pod has one of these hosts or ports. Secrets are not read. */
 export function originOf(pod: Pod, words: readonly string[], view: HealthView): string | undefined {
-  const pattern = new RegExp(`(?<![\\w.-])(${words.map(literalPattern).join('|')})(?![\\w.-]|(\\+\\w+)?://)`);
+  const pattern = new RegExp(`(?<![\\w.-])(${words.map(literally).join('|')})(?![\\w.-]|(\\+\\w+)?://)`);
   const has = (text = ''): boolean => text.length <= searchedLengthMax && pattern.test(text);
   for (const setup of setupsIn(pod, view)) {
     const { container } = setup;

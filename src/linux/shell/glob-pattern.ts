@@ -1,3 +1,4 @@
+import { literally } from '../../base/index.ts';
 import type { Work } from '../lib/cpu-and-memory.ts';
 import { characterClasses, wideClasses } from '../lib/regex/posix.ts';
 
@@ -118,7 +119,7 @@ function* parsePattern(pattern: string, unicode: boolean): Work<readonly Item[]>
         letter = letterAt(pattern, at);
         at += letter.length;
       }
-      items.push({ kind: 'letter', letter, source: letter.replace(/[\\^$.*+?()[\]{}|]/, '\\$&') });
+      items.push({ kind: 'letter', letter, source: literally(letter) });
     }
     if (items.length % 1000 === 0) yield;
   }

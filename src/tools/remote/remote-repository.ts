@@ -26,6 +26,7 @@ export class RemoteRepository {
   private readonly server: { readonly url: string; readonly http: HttpClient };
   private readonly downloader: Downloader;
   private canFilter = false;
+  /** Unlike with a mutex, a failed read also fails those that wait, so nothing is requested after a limit. */
   private lastRead: Promise<unknown> = Promise.resolve();
 
   /** Throws if the address is invalid. */

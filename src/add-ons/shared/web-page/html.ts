@@ -1,3 +1,5 @@
+import { escapeHtml } from '../../../base/index.ts';
+
 /** Markup that is safe to send. Only the `html` template makes it. */
 class Html {
   readonly #markup: string;
@@ -28,5 +30,5 @@ function toMarkup(value: HtmlValue): string {
   if (value instanceof Html) return value.toString();
   if (Array.isArray(value)) return value.map(toMarkup).join('');
   if (value === false || value === undefined) return '';
-  return String(value).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escapeHtml(String(value)).replaceAll("'", '&#39;');
 }

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
+import { escapeHtml } from '../../../base/index.ts';
 import {
   formatProgressFile,
   isFinished,
@@ -23,7 +24,6 @@ import { agrees, askText } from '../ui/ask.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
-import { escapeHtml } from '../ui/panel.ts';
 import { tell } from '../ui/short-notices.ts';
 import { readUserText, sayReadError } from '../ui/user-text.ts';
 import { deleteBackup } from './lesson-files.ts';

@@ -1,9 +1,9 @@
 import * as vscode from 'vscode';
+import { escapeHtml } from '../../../base/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import { firstTextColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showInformation } from '../ui/notifications.ts';
-import { escapeHtml } from '../ui/panel.ts';
 import type { Subject } from './find-source.ts';
 import type { ClusterSearch } from './local-clusters.ts';
 import { type SetupStep, setupGuide } from './setup-guide.ts';

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../../base/index.ts';
+import { DisposableStore, escapeHtml } from '../../../base/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import { tabsOfPanel } from './editor-column.ts';
 import { currentLanguage } from './l10n.ts';
@@ -187,7 +187,3 @@ function htmlOf(webview: vscode.Webview, script: vscode.Uri, title: string): str
 </body>
 </html>`;
 }
-
-/** Makes a text safe inside an element or an attribute. */
-export const escapeHtml = (text: string): string =>
-  text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);

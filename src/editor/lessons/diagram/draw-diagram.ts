@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../base/index.ts';
 import { lineHeight, linesOfBox, measureLabel, textPadding } from './box-text.ts';
 import type { Diagram, DiagramBox, Rect } from './diagram.ts';
 import { iconOf } from './icons.ts';
@@ -87,8 +88,7 @@ function drawSign(d: string | undefined, centre: Point): string {
 }
 
 function drawText(text: string, look: string, [x, top]: Point): string {
-  const escaped = text.replaceAll(/\p{Cc}/gu, ' ').replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  return element('text', { class: look, x, y: top + ascent }, escaped);
+  return element('text', { class: look, x, y: top + ascent }, escapeHtml(text.replaceAll(/\p{Cc}/gu, ' ')));
 }
 
 const drawRect = ({ left, top, right, bottom }: Rect, look: string, rx: number): string =>

@@ -1,3 +1,4 @@
+import { escapeHtml } from '../../../base/index.ts';
 import { QueryError, type QueryResult } from '../promql/index.ts';
 import type { RuleState } from '../rules/index.ts';
 import { type Labels, seriesText } from '../storage/index.ts';
@@ -28,13 +29,13 @@ export function* page(sources: ApiSources, parameters: URLSearchParams): Pieces 
 <p>This is Drydock's own small Prometheus. It has the real one's queries and API, but not its web pages.</p>
 <nav><a href="#query">Query</a> <a href="#targets">Targets</a> <a href="#alerts">Alerts</a></nav></header>
 <main><h2 id="query"><label for="text">Query</label></h2>
-<form action="./"><input id="text" name="query" value="${escape(text)}" spellcheck="false" autocapitalize="off"><button>Execute</button></form>
+<form action="./"><input id="text" name="query" value="${escapeHtml(text)}" spellcheck="false" autocapitalize="off"><button>Execute</button></form>
 <p>Examples: ${examples.map((example) => `<a href="./?query=${encodeURIComponent(example)}"><code>${example}</code></a>`).join(' · ')}</p>\n`;
   try {
     if (text.trim() !== '') yield* resultTable(yield* queryAtTime(sources, parameters));
   } catch (error) {
     if (!(error instanceof QueryError)) throw error;
-    yield `<p role="alert"><strong>${escape(error.message)}</strong></p>\n`;
+    yield `<p role="alert"><strong>${escapeHtml(error.message)}</strong></p>\n`;
   }
   yield '<h2 id="targets">Targets</h2>\n';
   const targets = mapLazily(sources.activeTargets(), ({ scrapePool, scrapeUrl, health, lastError }): Cell[] => [
@@ -88,7 +89,7 @@ function* alertRows(rules: readonly RuleState[]): Generator<Cell[]> {
 
 function* table(heads: readonly string[], rows: Iterable<readonly Cell[]>, ifEmpty: string): Pieces {
   const cellHtml = (cell: Cell): string =>
-    typeof cell === 'string' ? escape(cell) : `<strong>${escape(cell.alarming)}</strong>`;
+    typeof cell === 'string' ? escapeHtml(cell) : `<strong>${escapeHtml(cell.alarming)}</strong>`;
   let count = 0;
   for (const row of rows) {
     if (count === 0) yield `<table><tr>${heads.map((head) => `<th scope="col">${head}</th>`).join('')}</tr>\n`;
@@ -97,5 +98,3 @@ function* table(heads: readonly string[], rows: Iterable<readonly Cell[]>, ifEmp
   }
   yield count === 0 ? `<p>${ifEmpty}</p>\n` : '</table>\n';
 }
-
-const escape = (text: string): string => text.replace(/[<>&"]/g, (letter) => `&#${letter.charCodeAt(0)};`);

@@ -1,10 +1,10 @@
-import { closestName, type Message, message } from '../../../base/index.ts';
+import { closestName, literally, message, type Message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isBaseImage, isNginx } from './known-images.ts';
 import { misplacedMount } from './misplaced-mount.ts';
 import { type ContainerRule, containerRule, fits, type Repair, type Setup, type Symptom, setField } from './mistake.ts';
 import { baseName, isProjected, isWithin, type Mount, mountAt, mountsOf, pathInError } from './mounted-files.ts';
-import { findInCommand, literalPattern } from './written-texts.ts';
+import { findInCommand } from './written-texts.ts';
 
 const nginxFiles = /^\/(etc\/nginx\/(nginx|conf\.d\/default)\.conf|usr\/share\/nginx\/html\/index\.html)$/;
 const nginxFolders = /^\/(etc\/nginx(\/conf\.d)?|usr\/share\/nginx\/html)$/;
@@ -183,7 +183,7 @@ export const hiddenFile: ContainerRule = containerRule(['exit'], (setup, symptom
     field: [...mount.field, 'mountPath'],
   };
   if (near !== undefined) {
-    const written = findInCommand(setup, new RegExp(literalPattern(path)));
+    const written = findInCommand(setup, new RegExp(literally(path)));
     return {
       ...about,
       more: message('Did you mean {0}?', near),

@@ -1,19 +1,12 @@
 // Why nginx does not start, or does not stay.
-import { closestName, message } from '../../../base/index.ts';
+import { closestName, literally, message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isNginx, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, type Repair, type Setup, type Symptom } from './mistake.ts';
 import { baseName, type MountedFile, mountAt, mountedFiles } from './mounted-files.ts';
 import { stopsAt } from './servers.ts';
 import { userOf } from './writes.ts';
-import {
-  findInCommand,
-  findInFiles,
-  literalPattern,
-  maySetVariable,
-  rewriteFile,
-  searchedLengthMax,
-} from './written-texts.ts';
+import { findInCommand, findInFiles, maySetVariable, rewriteFile, searchedLengthMax } from './written-texts.ts';
 import { otherServicesOn } from './addresses.ts';
 
 /** The file that nginx reads first. */
@@ -204,7 +197,7 @@ export const nginxUpstream: ContainerRule = containerRule(['exit'], (setup, symp
   const meant = isMissing
     ? (closestName(host, names) ?? names.find((name) => stemOf(name) === stemOf(host)))
     : undefined;
-  const written = findInFiles(setup, new RegExp(`(?<=://|server )${literalPattern(host)}(?![\\w.-])`));
+  const written = findInFiles(setup, new RegExp(`(?<=://|server )${literally(host)}(?![\\w.-])`));
   const port = Number(/^:(\d+)/.exec(written?.text.slice(written.index + host.length) ?? '')?.[1] ?? 80);
   // If the backend has a Service under another name, a new one with a guessed selector would lead nowhere.
   const mayExist = meant !== undefined || (port !== 80 && otherServicesOn(setup, port).length > 0);

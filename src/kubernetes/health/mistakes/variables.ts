@@ -1,12 +1,12 @@
 // Variables and references that reach a program in another form than they seem to.
-import { message } from '../../../base/index.ts';
+import { literally, message } from '../../../base/index.ts';
 import { nearName } from '../near-miss/search.ts';
 import { flawOf } from '../values/flaws.ts';
 import { resolveVariables } from '../values/variables.ts';
 import { isShell, usesShell, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule } from './mistake.ts';
 import { isServiceLink } from './service-links.ts';
-import { findInCommand, literalPattern, maySetVariable } from './written-texts.ts';
+import { findInCommand, maySetVariable } from './written-texts.ts';
 
 const referencesMax = 50;
 
@@ -70,7 +70,7 @@ export const unexpandedArgument: ContainerRule = containerRule(['exit', 'running
   for (const [whole, plain, braced] of words.join(' ').matchAll(/\$(?:(\w+)|\{(\w+)\})/g)) {
     const name = plain ?? braced ?? '';
     if (!variables.has(name) || quoted?.includes(whole) === false) continue;
-    const written = findInCommand(setup, new RegExp(literalPattern(whole) + (plain ? '\\b' : '')));
+    const written = findInCommand(setup, new RegExp(literally(whole) + (plain ? '\\b' : '')));
     return {
       id: 'command-variable',
       lesson: 'configuration/env',

@@ -1,9 +1,9 @@
-import { message } from '../../../base/index.ts';
+import { literally, message } from '../../../base/index.ts';
 import { endOfList } from '../reason.ts';
 import { hasDefaultCommand, isBaseImage, serverOf, wordsOf } from './known-images.ts';
 import { type ContainerRule, containerRule, fits, type Repair, type Setup, type Symptom, setField } from './mistake.ts';
 import { isProjected, isWithin, mountAt, mountsOf, parentOf, pathInError } from './mounted-files.ts';
-import { findInCommand, literalPattern } from './written-texts.ts';
+import { findInCommand } from './written-texts.ts';
 
 /** The container's runAsUser, or else the pod's. */
 export const userOf = ({ pod, container }: Setup): number | undefined =>
@@ -182,7 +182,7 @@ function makeWritable(setup: Setup, { path, isNewFolder }: Write): Repair | unde
   // The mount creates the folder, and a plain mkdir would then fail.
   const mkdir = findInCommand(
     setup,
-    new RegExp(`(?=mkdir)(?<=sh -\\w*c [^]*)mkdir(?= ${literalPattern(folder)}/?(?![\\w/.-]))`),
+    new RegExp(`(?=mkdir)(?<=sh -\\w*c [^]*)mkdir(?= ${literally(folder)}/?(?![\\w/.-]))`),
   );
   return { title, changes: [...changes, ...(mkdir?.replace(title, 'mkdir -p')?.changes ?? [])] };
 }

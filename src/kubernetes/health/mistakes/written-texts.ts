@@ -119,6 +119,3 @@ export const moveToArgs = (container: Container, path: FieldPath): Repair => ({
     { path: [...path, 'command'], value: undefined },
   ],
 });
-
-/** A string as a part of a regular expression. */
-export const literalPattern = (text: string): string => text.replace(/[^\w]/g, '\\$&');

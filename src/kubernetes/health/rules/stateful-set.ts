@@ -1,4 +1,4 @@
-import { message } from '../../../base/index.ts';
+import { literally, message } from '../../../base/index.ts';
 import {
   controllerOf,
   isPodReady,
@@ -8,7 +8,6 @@ import {
   type StatefulSet,
 } from '../../api/index.ts';
 import { changeOrOpen, createObject, openDescription, openManifest } from '../fixes.ts';
-import { literalPattern } from '../mistakes/written-texts.ts';
 import { servicesSelecting } from '../near-miss/live-objects.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { podReason } from '../pod-reason.ts';
@@ -101,7 +100,7 @@ function isCalledAs({ metadata: { name, namespace = '' } }: StatefulSet, service
   const calls = view.isOtherCluster ? [] : [...(view.list('FailedCall') ?? [])];
   const lookups = calls.flatMap(({ spec }) => (spec.pod?.namespace === namespace ? `//${spec.lookup?.name}` : []));
   const written = Array.from(view.podGroups(namespace), ({ first }) => JSON.stringify(first.spec.containers));
-  const host = new RegExp(`(?://|${literalPattern(name)}-\\d+\\.)${literalPattern(service)}(?![\\w-])`);
+  const host = new RegExp(`(?://|${literally(name)}-\\d+\\.)${literally(service)}(?![\\w-])`);
   return [...lookups, ...written].some((text) => host.test(text));
 }
 

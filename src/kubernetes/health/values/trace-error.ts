@@ -1,6 +1,5 @@
-import { type Message, message } from '../../../base/index.ts';
+import { literally, message, type Message } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
-import { literalPattern } from '../mistakes/written-texts.ts';
 import { soleItem } from '../near-miss/search.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { flawOf, suspicionOf } from './flaws.ts';
@@ -46,9 +45,7 @@ const rejects =
 
 function traceValue({ variables, setup }: Party, error: string): Message | undefined {
   const has = (word = ''): boolean =>
-    word.length > 2 &&
-    error.includes(word) &&
-    new RegExp(`(?<![\\w/.-])${literalPattern(word)}(?![\\w/-])`).test(error);
+    word.length > 2 && error.includes(word) && new RegExp(`(?<![\\w/.-])${literally(word)}(?![\\w/-])`).test(error);
   // To say that a Secret's value is in the quoted line would show it.
   const isQuoted = ({ value, isSecret }: Variable): boolean => !isSecret && has(value?.trim());
   const named = [...variables.values()].filter(

@@ -1,4 +1,4 @@
-import { serverText } from '../../../base/index.ts';
+import { literally, serverText } from '../../../base/index.ts';
 import { familiarName, type ImageReference, parseImageReference } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -180,4 +180,4 @@ export const tagged = (reference: ImageReference) =>
   reference.digest === undefined ? reference : refuse(400, 'refusing to create a tag with a digest reference');
 
 const fitsReference = (pattern: string, name: string) =>
-  fitsName(`^${pattern.replace(/[^\w*]/g, '\\$&').replaceAll('*', '[^/]*')}(:[^/]*)?$`, name);
+  fitsName(`^${pattern.split('*').map(literally).join('[^/]*')}(:[^/]*)?$`, name);

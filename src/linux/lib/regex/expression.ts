@@ -1,5 +1,5 @@
 import type { RE2JS } from 're2js';
-import { type Regex, RegexError, compileRegex, isWordAt } from '../../../base/index.ts';
+import { compileRegex, isWordAt, literally, type Regex, RegexError } from '../../../base/index.ts';
 import { MemoryLimitError, type Process } from '../../kernel/process/process.ts';
 import { loaded } from '../lazy-program.ts';
 import { TextBuilder } from '../long-text.ts';
@@ -99,7 +99,7 @@ export function prepareExpression(
   if (pattern.length > patternLengthMax) throw new PatternError('Regular expression too big');
   const { syntax, whole } = options;
   const ignoresCase = options.ignoresCase === true;
-  let source = syntax === 'fixed' ? pattern.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : pattern;
+  let source = syntax === 'fixed' ? literally(pattern) : pattern;
   const unicode = options.unicodeClasses === true && syntax !== 'perl';
   let asciiSource = source;
   let wordEdges = false;

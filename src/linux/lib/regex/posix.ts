@@ -1,3 +1,5 @@
+import { literally } from '../../../base/index.ts';
+
 /** A POSIX regular expression as a tree. */
 export type PosixNode =
   /** One character. `source` is a character or a set, in a form that both RE2 and JavaScript understand. */
@@ -270,7 +272,7 @@ export const wideClasses: typeof characterClasses = {
 };
 
 function literal(letter: string): PosixNode {
-  return { kind: 'letter', source: letter.replace(/[\\^$.*+?()[\]{}|/]/, '\\$&') };
+  return { kind: 'letter', source: literally(letter) };
 }
 
 function inSet(letter: string): string {

@@ -1,4 +1,4 @@
-import { compileRegex, matchesOf, patternProblem, type RegexMatch, replacer } from '../../../base/index.ts';
+import { compileRegex, literally, matchesOf, patternProblem, type RegexMatch, replacer } from '../../../base/index.ts';
 import { formatText, goFunction } from '../../../formats/template/index.ts';
 import { type Functions, nilList, textList } from './go-types.ts';
 import type { Spend } from '../chart/work-limit.ts';
@@ -6,7 +6,7 @@ import type { Spend } from '../chart/work-limit.ts';
 /** The functions of regular expressions. Each has a twin, `mustRegex…`, that reports a broken pattern in other words. */
 export function regexFunctions(spend: Spend): Functions {
   return {
-    regexQuoteMeta: goFunction(['string'], (text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
+    regexQuoteMeta: goFunction(['string'], literally),
     ...searchFunctions('regex', spend),
     ...searchFunctions('mustRegex', spend),
   };

@@ -1,4 +1,4 @@
-import { dateOfDays, daysOfDate, isDate } from '../../../base/index.ts';
+import { dateOfDays, daysOfDate, isDate, literally } from '../../../base/index.ts';
 
 // Go writes the layout of a time as an example: Mon Jan 2 15:04:05 MST 2006.
 
@@ -138,7 +138,7 @@ export function parseMoment(layout: string, text: string): { clockMs: number; ah
 
 /** What a piece of a layout accepts. next: the mark after it. */
 function patternOf(piece: string, isMark: boolean, next: string): RegExp {
-  if (!isMark) return new RegExp(`^${piece.replace(/[^\w ]/g, '\\$&').replace(/ +/g, ' +')}`);
+  if (!isMark) return new RegExp(`^${literally(piece).replace(/ +/g, ' +')}`);
   const [number, word] = [numberMarks[piece], wordMarks[piece]];
   if (word !== undefined) return new RegExp(`^(${word[1].join('|')})`, 'i');
   if (number !== undefined) {

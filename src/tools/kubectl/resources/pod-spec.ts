@@ -1,4 +1,4 @@
-import { ownValue } from '../../../base/index.ts';
+import { literally, ownValue } from '../../../base/index.ts';
 import { type Container, type KubernetesObject, type PodSpec, splitApiVersion } from '../../../kubernetes/api/index.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -35,7 +35,7 @@ export function changeContainers(
   pattern: string,
   change: (container: Container) => Container,
 ): { readonly spec: PodSpec; readonly found: number } {
-  const fits = new RegExp(`^${pattern.replace(/[.+^${}()|[\]\\?]/g, '\\$&').replaceAll('*', '.*')}$`, 's');
+  const fits = new RegExp(`^${pattern.split('*').map(literally).join('.*')}$`, 's');
   let found = 0;
   const changeAll = (containers: readonly Container[] = []) =>
     containers.map((container) => {

@@ -1,5 +1,5 @@
+import { literally } from '../../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../../src/kubernetes/api/index.ts';
-import { literalPattern } from '../../../../src/kubernetes/health/mistakes/written-texts.ts';
 import type { FieldPath, Proof, Reason } from '../../../../src/kubernetes/health/reason.ts';
 import { say } from '../clinic.ts';
 import { leavesOf, type Mutation } from './mutations.ts';
@@ -35,7 +35,7 @@ export function namesField(reason: Reason, { app, object, path, before, after }:
 }
 
 const hasWord = (text: string, word: string): boolean =>
-  new RegExp(`(?<!\\w-?(?!/)|\\d\\.(?=\\d))${literalPattern(word)}(?![\\w-]|\\.\\d)`).test(text);
+  new RegExp(`(?<!\\w-?(?!/)|\\d\\.(?=\\d))${literally(word)}(?![\\w-]|\\.\\d)`).test(text);
 
 const proofText = (proof: Proof | undefined): string =>
   proof === undefined ? '' : `${proof.parts.map(({ text }) => text).join('')} ${proofText(proof.but)}`;

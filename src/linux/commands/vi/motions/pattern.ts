@@ -1,4 +1,4 @@
-import { compileRegex, ownValue, type Regex, RegexError } from '../../../../base/index.ts';
+import { compileRegex, literally, ownValue, type Regex, RegexError } from '../../../../base/index.ts';
 import { fail, Unsupported } from '../errors.ts';
 import type { ViState } from '../state.ts';
 
@@ -130,7 +130,7 @@ function translate(pattern: string): Translation {
       const set = take(closableSet);
       // After an unclosed [, look only for sets such as [:alpha:]. A full scan at each [ would take quadratic time.
       if (set === '') closableSet = /^\[:[a-z]+:\]/;
-      return set.replace(/\\./gs, escapeInSet) || literal(take(/^./));
+      return set.replace(/\\./gs, escapeInSet) || literally(take(/^./));
     }
     if (name !== '(' && name !== 'zs' && name !== 'ze') return atom(name);
     if (result.groups.push(name) > groupsMax) fail('E51: Too many \\(');
@@ -143,14 +143,12 @@ function translate(pattern: string): Translation {
     if (isSpecial && /[vmMV]/.test(sign)) magic = magicSigns[sign as keyof typeof magicSigns];
     else if (isSpecial && /c/i.test(sign)) result.ignoresCase = sign === 'c';
     else {
-      previous = isSpecial ? special(/[z%]/.test(sign) ? sign + take(/^./) : sign) : literal(sign);
+      previous = isSpecial ? special(/[z%]/.test(sign) ? sign + take(/^./) : sign) : literally(sign);
       result.source += previous;
     }
   }
   return result;
 }
-
-const literal = (character: string): string => character.replace(/[\\^$.*+?()[\]{}|]/, '\\$&');
 
 /** In a set, a backslash before most characters stands for itself. */
 const escapeInSet = (pair: string): string => (/^.[\\\]^\-trnx]/.test(pair) ? pair : `\\${pair}`);
