@@ -1,17 +1,18 @@
 /** Readers for JSON of any shape. What is missing or has another type is empty. */
 
-export type Fields = Readonly<Record<string, unknown>>;
+/** A JSON object. Users choose its keys. */
+export type JsonObject = Readonly<Record<string, unknown>>;
 
 /** The object at a path of keys. */
-export function fieldsOf(value: unknown, ...path: readonly string[]): Fields {
-  const fields = typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+export function fieldsOf(value: unknown, ...path: readonly string[]): JsonObject {
+  const fields = typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as JsonObject) : {};
   const [key, ...rest] = path;
   return key === undefined ? fields : fieldsOf(fields[key], ...rest);
 }
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-export const objectsOf = (value: unknown): readonly Fields[] => listOf(value).map((item) => fieldsOf(item));
+export const objectsOf = (value: unknown): readonly JsonObject[] => listOf(value).map((item) => fieldsOf(item));
 
 export const textOf = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : '';

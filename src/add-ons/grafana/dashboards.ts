@@ -1,4 +1,4 @@
-import { encodeText, type Fields, fieldsOf, listOf, messageOf, textOf } from '../../base/index.ts';
+import { encodeText, fieldsOf, type JsonObject, listOf, messageOf, textOf } from '../../base/index.ts';
 import { exceedsDepth } from '../../kubernetes/api/index.ts';
 import type { AddOnContext } from '../shared/define-add-on.ts';
 import { fileBytesMax, listFiles, parseFile, readProvisioning, saveFile } from './files.ts';
@@ -85,7 +85,7 @@ export class Dashboards {
     return (await this.list()).find((entry) => entry.uid === uid);
   }
 
-  read({ path }: DashboardEntry): Fields {
+  read({ path }: DashboardEntry): JsonObject {
     return parseFile(this.#context.process, path, parseModel);
   }
 
@@ -123,7 +123,7 @@ export class Dashboards {
   }
 }
 
-function parseModel(json: string): Fields {
+function parseModel(json: string): JsonObject {
   try {
     const root = fieldsOf(JSON.parse(json));
     return fieldsOf(root['dashboard'] ?? root);
@@ -145,7 +145,7 @@ function refuseLostLetters(json: string): void {
   );
 }
 
-function summarize(model: Fields): Summary {
+function summarize(model: JsonObject): Summary {
   const { uid, title, tags, panels, rows } = model;
   if (exceedsDepth(model, depthMax))
     throw new Refusal((t) => t('The dashboard is nested more than {0} levels deep.', depthMax));

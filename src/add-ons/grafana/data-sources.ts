@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, messageOf, objectsOf, textOf } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, messageOf, objectsOf, textOf } from '../../base/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import type { GetRequest } from '../../images/shared/index.ts';
 import type { AddOnContext } from '../shared/define-add-on.ts';
@@ -107,7 +107,7 @@ export class DataSources {
   }
 }
 
-function parseSaved({ name, url }: Fields): DataSource {
+function parseSaved({ name, url }: JsonObject): DataSource {
   return {
     uid: chooseUid('', textOf(name)),
     name: textOf(name),
@@ -119,7 +119,7 @@ function parseSaved({ name, url }: Fields): DataSource {
   };
 }
 
-function parseProvisioned(process: Process, item: Fields): DataSource {
+function parseProvisioned(process: Process, item: JsonObject): DataSource {
   const read = (value: unknown): string => expandVariables(process, textOf(value));
   const [options, secrets] = [fieldsOf(item, 'jsonData'), fieldsOf(item, 'secureJsonData')];
   const headers = Object.keys(options)

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, type Fields, fieldsOf, messageOf, objectsOf } from '../../base/index.ts';
+import { decodeText, encodeText, fieldsOf, type JsonObject, messageOf, objectsOf } from '../../base/index.ts';
 import { readYaml } from '../../formats/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 
@@ -44,7 +44,7 @@ export function saveFile({ system: { files } }: Process, folder: string, name: s
 }
 
 /** The items under `key` in all YAML files of a folder. Before Grafana 5, a file was the list itself. */
-export function readProvisioning(process: Process, folder: string, key: string): readonly Fields[] {
+export function readProvisioning(process: Process, folder: string, key: string): readonly JsonObject[] {
   return listFiles(process, folder, /\.ya?ml$/).flatMap(({ path }) => {
     const document = parseFile(process, path, readYaml);
     return objectsOf(fieldsOf(document)[key] ?? document);

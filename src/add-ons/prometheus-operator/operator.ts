@@ -1,4 +1,4 @@
-import { messageOf, type MetricTable, tableText } from '../../base/index.ts';
+import { type JsonObject, messageOf, type MetricTable, tableText } from '../../base/index.ts';
 import { type ControllerContext, ControlLoop } from '../../control-plane/controllers/shared/index.ts';
 import {
   events,
@@ -18,7 +18,7 @@ import { newestVersions } from './images.ts';
 import { internalIpOf, parseKubeletService, writeKubeletService } from './kubelet-service.ts';
 import { reconcileServer, type ServerDependencies } from './reconcile-server.ts';
 import { Reporter } from './reporter.ts';
-import { alertmanagers, type Fields, kindsWithoutEffect, prometheuses } from './resources.ts';
+import { alertmanagers, kindsWithoutEffect, prometheuses } from './resources.ts';
 import { serveWebhook, webFlags } from './webhook.ts';
 
 const defaults = {
@@ -172,8 +172,8 @@ function scopeOf({ flags }: Context): Scope {
   };
 }
 
-function reloaderOf({ flags }: Context): Fields {
-  const amounts = (kind: 'request' | 'limit'): Fields => {
+function reloaderOf({ flags }: Context): JsonObject {
+  const amounts = (kind: 'request' | 'limit'): JsonObject => {
     const entries = (['cpu', 'memory'] as const).map((name) => [name, flags[`config-reloader-${name}-${kind}`]]);
     return Object.fromEntries(entries.filter(([, amount]) => amount !== '0'));
   };

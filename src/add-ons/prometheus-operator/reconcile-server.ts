@@ -1,4 +1,4 @@
-import { encodeBase64, encodeText, messageOf } from '../../base/index.ts';
+import { encodeBase64, encodeText, type JsonObject, messageOf } from '../../base/index.ts';
 import {
   configMaps,
   foldersOf,
@@ -17,7 +17,7 @@ import { type ConfigGenerator, configurationFields } from './configuration.ts';
 import { findOtherFields } from './fields.ts';
 import { createOrUpdate, type ManagedMetadata } from './managed-objects.ts';
 import type { Reporter } from './reporter.ts';
-import { alertmanagers, type Fields, prometheuses, type Server } from './resources.ts';
+import { alertmanagers, prometheuses, type Server } from './resources.ts';
 import { flagFields, layoutOf, makeStatefulSetSpec, workloadFields } from './stateful-set.ts';
 
 /** What reconciling a server needs. */
@@ -28,7 +28,7 @@ export interface ServerDependencies {
   readonly generator: ConfigGenerator;
   readonly reporter: Reporter;
   /** The image and the resources of the sidecar. */
-  readonly reloader: Fields;
+  readonly reloader: JsonObject;
   /** The kinds whose status the operator's role lets it write. */
   readonly kindsWithStatus: ReadonlySet<string>;
 }

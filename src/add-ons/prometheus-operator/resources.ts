@@ -1,9 +1,8 @@
 // The operator's custom resources, with the fields that it reads by name.
+import type { JsonObject } from '../../base/index.ts';
 import type { Condition, KubernetesObject, LabelSelector, PodSpec, ResourceRef } from '../../kubernetes/api/index.ts';
 
 type Strings = Readonly<Record<string, string>>;
-/** Fields that are copied, or only named in the log. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** A key of a Secret or ConfigMap, in the namespace of the object that refers to it. */
 export interface KeySelector {
@@ -19,19 +18,19 @@ export interface SecretOrConfigMap {
 }
 
 /** One port that a monitor scrapes. */
-export interface Endpoint extends Fields {
+export interface Endpoint extends JsonObject {
   readonly port?: string;
   readonly portNumber?: number;
   readonly targetPort?: string | number;
   readonly scheme?: string;
   readonly filterRunning?: boolean;
-  readonly relabelings?: readonly Fields[];
-  readonly metricRelabelings?: readonly Fields[];
+  readonly relabelings?: readonly JsonObject[];
+  readonly metricRelabelings?: readonly JsonObject[];
   readonly bearerTokenFile?: string;
   readonly bearerTokenSecret?: KeySelector;
   readonly authorization?: { readonly type?: string; readonly credentials?: KeySelector };
   readonly basicAuth?: { readonly username?: KeySelector; readonly password?: KeySelector };
-  readonly tlsConfig?: Fields & {
+  readonly tlsConfig?: JsonObject & {
     readonly ca?: SecretOrConfigMap;
     readonly cert?: SecretOrConfigMap;
     readonly keySecret?: KeySelector;
@@ -40,7 +39,7 @@ export interface Endpoint extends Fields {
 
 /** A ServiceMonitor or a PodMonitor. */
 export interface Monitor extends KubernetesObject {
-  readonly spec: Fields & {
+  readonly spec: JsonObject & {
     readonly selector?: LabelSelector;
     readonly namespaceSelector?: { readonly any?: boolean; readonly matchNames?: readonly string[] };
     readonly jobLabel?: string;
@@ -55,7 +54,7 @@ export interface Monitor extends KubernetesObject {
 
 /** Its spec is a rule file. */
 export interface PrometheusRule extends KubernetesObject {
-  readonly spec?: { readonly groups?: readonly (Fields & { readonly rules?: readonly Fields[] })[] };
+  readonly spec?: { readonly groups?: readonly (JsonObject & { readonly rules?: readonly JsonObject[] })[] };
 }
 
 /** The beginning of the names of the two fields with which a Prometheus selects objects of one kind. */
@@ -63,7 +62,7 @@ export type SelectorPrefix = 'serviceMonitor' | 'podMonitor' | 'rule';
 
 type Selectors = { readonly [Name in `${SelectorPrefix}${'' | 'Namespace'}Selector`]?: LabelSelector };
 
-interface ServerSpec extends Fields, Selectors, Partial<Pick<PodSpec, 'containers' | 'volumes' | 'hostNetwork'>> {
+interface ServerSpec extends JsonObject, Selectors, Partial<Pick<PodSpec, 'containers' | 'volumes' | 'hostNetwork'>> {
   readonly image?: string;
   readonly version?: string;
   readonly replicas?: number;

@@ -1,9 +1,10 @@
 // Turns a monitor into entries of scrape_configs. Prometheus operator: pkg/prometheus/promcfg.go.
+import type { JsonObject } from '../../base/index.ts';
 import type { LabelSelector } from '../../kubernetes/api/index.ts';
 import { words } from '../../linux/lib/index.ts';
 import { toLabelName } from '../../images/prometheus/config/index.ts';
 import { findOtherFields, pickFields, toSnakeCase } from './fields.ts';
-import type { Endpoint, Fields, Monitor, SecretOrConfigMap, Server } from './resources.ts';
+import type { Endpoint, Monitor, SecretOrConfigMap, Server } from './resources.ts';
 
 /** Resolves a monitor's references. Both methods return undefined for an empty one, and throw for a broken one. */
 export interface Credentials {
@@ -25,7 +26,7 @@ const endpointsField = (monitor: Monitor): 'podMetricsEndpoints' | 'endpoints' =
   selectsPods(monitor) ? 'podMetricsEndpoints' : 'endpoints';
 
 /** Makes one job for each endpoint of a monitor. */
-export function makeScrapeJobs(monitor: Monitor, prometheus: Server, credentials: Credentials): Fields[] {
+export function makeScrapeJobs(monitor: Monitor, prometheus: Server, credentials: Credentials): JsonObject[] {
   const { metadata, spec } = monitor;
   const [prefix, role] = selectsPods(monitor) ? ['podMonitor', 'pod'] : ['serviceMonitor', 'endpoints'];
   const { any, matchNames = [] } = (prometheus.spec.ignoreNamespaceSelectors ? {} : spec.namespaceSelector) ?? {};
@@ -63,7 +64,7 @@ export function monitorFieldsWithoutEffect(monitor: Monitor): string[] {
   ];
 }
 
-function httpSettings(endpoint: Endpoint, { read, mount }: Credentials): Fields {
+function httpSettings(endpoint: Endpoint, { read, mount }: Credentials): JsonObject {
   const { authorization, basicAuth, tlsConfig } = endpoint;
   return {
     bearer_token_file: endpoint.bearerTokenFile || mount({ secret: endpoint.bearerTokenSecret }),
@@ -84,15 +85,15 @@ function httpSettings(endpoint: Endpoint, { read, mount }: Credentials): Fields 
   };
 }
 
-function filterRule(action: 'keep' | 'drop', labels: readonly string[], regex: string | number): Fields {
+function filterRule(action: 'keep' | 'drop', labels: readonly string[], regex: string | number): JsonObject {
   return { action, source_labels: labels.map((name) => meta + name), regex: String(regex) };
 }
 
-function copyRule(from: string, to: string): Fields {
+function copyRule(from: string, to: string): JsonObject {
   return { source_labels: [meta + toLabelName(from)], regex: '(.+)', target_label: toLabelName(to) };
 }
 
-function selectorRules(kind: string, { matchLabels = {}, matchExpressions = [] }: LabelSelector): Fields[] {
+function selectorRules(kind: string, { matchLabels = {}, matchExpressions = [] }: LabelSelector): JsonObject[] {
   const equalities = Object.entries(matchLabels).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
   return [...equalities, ...matchExpressions].map(({ key, operator, values = [] }) => {
     const label = `${kind}_label_${toLabelName(key)}`;
@@ -105,7 +106,10 @@ function selectorRules(kind: string, { matchLabels = {}, matchExpressions = [] }
   });
 }
 
-function* endpointRules(monitor: Monitor, { port, portNumber, targetPort, filterRunning }: Endpoint): Iterable<Fields> {
+function* endpointRules(
+  monitor: Monitor,
+  { port, portNumber, targetPort, filterRunning }: Endpoint,
+): Iterable<JsonObject> {
   const containerPort = port || portNumber || targetPort;
   const property = typeof containerPort === 'number' ? 'number' : 'name';
   if (port && !selectsPods(monitor)) yield filterRule('keep', ['endpoint_port_name'], port);
@@ -113,7 +117,7 @@ function* endpointRules(monitor: Monitor, { port, portNumber, targetPort, filter
   if (filterRunning !== false) yield filterRule('drop', ['pod_phase'], '(Failed|Succeeded)');
 }
 
-function* labelRules(monitor: Monitor, { port, targetPort }: Endpoint): Iterable<Fields> {
+function* labelRules(monitor: Monitor, { port, targetPort }: Endpoint): Iterable<JsonObject> {
   const { metadata, spec } = monitor;
   yield copyRule('namespace', 'namespace');
   yield copyRule('pod_name', 'pod');

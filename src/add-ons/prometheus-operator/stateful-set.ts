@@ -1,4 +1,5 @@
 // The pods of a Prometheus or an Alertmanager. Prometheus operator: pkg/prometheus/server/statefulset.go.
+import type { JsonObject } from '../../base/index.ts';
 import { parseImageReference } from '../../formats/index.ts';
 import {
   applyStrategicMergePatch,
@@ -10,7 +11,7 @@ import { words } from '../../linux/lib/index.ts';
 import { pickFields } from './fields.ts';
 import { newestVersions } from './images.ts';
 import { managedLabels } from './managed-objects.ts';
-import type { Fields, Server } from './resources.ts';
+import type { Server } from './resources.ts';
 
 /** Where Prometheus has the generated Secret. */
 export const configFolder = '/etc/prometheus/config';
@@ -90,7 +91,7 @@ export function versionOf(prometheus: Server): string {
 }
 
 /** The spec of a server's StatefulSet. `reloader` has the image and the resources of the sidecar. */
-export function makeStatefulSetSpec(server: Server, reloader: Fields, current: StatefulSet | undefined): object {
+export function makeStatefulSetSpec(server: Server, reloader: JsonObject, current: StatefulSet | undefined): object {
   const { spec } = server;
   const { app, serviceName, selector } = layoutOf(server);
   const annotations = {
@@ -196,7 +197,7 @@ function mainContainer(server: Server, mounts: readonly Mount[], dataVolume: str
 }
 
 function prometheusArgs({ spec }: Server): string[] {
-  const defaults: Fields = { retention: '24h', routePrefix: '/' };
+  const defaults: JsonObject = { retention: '24h', routePrefix: '/' };
   return [
     `--config.file=${configFolder}/${configFileName}`,
     '--storage.tsdb.path=/prometheus',

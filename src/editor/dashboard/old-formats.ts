@@ -1,11 +1,11 @@
 /** Brings what old dashboards have into today's shape. Grafana: DashboardMigrator. */
-import { type Fields, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
+import { type JsonObject, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
 
 /** One step of `gridPos.h`, with its gap. */
 const stepPixels = 38;
 
 /** The list `panels` for `rows`, which dashboards had before Grafana 5. A row is 12 spans wide. */
-export function panelsOfRows(rows: readonly Fields[]): readonly Fields[] {
+export function panelsOfRows(rows: readonly JsonObject[]): readonly JsonObject[] {
   const hasTitles = rows.some(({ showTitle, collapse, repeat }) => showTitle || collapse || repeat);
   let y = 0;
   return rows.flatMap((row) => {
@@ -24,14 +24,14 @@ export function panelsOfRows(rows: readonly Fields[]): readonly Fields[] {
 }
 
 /** What `graph` and `singlestat` have in other places than `fieldConfig.defaults`. */
-export function oldDefaults(panel: Fields): Fields {
+export function oldDefaults(panel: JsonObject): JsonObject {
   const axis = panel['type'] === 'singlestat' ? undefined : objectsOf(panel['yaxes'])[0];
   const { format = panel['format'], min, max } = axis ?? {};
   return { unit: format, min, max, decimals: panel['decimals'], custom: oldLineStyle(panel) };
 }
 
 /** The `seriesOverrides` of a `graph` as overrides. With them, a limit is not stacked on top of the usage. */
-export function oldSeriesOverrides(panel: Fields): readonly Fields[] {
+export function oldSeriesOverrides(panel: JsonObject): readonly JsonObject[] {
   return objectsOf(panel['seriesOverrides']).map((series) => ({
     matcher: matcherOf(series['alias']),
     properties: [
@@ -41,27 +41,27 @@ export function oldSeriesOverrides(panel: Fields): readonly Fields[] {
   }));
 }
 
-function oldLineStyle({ stack, fill }: Fields): Fields {
+function oldLineStyle({ stack, fill }: JsonObject): JsonObject {
   return {
     stacking: stack === undefined ? undefined : { mode: stack ? 'normal' : 'none' },
     fillOpacity: typeof fill === 'number' ? fill * 10 : undefined,
   };
 }
 
-function matcherOf(pattern: unknown): Fields {
+function matcherOf(pattern: unknown): JsonObject {
   return { id: textOf(pattern).startsWith('/') ? 'byRegexp' : 'byName', options: pattern };
 }
 
 const calculations = new Map(Object.entries({ avg: 'mean', current: 'lastNotNull', total: 'sum' }));
 
 /** The calculation of a `singlestat`, or ''. */
-export function oldCalculation(panel: Fields): string {
+export function oldCalculation(panel: JsonObject): string {
   const name = textOf(panel['valueName']);
   return calculations.get(name) ?? name;
 }
 
 /** The `styles` of an old table as overrides. The first style that fits wins, but the last override. */
-export function oldOverrides(panel: Fields): readonly Fields[] {
+export function oldOverrides(panel: JsonObject): readonly JsonObject[] {
   return objectsOf(panel['styles'])
     .map(({ pattern, alias, unit, decimals }) => ({
       matcher: matcherOf(pattern),
@@ -71,6 +71,6 @@ export function oldOverrides(panel: Fields): readonly Fields[] {
 }
 
 /** The columns that an old table hides by name. */
-export function oldHiddenColumns(panel: Fields): readonly string[] {
+export function oldHiddenColumns(panel: JsonObject): readonly string[] {
   return objectsOf(panel['styles']).flatMap(({ type, pattern }) => (type === 'hidden' ? textOf(pattern) : []));
 }

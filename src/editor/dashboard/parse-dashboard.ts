@@ -1,10 +1,10 @@
 import type { Dashboard, Panel, Section, Variable } from './dashboard.ts';
 import {
-  type Fields,
   fieldsOf,
+  type JsonObject,
   listOf,
-  type Message,
   message,
+  type Message,
   messageOf,
   numberOf,
   objectsOf,
@@ -23,7 +23,7 @@ export function parseDashboard(
   text: string,
   sources: readonly KnownSource[] = [],
 ): { readonly dashboard: Dashboard } | { readonly problem: Message } {
-  let json: Fields;
+  let json: JsonObject;
   try {
     json = fieldsOf(JSON.parse(text.replace(/^\uFEFF/, '')));
   } catch (error) {
@@ -33,7 +33,7 @@ export function parseDashboard(
   if (!Array.isArray(root['panels']) && !Array.isArray(root['rows']))
     return { problem: message('This file has no list `panels`. In Grafana, export the dashboard as classic JSON.') };
   const variables = objectsOf(fieldsOf(root, 'templating')['list']).filter(({ type }) => type !== 'datasource');
-  const isKnown = ({ type }: Fields) => variableTypes.includes(textOf(type));
+  const isKnown = ({ type }: JsonObject) => variableTypes.includes(textOf(type));
   const rows = objectsOf(root['rows']);
   const all = inReadingOrder(rows.length > 0 ? panelsOfRows(rows) : objectsOf(root['panels'])).flatMap((panel) => [
     panel,
@@ -63,12 +63,12 @@ export function parseDashboard(
   return { dashboard };
 }
 
-function inReadingOrder(panels: readonly Fields[]): readonly Fields[] {
-  const at = (panel: Fields, name: string) => numberOf(fieldsOf(panel, 'gridPos')[name]) ?? 0;
+function inReadingOrder(panels: readonly JsonObject[]): readonly JsonObject[] {
+  const at = (panel: JsonObject, name: string) => numberOf(fieldsOf(panel, 'gridPos')[name]) ?? 0;
   return panels.toSorted((a, b) => at(a, 'y') - at(b, 'y') || at(a, 'x') - at(b, 'x'));
 }
 
-function sectionsOf(all: readonly Fields[], sourceTypes: SourceTypes): readonly Section[] {
+function sectionsOf(all: readonly JsonObject[], sourceTypes: SourceTypes): readonly Section[] {
   let panels: Panel[] = [];
   const sections: Section[] = [{ title: undefined, isCollapsed: false, panels }];
   for (const fields of all) {
@@ -95,7 +95,7 @@ function movedUp(panels: readonly Panel[]): readonly Panel[] {
 }
 
 /** An export for sharing moves the value of a constant into `inputs`. */
-function parseVariable(variable: Fields, inputs: readonly Fields[]): Variable {
+function parseVariable(variable: JsonObject, inputs: readonly JsonObject[]): Variable {
   const { name, query } = variable;
   const input = inputs.find((each) => query === `\${${textOf(each['name'])}}`);
   const { value } = fieldsOf(variable, 'current');

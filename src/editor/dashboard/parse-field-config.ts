@@ -1,5 +1,5 @@
 import type { Look, Mapping, Override } from './dashboard.ts';
-import { type Fields, fieldsOf, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
 import { parseRegex } from './variables.ts';
 
 /** How each property of a fieldConfig is read, by the id that an override gives it. */
@@ -19,13 +19,13 @@ const properties = new Map<string, (value: unknown) => Look>([
 ]);
 
 /** Reads `fieldConfig.defaults`. */
-export function parseLook(defaults: Fields): Look {
+export function parseLook(defaults: JsonObject): Look {
   const custom = Object.entries(fieldsOf(defaults, 'custom')).map(([id, value]) => [`custom.${id}`, value] as const);
   return lookOf([...Object.entries(defaults), ...custom]);
 }
 
 /** Reads an item of `fieldConfig.overrides`. Returns the name of its matcher if that is unknown. */
-export function parseOverride(override: Fields): Override | string {
+export function parseOverride(override: JsonObject): Override | string {
   const { id, options } = fieldsOf(override, 'matcher');
   const wanted = textOf(options);
   const look = lookOf(objectsOf(override['properties']).map((property) => [textOf(property['id']), property['value']]));
@@ -45,7 +45,7 @@ function withNumber(value: unknown, look: (number: number) => Look): Look {
 }
 
 /** The first step has no lower end, whatever its value is. */
-function parseThresholds({ mode, steps }: Fields): Look {
+function parseThresholds({ mode, steps }: JsonObject): Look {
   const read = objectsOf(steps).map(({ value, color }, index) => ({
     from: (index === 0 ? undefined : numberOf(value)) ?? Number.NEGATIVE_INFINITY,
     colour: textOf(color),
@@ -53,9 +53,9 @@ function parseThresholds({ mode, steps }: Fields): Look {
   return { thresholds: { inPercent: mode === 'percentage', steps: read } };
 }
 
-function parseMappings({ type, options }: Fields): readonly Mapping[] {
+function parseMappings({ type, options }: JsonObject): readonly Mapping[] {
   const fields = fieldsOf(options);
-  const mapping = (from: number, to: number, { text, color }: Fields) => ({
+  const mapping = (from: number, to: number, { text, color }: JsonObject) => ({
     from,
     to,
     text: textOf(text),

@@ -1,5 +1,5 @@
 import type { Columns, Panel, PanelKind, Target } from './dashboard.ts';
-import { type Fields, fieldsOf, listOf, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, listOf, numberOf, objectsOf, textOf, within } from '../../base/index.ts';
 import { oldCalculation, oldDefaults, oldHiddenColumns, oldOverrides, oldSeriesOverrides } from './old-formats.ts';
 import { parseLook, parseOverride } from './parse-field-config.ts';
 import { isCalculation } from './calculations-and-thresholds.ts';
@@ -23,7 +23,7 @@ const targetsMax = 26;
 const heightMax = 60;
 
 /** Reads a panel. Its place is still that in the whole dashboard. */
-export function parsePanel(panel: Fields, sourceTypes: SourceTypes = new Map()): Panel {
+export function parsePanel(panel: JsonObject, sourceTypes: SourceTypes = new Map()): Panel {
   const type = textOf(panel['type']) || 'libraryPanel';
   const kind = kinds.get(type);
   const { reduceOptions, content } = fieldsOf(panel, 'options');
@@ -35,7 +35,7 @@ export function parsePanel(panel: Fields, sourceTypes: SourceTypes = new Map()):
   ].map(parseOverride);
   const transformations = objectsOf(panel['transformations']).filter(({ disabled }) => disabled !== true);
   const targets = kind === 'text' ? [] : withRefIds(objectsOf(panel['targets'])).filter(({ hide }) => hide !== true);
-  const sourceOf = (target: Fields) => otherSourceType(target['datasource'] ?? panel['datasource'], sourceTypes);
+  const sourceOf = (target: JsonObject) => otherSourceType(target['datasource'] ?? panel['datasource'], sourceTypes);
   const otherSources = targets.flatMap((target) => sourceOf(target) ?? []);
   const leftOut = [
     ...otherSources.map((source) => `datasource ${source}`),
@@ -79,12 +79,12 @@ export function parsePanel(panel: Fields, sourceTypes: SourceTypes = new Map()):
 }
 
 /** Gives each query without a refId the first free letter. A table names its columns by them. */
-function withRefIds(targets: readonly Fields[]): readonly Fields[] {
+function withRefIds(targets: readonly JsonObject[]): readonly JsonObject[] {
   const free = [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'].filter((letter) => !targets.some(({ refId }) => refId === letter));
   return targets.map((target) => ({ ...target, refId: textOf(target['refId']) || free.shift() }));
 }
 
-function parseTarget(target: Fields, panelInterval: string): Target {
+function parseTarget(target: JsonObject, panelInterval: string): Target {
   return {
     refId: textOf(target['refId']),
     expr: textOf(target['expr']),
@@ -94,14 +94,14 @@ function parseTarget(target: Fields, panelInterval: string): Target {
   };
 }
 
-function parsePlace(place: Fields): Panel['place'] {
+function parsePlace(place: JsonObject): Panel['place'] {
   const whole = (name: string, usual: number) => Math.round(numberOf(place[name]) ?? usual);
   const w = within(whole('w', 12), 1, 24);
   return { x: within(whole('x', 0), 0, 24 - w), y: whole('y', 0), w, h: within(whole('h', 8), 2, heightMax) };
 }
 
 /** Names the options of a chart, in new and old words, without which its lines mean something else. */
-function axisOptions(panel: Fields): readonly string[] {
+function axisOptions(panel: JsonObject): readonly string[] {
   const custom = fieldsOf(panel, 'fieldConfig', 'defaults', 'custom');
   const set = objectsOf(fieldsOf(panel, 'fieldConfig')['overrides']).flatMap(({ properties }) => objectsOf(properties));
   const overridden = (name: string) => set.filter(({ id }) => id === `custom.${name}`).map(({ value }) => value);
@@ -120,7 +120,7 @@ function axisOptions(panel: Fields): readonly string[] {
   return Object.entries(has).flatMap(([name, isSet]) => (isSet ? name : []));
 }
 
-function parseColumns(options: Fields, panel: Fields): Columns {
+function parseColumns(options: JsonObject, panel: JsonObject): Columns {
   const entries = (name: string) => Object.entries(fieldsOf(options, name));
   return {
     listsSeries: textOf(panel['transform']).startsWith('timeseries_'),

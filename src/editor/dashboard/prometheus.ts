@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, lazyLoad, listOf, numberOf, objectsOf, textOf } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, lazyLoad, listOf, numberOf, objectsOf, textOf } from '../../base/index.ts';
 import { durationMs, type TimeRange } from './time-range.ts';
 
 /** Sends a GET to a path below Prometheus' /api/v1/. Resolves with its JSON. Rejects with Prometheus' own words. */
@@ -126,7 +126,7 @@ export function seriesText(labels: Labels): string {
   return (labels.get('__name__') ?? '') + (pairs.length === 0 ? '' : `{${pairs.join(', ')}}`);
 }
 
-function alertOf({ labels, state, annotations, activeAt }: Fields): Alert {
+function alertOf({ labels, state, annotations, activeAt }: JsonObject): Alert {
   const { summary, description } = fieldsOf(annotations);
   return {
     labels: new Map([...labelsOf(labels)].filter(([name]) => name !== 'alertname')),
@@ -136,7 +136,7 @@ function alertOf({ labels, state, annotations, activeAt }: Fields): Alert {
   };
 }
 
-function seriesOf({ resultType, result }: Fields): readonly Series[] {
+function seriesOf({ resultType, result }: JsonObject): readonly Series[] {
   if (resultType === 'scalar' || resultType === 'string') return [{ labels: new Map(), points: [pointOf(result)] }];
   return objectsOf(result).map(({ metric, value, values }) => ({
     labels: labelsOf(metric),

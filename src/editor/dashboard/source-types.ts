@@ -1,4 +1,4 @@
-import { type Fields, fieldsOf, objectsOf, textOf } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, objectsOf, textOf } from '../../base/index.ts';
 
 /** A data source that the server has. */
 export interface KnownSource {
@@ -11,7 +11,7 @@ export interface KnownSource {
 export type SourceTypes = ReadonlyMap<string, string>;
 
 /** Collects the types from the server's data sources, and from the dashboard's inputs and variables. */
-export function collectSourceTypes(dashboard: Fields, known: readonly KnownSource[]): SourceTypes {
+export function collectSourceTypes(dashboard: JsonObject, known: readonly KnownSource[]): SourceTypes {
   const types = new Map<string, string>();
   for (const { uid, name, type } of known) types.set(uid, type).set(name, type);
   const declared = [...objectsOf(dashboard['__inputs']), ...objectsOf(fieldsOf(dashboard, 'templating')['list'])];

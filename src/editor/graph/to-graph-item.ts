@@ -29,7 +29,7 @@ import {
   taintUnschedulable,
   type TrafficFlow,
 } from '../../kubernetes/api/index.ts';
-import { shortText } from '../../base/index.ts';
+import { type JsonObject, shortText } from '../../base/index.ts';
 import { applicationParts } from './application-item.ts';
 import {
   type FaultItem,
@@ -291,15 +291,13 @@ function routesOf({ spec }: Ingress): IngressItem['routes'] {
   return routes;
 }
 
-type AnyFields = Readonly<Record<string, unknown>>;
-
 /** Drydock's own objects: what the user has broken, how fast time runs, and what the network has counted. */
 function labItem(
   object: KubernetesObject,
   kind: string,
   base: Omit<FaultItem, 'kind' | 'type'>,
 ): GraphItem | undefined {
-  const { spec = {}, status = {} } = object as { readonly spec?: AnyFields; readonly status?: AnyFields };
+  const { spec = {}, status = {} } = object as { readonly spec?: JsonObject; readonly status?: JsonObject };
   const text = (value: unknown) => (typeof value === 'string' ? value : '');
   const number = (value: unknown) => (typeof value === 'number' ? value : 0);
   switch (kind) {
@@ -348,11 +346,11 @@ function labItem(
 
 /** `default/web`, or '' if there is no name. */
 function fullName(end: unknown): string {
-  const { namespace, name } = (end ?? {}) as AnyFields;
+  const { namespace, name } = (end ?? {}) as JsonObject;
   return typeof namespace === 'string' && typeof name === 'string' ? `${namespace}/${name}` : '';
 }
 
-const podName = (end: unknown): string => ((end as AnyFields | undefined)?.['kind'] === 'Pod' ? fullName(end) : '');
+const podName = (end: unknown): string => ((end as JsonObject | undefined)?.['kind'] === 'Pod' ? fullName(end) : '');
 
 const milli = (quantity: unknown): number => (quantity === undefined ? 0 : quantityMilliValue(String(quantity)));
 const bytes = (quantity: unknown): number => (quantity === undefined ? 0 : quantityValue(String(quantity)));

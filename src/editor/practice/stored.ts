@@ -1,18 +1,18 @@
-/** Reads JSON that was stored or exported. A value of another form becomes an empty one. */
+import type { JsonObject } from '../../base/index.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+/** Reads JSON that was stored or exported. A value of another form becomes an empty one. */
 
 const stringLengthMax = 100;
 /** The last moment that a Date can hold. */
 const countMax = 8.64e15;
 
-const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null;
 
 /** The fields of an object. */
-export const fieldsOf = (value: unknown): Fields => (isObject(value) ? value : {});
+export const fieldsOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
 
 /** The last objects of a list. */
-export const listOf = (value: unknown, lengthMax: number): readonly Fields[] =>
+export const listOf = (value: unknown, lengthMax: number): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isObject).slice(-lengthMax) : [];
 
 /** An id or a code. */

@@ -1,3 +1,4 @@
+import type { JsonObject } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import type { CpuUse, DockerPicture, Fact, GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../../kubernetes/health/index.ts';
@@ -6,7 +7,6 @@ import type { GraphPacket } from './packet.ts';
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
 import type { LessonLink } from './practice.ts';
 import {
-  type Fields,
   type MessageOf,
   oneOf,
   parseCount,
@@ -298,40 +298,40 @@ export const parseGraphPanelMessage = (message: unknown): GraphPanelMessage => p
 const svgLengthMax = 32 * 1024 * 1024;
 
 /** Reads the text of a picture. Throws ProtocolError. */
-export function parseSvg(fields: Fields, name: string): string {
+export function parseSvg(fields: JsonObject, name: string): string {
   const svg = fields[name];
   if (typeof svg === 'string' && svg.length <= svgLengthMax) return svg;
   throw new ProtocolError(`${name} must be a string of at most ${svgLengthMax} characters`);
 }
 
 /** The name becomes a word of a command line. */
-function parseContainerName(fields: Fields, name: string): string {
+function parseContainerName(fields: JsonObject, name: string): string {
   const text = parseText(fields, name);
   if (!/^[a-zA-Z0-9][\w.-]*$/.test(text)) throw new ProtocolError(`${name} must be the name of a container`);
   return text;
 }
 
-function parseSpeed(fields: Fields, name: string): number {
+function parseSpeed(fields: JsonObject, name: string): number {
   const speed = parseCount(fields, name);
   if (speed < 1 || speed > 20) throw new ProtocolError(`${name} must be from 1 to 20`);
   return speed;
 }
 
-function parseOptionalRef(fields: Fields, name: string): ObjectRef | undefined {
+function parseOptionalRef(fields: JsonObject, name: string): ObjectRef | undefined {
   return fields[name] === undefined ? undefined : parseObjectRef(fields, name);
 }
 
-function parseRevision(fields: Fields, name: string): string {
+function parseRevision(fields: JsonObject, name: string): string {
   const revision = parseText(fields, name);
   if (!/^\d{1,15}$/.test(revision)) throw new ProtocolError(`${name} must be a number`);
   return revision;
 }
 
-function parseOptionalRevision(fields: Fields, name: string): string | undefined {
+function parseOptionalRevision(fields: JsonObject, name: string): string | undefined {
   return fields[name] === undefined ? undefined : parseRevision(fields, name);
 }
 
-function parsePastObject(fields: Fields, name: string): PastObject {
+function parsePastObject(fields: JsonObject, name: string): PastObject {
   const object = parseFields(fields[name]);
   const namespace = parseOptionalText(object, 'namespace');
   return {
@@ -344,7 +344,7 @@ function parsePastObject(fields: Fields, name: string): PastObject {
 }
 
 /** Reads an ObjectRef. Ignores fields that do not belong to it. */
-function parseObjectRef(fields: Fields, name: string): ObjectRef {
+function parseObjectRef(fields: JsonObject, name: string): ObjectRef {
   const ref = parseFields(fields[name]);
   const namespace = parseOptionalText(ref, 'namespace');
   const uid = parseOptionalText(ref, 'uid');

@@ -1,7 +1,7 @@
+import type { JsonObject } from '../../base/index.ts';
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
 import type { ExamView, ExerciseView, LessonLink } from './practice.ts';
 import {
-  type Fields,
   type MessageOf,
   parseMessage,
   parseOptionalText,
@@ -312,7 +312,7 @@ export type LessonPanelMessage = MessageOf<typeof fromPanel>;
 /** Checks a message from the lesson panel. Throws ProtocolError. */
 export const parseLessonPanelMessage = (message: unknown): LessonPanelMessage => parseMessage(fromPanel, message);
 
-function parseHttpsUrl(fields: Fields, name: string): string {
+function parseHttpsUrl(fields: JsonObject, name: string): string {
   const url = parseText(fields, name);
   const isIngressOfLab = /^http:\/\/[a-z-]+\.localhost:\d+$/.test(url);
   if (!url.startsWith('https://') && !isIngressOfLab) throw new ProtocolError(`${name} must begin with https://`);

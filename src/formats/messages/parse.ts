@@ -1,4 +1,4 @@
-import { ownValue } from '../../base/index.ts';
+import { type JsonObject, ownValue } from '../../base/index.ts';
 
 /** The error for a message of a wrong form. The receiver logs it and ignores the message. */
 export class ProtocolError extends Error {
@@ -11,10 +11,8 @@ export class ProtocolError extends Error {
 /** The longest text that a webview may send in one field, in UTF-16 units. A longer one is a bug or an attack. */
 export const messageTextLengthMax = 64 * 1024;
 
-export type Fields = Readonly<Record<string, unknown>>;
-
 /** Reads one field. Throws ProtocolError. */
-type ParseField = (fields: Fields, name: string) => unknown;
+type ParseField = (fields: JsonObject, name: string) => unknown;
 
 /** The messages that one side may send, by their type. Each names its fields, and how they are read. */
 type MessageTable = Readonly<Record<string, Readonly<Record<string, ParseField>>>>;
@@ -42,14 +40,14 @@ export function parseMessage<Table extends MessageTable>(table: Table, message: 
 }
 
 /** The fields of a message. Throws ProtocolError if the message is not an object. */
-export function parseFields(message: unknown): Fields {
+export function parseFields(message: unknown): JsonObject {
   if (typeof message !== 'object' || message === null || Array.isArray(message))
     throw new ProtocolError('a message must be an object');
-  return message as Fields;
+  return message as JsonObject;
 }
 
 /** A string of at most messageTextLengthMax. */
-export function parseText(fields: Fields, name: string): string {
+export function parseText(fields: JsonObject, name: string): string {
   const value = fields[name];
   if (typeof value !== 'string') throw new ProtocolError(`${name} must be a string`);
   if (value.length > messageTextLengthMax)
@@ -58,12 +56,12 @@ export function parseText(fields: Fields, name: string): string {
 }
 
 /** Like parseText, but returns undefined if the field is missing. */
-export function parseOptionalText(fields: Fields, name: string): string | undefined {
+export function parseOptionalText(fields: JsonObject, name: string): string | undefined {
   return fields[name] === undefined ? undefined : parseText(fields, name);
 }
 
 /** A whole number of 0 or more. */
-export function parseCount(fields: Fields, name: string): number {
+export function parseCount(fields: JsonObject, name: string): number {
   const value = fields[name];
   if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
     throw new ProtocolError(`${name} must be a whole number of 0 or more`);
@@ -71,10 +69,10 @@ export function parseCount(fields: Fields, name: string): number {
 }
 
 /** Everything but `true` is false. */
-export const parseFlag = (fields: Fields, name: string): boolean => fields[name] === true;
+export const parseFlag = (fields: JsonObject, name: string): boolean => fields[name] === true;
 
 /** Reads a field that has one of these values. */
-export function oneOf<const T extends string>(...known: readonly T[]): (fields: Fields, name: string) => T {
+export function oneOf<const T extends string>(...known: readonly T[]): (fields: JsonObject, name: string) => T {
   return (fields, name) => {
     const found = known.find((value) => value === fields[name]);
     if (found === undefined) throw new ProtocolError(`unknown ${name} ${JSON.stringify(fields[name])}`);

@@ -1,8 +1,7 @@
+import type { JsonObject } from '../../base/index.ts';
 import { defineSubcommand } from '../../linux/lib/index.ts';
 import { serveReviews, serverFlags } from './review-server.ts';
 import { jsonField } from '../apps/json-field.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const v1 = 'stable.example.com/v1';
 const v2 = 'stable.example.com/v2';
@@ -34,14 +33,14 @@ function convertAll(request: unknown): object {
 }
 
 /** The converted object, or an error message. */
-function convert(object: unknown, apiVersion: unknown): Fields | string {
+function convert(object: unknown, apiVersion: unknown): JsonObject | string {
   const from = jsonField(object, 'apiVersion');
-  if (from === v1 && apiVersion === v2) return splitHostPort({ ...(object as Fields), apiVersion });
-  if (from === v2 && apiVersion === v1) return joinHostPort({ ...(object as Fields), apiVersion });
+  if (from === v1 && apiVersion === v2) return splitHostPort({ ...(object as JsonObject), apiVersion });
+  if (from === v2 && apiVersion === v1) return joinHostPort({ ...(object as JsonObject), apiVersion });
   return `there is no conversion from ${JSON.stringify(from)} to ${JSON.stringify(apiVersion)}`;
 }
 
-function splitHostPort({ hostPort, ...rest }: Fields): Fields | string {
+function splitHostPort({ hostPort, ...rest }: JsonObject): JsonObject | string {
   if (hostPort === undefined) return rest;
   const parts = typeof hostPort === 'string' ? hostPort.split(':') : [];
   return parts.length === 2
@@ -49,6 +48,6 @@ function splitHostPort({ hostPort, ...rest }: Fields): Fields | string {
     : `hostPort ${JSON.stringify(hostPort)} is not HOST:PORT`;
 }
 
-function joinHostPort({ host, port, ...rest }: Fields): Fields {
+function joinHostPort({ host, port, ...rest }: JsonObject): JsonObject {
   return host === undefined && port === undefined ? rest : { ...rest, hostPort: [host, port].join(':') };
 }

@@ -2,9 +2,9 @@
 import {
   compileRegex,
   decodeText,
-  type Fields,
   fieldsOf,
   globBase,
+  type JsonObject,
   messageOf,
   serverText,
   textOf,
@@ -44,7 +44,7 @@ const supportedKeys = words(`exec execMap script args nodeArgs env ext watch ign
 const nodeFlagsWithValue = words(
   '-r --require --import --loader --experimental-loader --env-file --env-file-if-exists',
 );
-const defaultExecMap: Fields = { ts: 'ts-node', py: 'python' };
+const defaultExecMap: JsonObject = { ts: 'ts-node', py: 'python' };
 
 /** The lab's nodemon. Flags win over nodemon.json, or over `nodemonConfig` in package.json. */
 export function nodemon(process: Process, args: readonly string[]): Promise<number> {
@@ -80,7 +80,7 @@ export function nodemon(process: Process, args: readonly string[]): Promise<numb
 }
 
 /** What nodemon does not know is for node or the script. The operands keep their `--`. */
-function parseFlags(args: readonly string[], warn: (flag: string) => void): { flags: Fields; operands: string[] } {
+function parseFlags(args: readonly string[], warn: (flag: string) => void): { flags: JsonObject; operands: string[] } {
   const flags: Record<string, unknown> = {};
   const operands: string[] = [];
   const rest = args.values();
@@ -100,7 +100,7 @@ function parseFlags(args: readonly string[], warn: (flag: string) => void): { fl
   return { flags, operands };
 }
 
-function readJson(process: Process, path: string): Fields | undefined {
+function readJson(process: Process, path: string): JsonObject | undefined {
   const { files } = process.system;
   if (files.find(process.path(path))?.node.kind !== 'file') return undefined;
   try {
@@ -112,9 +112,9 @@ function readJson(process: Process, path: string): Fields | undefined {
 
 function chooseCommand(
   process: Process,
-  settings: Fields,
+  settings: JsonObject,
   operands: readonly string[],
-  manifest: Fields,
+  manifest: JsonObject,
 ): { command: WatchedCommand['command']; script: string } {
   const exists = (path: string): boolean => process.system.files.find(process.path(path)) !== undefined;
   const end = operands.includes('--') ? operands.indexOf('--') : operands.length;
@@ -142,7 +142,7 @@ function chooseCommand(
 
 function chooseFiles(
   process: Process,
-  settings: Fields,
+  settings: JsonObject,
   script: string,
 ): Pick<WatchedCommand, 'extensions' | 'roots' | 'isWatched'> {
   const given = oneOrMany(settings['ext']).join(',') || `js,mjs,cjs,ts,json,${extensionOf(script)}`;

@@ -1,8 +1,8 @@
-import { serverText } from '../../base/index.ts';
+import { type JsonObject, serverText } from '../../base/index.ts';
 import { isPlatformPackage } from '../nodejs/platform-packages.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import type { LockedPackage, Lockfile } from './lockfile.ts';
-import { type Fields, NpmError } from './npm-project.ts';
+import { NpmError } from './npm-project.ts';
 import { checkPackage } from './registry-only.ts';
 
 /** Cycles of conflicting versions would nest forever. */
@@ -22,10 +22,10 @@ interface Folder {
  * Lays out the locked packages in node_modules, so that each one finds the versions that the lock file gives it. Returns
  * the `packages` of a package-lock.json, without the project's own entry. Throws NpmError.
  */
-export function* hoist(lock: Lockfile, peerNamesOf: (locked: LockedPackage) => readonly string[]): Work<Fields> {
+export function* hoist(lock: Lockfile, peerNamesOf: (locked: LockedPackage) => readonly string[]): Work<JsonObject> {
   const root: Folder = { path: '', depth: 0, children: new Map() };
   const folders = [root];
-  const entries: Record<string, Fields> = {};
+  const entries: Record<string, JsonObject> = {};
   // Breadth first: a folder gets all its children before any of them looks for its own dependencies.
   for (const folder of folders) {
     const needed = neededBy(folder.locked, lock);
@@ -78,7 +78,7 @@ function addChild(parent: Folder, name: string, locked: LockedPackage): Folder {
   return child;
 }
 
-function entryOf(locked: LockedPackage, needed: ReadonlyMap<string, LockedPackage>): Fields {
+function entryOf(locked: LockedPackage, needed: ReadonlyMap<string, LockedPackage>): JsonObject {
   const { name, version, integrity, optionalNames } = locked;
   const ranges = [...needed].map(([alias, dependency]) => [alias, exactRange(alias, dependency)] as const);
   return {

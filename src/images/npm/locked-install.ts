@@ -1,9 +1,9 @@
-import { jsonEqual } from '../../base/index.ts';
+import { jsonEqual, type JsonObject } from '../../base/index.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 import { exactRange, hoist } from './hoist.ts';
 import { type LockedPackage, type Lockfile, dependenciesOf, installedFields } from './lockfile.ts';
 import { type Installed, runOnMachine } from './machine-install.ts';
-import { type Fields, type NpmCall, fieldsOf } from './npm-project.ts';
+import { type NpmCall, fieldsOf } from './npm-project.ts';
 import { type PackageFiles, findPackages } from './place-packages.ts';
 import { safeLock, safeManifest, splitPackage } from './registry-only.ts';
 
@@ -14,7 +14,7 @@ import { safeLock, safeManifest, splitPackage } from './registry-only.ts';
 export async function installLocked(
   call: NpmCall,
   args: readonly string[],
-  manifest: Fields,
+  manifest: JsonObject,
   lockfile: Lockfile,
 ): Promise<Installed | number> {
   const named = new Set(call.words.map((word) => splitPackage(word)[0]));
@@ -29,7 +29,7 @@ export async function installLocked(
       hoist(lock, (locked) => locked.peerNames ?? peerNames.get(versionKey(locked)) ?? []),
     );
   // An empty entry for the project makes npm work out again which packages are only for development.
-  const run = (tree: Fields) =>
+  const run = (tree: JsonObject) =>
     runOnMachine(call, args, safeManifest(pinned), safeLock({ lockfileVersion: 3, packages: { '': {}, ...tree } }));
 
   const tree = await layOut(new Map());
@@ -45,7 +45,7 @@ export async function installLocked(
 }
 
 /** Replaces the ranges of a package.json, except where `rangeOf` returns undefined. */
-function withRanges(manifest: Fields, rangeOf: (name: string) => unknown): Fields {
+function withRanges(manifest: JsonObject, rangeOf: (name: string) => unknown): JsonObject {
   const changed = { ...manifest };
   for (const field of installedFields.filter((name) => name in manifest))
     changed[field] = Object.fromEntries(
@@ -59,6 +59,6 @@ function* findPeerNames(files: PackageFiles): Work<ReadonlyMap<string, readonly 
   return new Map(found.map(({ manifest }) => [versionKey(manifest), Object.keys(fieldsOf(manifest.peerDependencies))]));
 }
 
-function versionKey({ name, version }: Fields | LockedPackage): string {
+function versionKey({ name, version }: JsonObject | LockedPackage): string {
   return `${name}@${version}`;
 }

@@ -1,6 +1,7 @@
 /** What the lock files of yarn and pnpm have in common. */
+import type { JsonObject } from '../../base/index.ts';
 import { YamlError, readYamlStream } from '../../formats/index.ts';
-import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
+import { NpmError, fieldsOf } from './npm-project.ts';
 
 /** One version of a package. Its dependencies map the name that is imported to an id of the lock file. */
 export interface LockedPackage {
@@ -29,12 +30,12 @@ export interface Lockfile {
 export const installedFields = ['devDependencies', 'dependencies', 'optionalDependencies'] as const;
 
 /** The entries of all `installedFields` together. */
-export function dependenciesOf(manifest: Fields): ReadonlyMap<string, unknown> {
+export function dependenciesOf(manifest: JsonObject): ReadonlyMap<string, unknown> {
   return new Map(installedFields.flatMap((field) => Object.entries(fieldsOf(manifest[field]))));
 }
 
 /** Parses the last document, because pnpm may lock its own version in a first one. Scalars stay strings. Throws NpmError. */
-export function parseLockYaml(text: string, fileName: string): Fields {
+export function parseLockYaml(text: string, fileName: string): JsonObject {
   try {
     return fieldsOf([...readYamlStream(text, { version: 3, onPlain: (source) => source })].at(-1));
   } catch (error) {

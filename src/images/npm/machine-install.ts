@@ -1,8 +1,8 @@
-import { serverText } from '../../base/index.ts';
+import { type JsonObject, serverText } from '../../base/index.ts';
 import { nextAdvice } from '../nodejs/nextjs.ts';
 import { refuseUntrusted } from '../../linux/kernel/index.ts';
 import { hasMemoryFor } from '../../linux/lib/index.ts';
-import { type Fields, type NpmCall, NpmError, fieldsOf, lockName, manifestName, parseJson } from './npm-project.ts';
+import { type NpmCall, NpmError, fieldsOf, lockName, manifestName, parseJson } from './npm-project.ts';
 import type { PackageFiles } from './place-packages.ts';
 import { checkPackage, safeLock } from './registry-only.ts';
 
@@ -20,16 +20,16 @@ const noNpmText = serverText(
 /** The project as the machine's npm left it. */
 export interface Installed {
   readonly files: PackageFiles;
-  readonly manifest: Fields;
-  readonly lock: Fields;
+  readonly manifest: JsonObject;
+  readonly lock: JsonObject;
 }
 
 /** Returns what the machine's npm has made, or the exit code of a failure. */
 export async function runOnMachine(
   { process, packages, folder, words, options }: NpmCall,
   args: readonly string[],
-  manifest: Fields,
-  lock: Fields | undefined,
+  manifest: JsonObject,
+  lock: JsonObject | undefined,
 ): Promise<Installed | number> {
   if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'npm');
   if (packages === undefined) throw new NpmError(noNpmText);
@@ -62,7 +62,7 @@ export async function runOnMachine(
   return { files, manifest: read(manifestName), lock: safeLock(read(lockName)) };
 }
 
-function tooLargeError(manifest: Fields): NpmError {
+function tooLargeError(manifest: JsonObject): NpmError {
   const text = serverText(
     'code ENOSPC\nThe packages are too large for this lab, which allows {0} MiB and {1} files.',
     installBytesMax / 1024 ** 2,

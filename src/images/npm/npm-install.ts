@@ -1,10 +1,9 @@
-import { jsonEqual, serverText } from '../../base/index.ts';
+import { jsonEqual, type JsonObject, serverText } from '../../base/index.ts';
 import { doWork } from '../../linux/lib/index.ts';
 import { installLocked } from './locked-install.ts';
 import { dependenciesOf } from './lockfile.ts';
 import { runOnMachine } from './machine-install.ts';
 import {
-  type Fields,
   type NpmCall,
   NpmError,
   fieldsOf,
@@ -68,7 +67,7 @@ export async function installTools(call: NpmCall, commandFolder: string): Promis
 }
 
 /** The usual `prune` of a Dockerfile needs no installation. Returns false for all others. */
-async function pruneInPlace(call: NpmCall, manifest: Fields, lock: Fields | undefined): Promise<boolean> {
+async function pruneInPlace(call: NpmCall, manifest: JsonObject, lock: JsonObject | undefined): Promise<boolean> {
   const { manager, options, process, words } = call;
   const rangesOf = (project: unknown) => Object.fromEntries(dependenciesOf(fieldsOf(project)));
   const keepsLock = manager !== 'npm' || jsonEqual(rangesOf(manifest), rangesOf(fieldsOf(lock?.packages)['']));
@@ -81,7 +80,12 @@ async function pruneInPlace(call: NpmCall, manifest: Fields, lock: Fields | unde
   return true;
 }
 
-async function installProject(command: InstallCommand, call: NpmCall, manifest: Fields, lock: Fields | undefined) {
+async function installProject(
+  command: InstallCommand,
+  call: NpmCall,
+  manifest: JsonObject,
+  lock: JsonObject | undefined,
+) {
   const { process, words, options } = call;
   const omitted = omittedOf(call);
   const root = safeManifest(manifest);

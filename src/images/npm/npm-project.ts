@@ -1,4 +1,4 @@
-import { decodeText, encodeText, messageOf, serverText } from '../../base/index.ts';
+import { decodeText, encodeText, type JsonObject, messageOf, serverText } from '../../base/index.ts';
 import type { Packages } from '../../platform/index.ts';
 import { FileError, folderName, joinPath, type Process } from '../../linux/kernel/index.ts';
 
@@ -9,9 +9,6 @@ const jsonBytesMax = 2 * 1024 * 1024;
 export const manifestName = 'package.json';
 /** npm's own lock file. */
 export const lockName = 'package-lock.json';
-
-/** An object of a JSON file. */
-export type Fields = Readonly<Record<string, unknown>>;
 
 /** One run of npm. */
 export interface NpmCall {
@@ -37,8 +34,8 @@ export class NpmError extends Error {
 }
 
 /** The value if it is an object, or else an empty one. */
-export function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
+export function fieldsOf(value: unknown): JsonObject {
+  return typeof value === 'object' && value !== null ? (value as JsonObject) : {};
 }
 
 /** A folder and all folders above it. */
@@ -49,7 +46,7 @@ export function upwards(folder: string): readonly string[] {
 }
 
 /** Reads the project's package.json. Throws NpmError if there is none. */
-export function readManifest(call: NpmCall): Fields {
+export function readManifest(call: NpmCall): JsonObject {
   const manifest = readJson(call, 'package.json');
   if (manifest !== undefined) return manifest;
   const path = joinPath(call.folder, 'package.json');
@@ -62,14 +59,14 @@ enoent This is related to npm not being able to find a file.\nenoent`,
 }
 
 /** Reads a file of the project, if it exists. */
-export function readJson({ process, folder }: NpmCall, name: string): Fields | undefined {
+export function readJson({ process, folder }: NpmCall, name: string): JsonObject | undefined {
   const { files } = process.system;
   const path = joinPath(folder, name);
   return atPath(path, () => files.find(path) && parseJson(files.readFile(path), name));
 }
 
 /** Throws NpmError if the file is invalid or too large. */
-export function parseJson(bytes: Uint8Array, name: string): Fields {
+export function parseJson(bytes: Uint8Array, name: string): JsonObject {
   const text = decodeLimited(bytes, name);
   try {
     return fieldsOf(JSON.parse(text));
@@ -94,7 +91,7 @@ function decodeLimited(bytes: Uint8Array, name: string): string {
 }
 
 /** Writes a file of the project as npm does. Returns its text. */
-export function writeJson({ process, folder }: NpmCall, name: string, fields: Fields): string {
+export function writeJson({ process, folder }: NpmCall, name: string, fields: JsonObject): string {
   const path = joinPath(folder, name);
   const text = `${JSON.stringify(fields, null, 2)}\n`;
   atPath(path, () => process.system.files.writeFile(path, encodeText(text)));

@@ -1,5 +1,6 @@
+import type { JsonObject } from '../../base/index.ts';
 import { joinPath, type SignalName, signalNumbers, spawnChild } from '../../linux/kernel/index.ts';
-import { type Fields, type NpmCall, NpmError, fieldsOf, readManifest, upwards } from './npm-project.ts';
+import { type NpmCall, NpmError, fieldsOf, readManifest, upwards } from './npm-project.ts';
 
 /** `npm run NAME`: the script, with its pre and post scripts. Without a name, lists the scripts. */
 export async function runScript(call: NpmCall): Promise<number> {
@@ -27,7 +28,7 @@ export async function runScript(call: NpmCall): Promise<number> {
 }
 
 /** Runs those of these scripts that the project has, until one fails. */
-export async function runEvents(call: NpmCall, manifest: Fields, events: readonly string[]): Promise<number> {
+export async function runEvents(call: NpmCall, manifest: JsonObject, events: readonly string[]): Promise<number> {
   for (const event of events) {
     const line = fieldsOf(manifest.scripts)[event];
     if (typeof line !== 'string') continue;
@@ -49,7 +50,7 @@ export async function runLine(
   call: NpmCall,
   line: string,
   workingFolder: string,
-  variables: Fields = {},
+  variables: JsonObject = {},
 ): Promise<number> {
   const { process } = call;
   const { system } = process;
@@ -103,6 +104,6 @@ function withExec(call: NpmCall, line: string): string {
   return 'error' in found ? line : words.toSpliced(first, 0, 'exec').join(' ');
 }
 
-function titleOf({ name, version }: Fields): string {
+function titleOf({ name, version }: JsonObject): string {
   return typeof name === 'string' && typeof version === 'string' ? `${name}@${version} ` : '';
 }

@@ -1,4 +1,4 @@
-import { decodeText, encodeText, serverText } from '../../base/index.ts';
+import { decodeText, encodeText, type JsonObject, serverText } from '../../base/index.ts';
 import {
   baseName,
   type FileSystem,
@@ -9,7 +9,7 @@ import {
   resolvePath,
 } from '../../linux/kernel/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
-import { type Fields, type NpmCall, atPath, fieldsOf, parseJson } from './npm-project.ts';
+import { type NpmCall, atPath, fieldsOf, parseJson } from './npm-project.ts';
 
 /** Files by their path in a project, e.g. node_modules/ms/index.js. */
 export type PackageFiles = ReadonlyMap<string, Uint8Array>;
@@ -19,7 +19,7 @@ export interface FoundPackage {
   /** The node_modules folder that contains it. */
   readonly parent: string;
   readonly name: string;
-  readonly manifest: Fields;
+  readonly manifest: JsonObject;
 }
 
 /** Matches the package.json of a package. The groups are its node_modules folder and its name. */
@@ -84,7 +84,7 @@ export function addPnpm({ system }: Process): number {
 }
 
 /** The commands of a package: each name, and its file in the package, with a slash in front. */
-export function commandsOf(name: string, { bin }: Fields): readonly (readonly [string, string])[] {
+export function commandsOf(name: string, { bin }: JsonObject): readonly (readonly [string, string])[] {
   return Object.entries(typeof bin === 'string' ? { [name]: bin } : fieldsOf(bin)).map(([command, file]) => [
     baseName(command),
     resolvePath('/', String(file)),

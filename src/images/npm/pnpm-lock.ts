@@ -1,11 +1,11 @@
-import { serverText } from '../../base/index.ts';
+import { type JsonObject, serverText } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import { type LockedPackage, type Lockfile, dependenciesOf, parseLockYaml } from './lockfile.ts';
-import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
+import { NpmError, fieldsOf } from './npm-project.ts';
 import { splitPackage } from './registry-only.ts';
 
 /** Reads a pnpm-lock.yaml of version 5, 6 or 9. Its ids look like react-dom@19.0.0(react@19.0.0). Throws NpmError. */
-export function* readPnpmLock(text: string, manifest: Fields): Work<Lockfile> {
+export function* readPnpmLock(text: string, manifest: JsonObject): Work<Lockfile> {
   const lock = parseLockYaml(text, 'pnpm-lock.yaml');
   const importers = fieldsOf(lock.importers ?? { '.': lock });
   if (!/^[569](?:\.|$)/.test(String(lock.lockfileVersion)))
@@ -35,7 +35,7 @@ export function* readPnpmLock(text: string, manifest: Fields): Work<Lockfile> {
   return { packages, ...compare(fieldsOf(importers['.']), manifest, fieldsOf(lock.overrides)) };
 }
 
-function compare(project: Fields, manifest: Fields, overrides: Fields): Omit<Lockfile, 'packages'> {
+function compare(project: JsonObject, manifest: JsonObject, overrides: JsonObject): Omit<Lockfile, 'packages'> {
   const [wanted, recorded] = [dependenciesOf(manifest), dependenciesOf(project)];
   const overridden = new Set(Object.entries(overrides).map(([key, range]) => `${splitPackage(key)[0]}@${range}`));
   const direct = new Map<string, string>();

@@ -1,10 +1,10 @@
 /** Finds a project's yarn.lock or pnpm-lock.yaml, and fails where the originals would refuse to change it. */
-import { decodeText, jsonEqual, serverText } from '../../base/index.ts';
+import { decodeText, jsonEqual, type JsonObject, serverText } from '../../base/index.ts';
 import { joinPath } from '../../linux/kernel/index.ts';
 import { doWork } from '../../linux/lib/index.ts';
 import { hoist } from './hoist.ts';
 import { type Lockfile, dependenciesOf } from './lockfile.ts';
-import { type Fields, type NpmCall, NpmError, atPath, readJson, readText, writeJson } from './npm-project.ts';
+import { type NpmCall, NpmError, atPath, readJson, readText, writeJson } from './npm-project.ts';
 import { readPnpmLock } from './pnpm-lock.ts';
 import { isBerryLock, readYarnLock } from './yarn-lock.ts';
 
@@ -36,7 +36,7 @@ export function usesBerry(call: NpmCall): boolean {
 }
 
 /** Returns undefined for npm, and without a lock file. Throws NpmError if a frozen one is unusable or outdated. */
-export async function readProjectLock(call: NpmCall, manifest: Fields): Promise<Lockfile | undefined> {
+export async function readProjectLock(call: NpmCall, manifest: JsonObject): Promise<Lockfile | undefined> {
   const { manager, options } = call;
   if (manager === 'npm' || options.has('no-lockfile')) return undefined;
   const lock = await readUsableLock(call, manifest);
@@ -53,7 +53,7 @@ Run \`${manager} install\` on your computer to update the lock file.`);
 }
 
 /** Unless the install is frozen, a lock file that the lab can't follow only gets a warning. */
-async function readUsableLock(call: NpmCall, manifest: Fields): Promise<Lockfile | undefined> {
+async function readUsableLock(call: NpmCall, manifest: JsonObject): Promise<Lockfile | undefined> {
   const { manager, options, process } = call;
   try {
     const text = readText(call, lockNameOf(call));
@@ -79,7 +79,7 @@ export function lockHeadOf(call: NpmCall): string {
 }
 
 /** Call it after an install that would have changed the lock file, which the lab never writes. */
-export async function noteUnsavedLock(call: NpmCall, manifest: Fields): Promise<void> {
+export async function noteUnsavedLock(call: NpmCall, manifest: JsonObject): Promise<void> {
   const { options, process } = call;
   if (options.has('no-lockfile') || options.has('pure-lockfile')) return;
   const folder = joinPath(call.folder, 'node_modules');

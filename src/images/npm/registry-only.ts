@@ -2,8 +2,8 @@
  * The machine's npm has the user's rights. So it sees only names and versions of packages in the registry: no paths,
  * addresses, git repositories, workspaces, scripts or settings of a project. These functions throw NpmError.
  */
-import { serverText } from '../../base/index.ts';
-import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
+import { type JsonObject, serverText } from '../../base/index.ts';
+import { NpmError, fieldsOf } from './npm-project.ts';
 
 /** The fields of a package.json that name packages. */
 export const dependencyFields = [
@@ -33,7 +33,7 @@ export function checkPackage(word: string): void {
 }
 
 /** The part of a package.json that the machine's npm may see. */
-export function safeManifest(manifest: Fields): Fields {
+export function safeManifest(manifest: JsonObject): JsonObject {
   if (manifest.workspaces !== undefined) throw new NpmError(serverText("This lab's npm has no workspaces."));
   checkDependencies(manifest);
   checkOverrides(manifest.overrides, 0);
@@ -41,7 +41,7 @@ export function safeManifest(manifest: Fields): Fields {
 }
 
 /** A package-lock.json without addresses. npm then asks the user's registry, and still compares the checksums. */
-export function safeLock(lock: Fields): Fields {
+export function safeLock(lock: JsonObject): JsonObject {
   const packages = Object.entries(fieldsOf(lock.packages)).map(([path, value]) => {
     const entry = fieldsOf(value);
     if (path === '') return [path, safeManifest(entry)];
@@ -58,7 +58,7 @@ export function safeLock(lock: Fields): Fields {
 }
 
 /** Lock files of version 1 and 2 have a tree of `dependencies`. */
-function safeOldEntries({ dependencies }: Fields, depth: number): Fields {
+function safeOldEntries({ dependencies }: JsonObject, depth: number): JsonObject {
   if (dependencies === undefined) return {};
   const entries = Object.entries(fieldsOf(dependencies)).map(([name, value]) => {
     const entry = fieldsOf(value);
@@ -75,14 +75,14 @@ const entryFields = [
   ...'peerDependenciesMeta hasInstallScript bin engines os cpu libc license funding deprecated'.split(' '),
 ];
 
-function safeEntry(path: string, entry: Fields): Fields {
+function safeEntry(path: string, entry: JsonObject): JsonObject {
   const { name, version = '', resolved, link } = entry;
   const isOfRegistry = !link && (!resolved || /^https?:\/\/.*\/-\//.test(String(resolved)));
   if (!isOfRegistry || !isRange(version) || (name !== undefined && !isName(name))) refuse(path);
   return pick(entry, entryFields);
 }
 
-function checkDependencies(manifest: Fields): void {
+function checkDependencies(manifest: JsonObject): void {
   for (const field of dependencyFields) {
     const value = manifest[field] ?? {};
     if (typeof value !== 'object' || Array.isArray(value)) refuse(field);
@@ -111,7 +111,7 @@ function isRange(range: unknown): boolean {
 }
 
 /** The fields with these names, in their own order. */
-export function pick(fields: Fields, names: readonly string[]): Fields {
+export function pick(fields: JsonObject, names: readonly string[]): JsonObject {
   return Object.fromEntries(Object.entries(fields).filter(([name]) => names.includes(name)));
 }
 

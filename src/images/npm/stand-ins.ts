@@ -1,10 +1,10 @@
 /** Native addons can't run in the lab. For the most used ones, a package in JavaScript or WebAssembly does the work. */
-import { encodeText, ownValue, serverText } from '../../base/index.ts';
+import { encodeText, type JsonObject, ownValue, serverText } from '../../base/index.ts';
 import { majorOf } from '../nodejs/node-versions.ts';
 import { doWork, type Work } from '../../linux/lib/index.ts';
 import { dependenciesOf } from './lockfile.ts';
 import { type Installed, runOnMachine } from './machine-install.ts';
-import { type Fields, type NpmCall, fieldsOf } from './npm-project.ts';
+import { type NpmCall, fieldsOf } from './npm-project.ts';
 import { type PackageFiles, findPackages } from './place-packages.ts';
 import { splitPackage } from './registry-only.ts';
 import { sqliteAdapter } from './sqlite-adapter.ts';
@@ -19,7 +19,7 @@ interface StandIn {
   readonly replacement: string;
 }
 
-type Rule = (manifest: Fields) => string | undefined;
+type Rule = (manifest: JsonObject) => string | undefined;
 
 /** The makers' WebAssembly build has the same versions, which may come out a little later. */
 const wasmBuild =

@@ -1,18 +1,19 @@
+import type { JsonObject } from '../../base/index.ts';
 import type { Work } from '../../linux/lib/index.ts';
 import { type LockedPackage, type Lockfile, dependenciesOf, parseLockYaml } from './lockfile.ts';
-import { type Fields, NpmError, fieldsOf } from './npm-project.ts';
+import { NpmError, fieldsOf } from './npm-project.ts';
 import { splitPackage } from './registry-only.ts';
 
 /** True for the format of Yarn 2 and later, which are called Berry. */
 export const isBerryLock = (text: string): boolean => /^__metadata:/m.test(text);
 
 /** Reads a yarn.lock of any version. Its ids are descriptors such as ms@^2.1.0. Throws NpmError. */
-export function* readYarnLock(text: string, manifest: Fields): Work<Lockfile> {
+export function* readYarnLock(text: string, manifest: JsonObject): Work<Lockfile> {
   const isBerry = isBerryLock(text);
   const entries = isBerry ? Object.entries(parseLockYaml(text, 'yarn.lock')) : yield* parseClassic(text);
   const idOf = createIdLookup(entries, isBerry ? fieldsOf(manifest.resolutions) : {});
   const packages = new Map<string, LockedPackage>();
-  let project: Fields = {};
+  let project: JsonObject = {};
   for (const [key, value] of entries) {
     if (key.includes('@workspace:.')) project = fieldsOf(value);
     // Berry's built-in patches only adapt packages to Plug'n'Play. The originals have entries too.
@@ -38,7 +39,7 @@ type Entries = readonly (readonly [key: string, value: unknown])[];
 type IdLookup = (name: string, range: unknown) => string;
 
 /** Berry lists a package that `resolutions` overrides only under its new range. */
-function createIdLookup(entries: Entries, resolutions: Fields): IdLookup {
+function createIdLookup(entries: Entries, resolutions: JsonObject): IdLookup {
   const ids = new Set(entries.flatMap(([key]) => descriptorsOf(key)));
   const overridden = new Map<string, unknown>();
   for (const [path, range] of Object.entries(resolutions)) {
@@ -51,7 +52,7 @@ function createIdLookup(entries: Entries, resolutions: Fields): IdLookup {
   };
 }
 
-function lockedPackageOf(id: string, entry: Fields, idOf: IdLookup): LockedPackage {
+function lockedPackageOf(id: string, entry: JsonObject, idOf: IdLookup): LockedPackage {
   const [alias, range] = splitPackage(id);
   const ids = [...dependenciesOf(entry)].map(([name, wanted]) => [name, idOf(name, wanted)] as const);
   const marked = Object.entries(fieldsOf(entry.dependenciesMeta)).filter(([, meta]) => fieldsOf(meta).optional);

@@ -1,5 +1,6 @@
-/** A JSON object. Users choose its keys. */
-export type JsonObject = Readonly<Record<string, unknown>>;
+import type { JsonObject } from '../../base/index.ts';
+
+export type { JsonObject };
 
 /** True for JSON objects, false for null and lists. */
 export function isJsonObject(value: unknown): value is JsonObject {

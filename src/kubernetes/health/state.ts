@@ -1,4 +1,4 @@
-import { message } from '../../base/index.ts';
+import { type JsonObject, message } from '../../base/index.ts';
 import {
   type Application,
   type Deployment,
@@ -134,7 +134,7 @@ function replicaState(object: KubernetesObject, readyCount: unknown, wantedCount
   return { health: wanted === 0 ? 'none' : 'ok', ...words };
 }
 
-function jobState(spec: Fields, status: Fields): ObjectState {
+function jobState(spec: JsonObject, status: JsonObject): ObjectState {
   if (['Failed', 'FailureTarget'].some((type) => conditionOf(status, type) === 'True'))
     return { health: 'error', text: 'Failed' };
   const counts = [textOf(status['succeeded'] ?? 0), textOf(spec['completions'] ?? 1)];
@@ -200,7 +200,7 @@ function serviceState(service: Service): ObjectState {
 }
 
 /** For all other kinds: one of the conditions that most kinds use for their health. */
-function conditionState(status: Fields): ObjectState {
+function conditionState(status: JsonObject): ObjectState {
   for (const type of ['Ready', 'Available', 'Established']) {
     const value = conditionOf(status, type);
     if (value !== undefined)
@@ -209,14 +209,12 @@ function conditionState(status: Fields): ObjectState {
   return { health: 'none', text: '' };
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
-function fieldsOf(object: KubernetesObject, name: string): Fields {
-  const value = (object as unknown as Fields)[name];
-  return typeof value === 'object' && value !== null ? (value as Fields) : {};
+function fieldsOf(object: KubernetesObject, name: string): JsonObject {
+  const value = (object as unknown as JsonObject)[name];
+  return typeof value === 'object' && value !== null ? (value as JsonObject) : {};
 }
 
-function conditionOf(status: Fields, wanted: string): string | undefined {
+function conditionOf(status: JsonObject, wanted: string): string | undefined {
   const { conditions } = status as { readonly conditions?: unknown };
   if (!Array.isArray(conditions)) return undefined;
   for (const { type, status: value } of conditions as readonly { readonly type?: unknown; readonly status?: unknown }[])

@@ -1,10 +1,8 @@
-import { placeholderPrefix } from '../../../base/index.ts';
+import { type JsonObject, placeholderPrefix } from '../../../base/index.ts';
 import { isJsonObject, type KubernetesObject, type PodSpec, type Service } from '../../../kubernetes/api/index.ts';
 import { asNew, specPath } from '../../../kubernetes/health/index.ts';
 import { findAll, valueAt } from '../../graph/index.ts';
 import { labGroup } from '../connection/discovery.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const serverMetadata = /^(uid|resourceVersion|generation|creationTimestamp|deletion\w+|managedFields|ownerReferences)$/;
 /** Annotations that tie an object to its history or its manager in the lab. */
@@ -27,8 +25,8 @@ export const containerImagesOf = (object: unknown): readonly string[] =>
  * A manifest without what holds only in the lab: its annotations, the identity that `kubectl get -o yaml` prints, and
  * placeholders, which become their original images again.
  */
-export function toPortable(manifest: object): Fields {
-  const portable = mapFields(manifest, dropLabValues) as Fields;
+export function toPortable(manifest: object): JsonObject {
+  const portable = mapFields(manifest, dropLabValues) as JsonObject;
   const { metadata } = portable;
   return isJsonObject(metadata)
     ? { ...portable, metadata: omit(metadata, (key) => serverMetadata.test(key)) }
@@ -36,14 +34,14 @@ export function toPortable(manifest: object): Fields {
 }
 
 /** Gives containers the images that were built for them. No registry has those, so the policy Always would fail. */
-export function withBuiltImages(manifest: object, built: ReadonlyMap<unknown, string>): Fields {
+export function withBuiltImages(manifest: object, built: ReadonlyMap<unknown, string>): JsonObject {
   const replaceImage = (container: unknown) => {
     const image = built.get(valueAt(container, 'image'));
-    return image === undefined ? container : { ...(container as Fields), image, imagePullPolicy: 'IfNotPresent' };
+    return image === undefined ? container : { ...(container as JsonObject), image, imagePullPolicy: 'IfNotPresent' };
   };
   return mapFields(manifest, (key, value) =>
     (key === 'containers' || key === 'initContainers') && Array.isArray(value) ? value.map(replaceImage) : value,
-  ) as Fields;
+  ) as JsonObject;
 }
 
 function dropLabValues(key: string, value: unknown): unknown {
@@ -54,7 +52,7 @@ function dropLabValues(key: string, value: unknown): unknown {
 }
 
 /** A manifest for a live workload, pod or Service, without what the lab has assigned to it. */
-export function manifestOfLive(live: KubernetesObject): Fields {
+export function manifestOfLive(live: KubernetesObject): JsonObject {
   const { apiVersion, kind } = live;
   const { metadata, spec } = kind === 'Pod' || kind === 'Job' ? asNew(live) : (live as Service);
   const { name, namespace, labels, annotations = {} } = metadata;
@@ -81,7 +79,7 @@ function withoutTokenVolume({ ephemeralContainers: _, ...spec }: PodSpec): unkno
   return mapFields(spec, dropToken);
 }
 
-function withoutAddresses({ spec }: Service): Fields {
+function withoutAddresses({ spec }: Service): JsonObject {
   return {
     ...omit(spec, (key) => /^(clusterIPs?|ipFamilies|healthCheckNodePort)$/.test(key)),
     ...(spec.clusterIP === 'None' && { clusterIP: 'None' }),
@@ -97,5 +95,5 @@ function mapFields(value: unknown, replace: (key: string, value: unknown) => unk
   return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
 }
 
-const omit = (fields: object, isOmitted: (key: string) => boolean): Fields =>
+const omit = (fields: object, isOmitted: (key: string) => boolean): JsonObject =>
   Object.fromEntries(Object.entries(fields).filter(([key]) => !isOmitted(key)));

@@ -1,6 +1,6 @@
 import path from 'node:path';
+import type { JsonObject } from '../../../base/index.ts';
 import {
-  type Fields,
   oneOf,
   parseCount,
   parseFields,
@@ -28,7 +28,7 @@ const events = {
   },
   edit: {
     file: parseAbsolutePath,
-    id: (fields: Fields) => (fields['id'] === undefined ? undefined : parseCount(fields, 'id')),
+    id: (fields: JsonObject) => (fields['id'] === undefined ? undefined : parseCount(fields, 'id')),
   },
   perform: { id: parseCount, action: parseAction },
   console: { args: parseWords, folder: parseAbsolutePath },
@@ -43,19 +43,19 @@ export function parseShellEvent(message: unknown): ShellEvent {
 }
 
 /** Output and pasted commands may be longer than what parseText accepts. */
-function parseLongText(fields: Fields, name: string): string {
+function parseLongText(fields: JsonObject, name: string): string {
   const value = fields[name];
   if (typeof value !== 'string') throw new ProtocolError(`${name} must be a string`);
   return value;
 }
 
-function parseAbsolutePath(fields: Fields, name: string): string {
+function parseAbsolutePath(fields: JsonObject, name: string): string {
   const value = parseText(fields, name);
   if (!path.isAbsolute(value)) throw new ProtocolError(`${name} must be an absolute path`);
   return value;
 }
 
-function parseAction(fields: Fields, field: string): WindowAction {
+function parseAction(fields: JsonObject, field: string): WindowAction {
   const action = parseFields(fields[field]);
   const name = oneOf('start', 'stop', 'reset', 'graph', 'browser', 'save')(action, 'name');
   if (name === 'save') return { name, file: parseAbsolutePath(action, 'file') };
@@ -63,7 +63,7 @@ function parseAction(fields: Fields, field: string): WindowAction {
   return { name, scheme: oneOf('http', 'https')(action, 'scheme'), port: parseCount(action, 'port') };
 }
 
-function parseWords(fields: Fields, name: string): readonly string[] {
+function parseWords(fields: JsonObject, name: string): readonly string[] {
   const value = fields[name];
   if (!Array.isArray(value) || value.length === 0 || value.some((word) => typeof word !== 'string'))
     throw new ProtocolError(`${name} must be a list of one or more strings`);

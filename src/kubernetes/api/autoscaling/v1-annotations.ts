@@ -1,7 +1,8 @@
+import type { JsonObject } from '../../../base/index.ts';
 import type { KubernetesObject } from '../meta.ts';
 import type { HorizontalPodAutoscalerBehavior, HorizontalPodAutoscalerCondition, HPAScalingRules } from '../types.ts';
 import { definedFields, withField } from '../with-fields.ts';
-import { type Fields, integer, items, part, quantity, read, string } from './annotation-reader.ts';
+import { integer, items, part, quantity, read, string } from './annotation-reader.ts';
 
 const prefix = 'autoscaling.alpha.kubernetes.io/';
 
@@ -70,7 +71,7 @@ export function behaviorFromJson(text: string): HorizontalPodAutoscalerBehavior 
   return behavior === undefined || Object.keys(behavior).length === 0 ? undefined : behavior;
 }
 
-function rulesFromJson(fields: Fields): HPAScalingRules {
+function rulesFromJson(fields: JsonObject): HPAScalingRules {
   return definedFields({
     stabilizationWindowSeconds: integer(fields, 'stabilizationWindowSeconds'),
     selectPolicy: string(fields, 'selectPolicy') || undefined,

@@ -1,4 +1,5 @@
 // Writes metrics into annotations of autoscaling/v1 and reads them. Kubernetes: pkg/apis/autoscaling/v1, conversion.go.
+import type { JsonObject } from '../../../base/index.ts';
 import { parseQuantity } from '../quantity.ts';
 import type {
   CrossVersionObjectReference,
@@ -10,7 +11,7 @@ import type {
   MetricValueStatus,
 } from '../types.ts';
 import { definedFields } from '../with-fields.ts';
-import { field, type Fields, fieldsOf, integer, part, quantity, read, string } from './annotation-reader.ts';
+import { field, fieldsOf, integer, part, quantity, read, string } from './annotation-reader.ts';
 
 type Json = Record<string, unknown>;
 
@@ -159,28 +160,28 @@ export function statusesFromV1(text: string): readonly MetricStatus[] | undefine
   );
 }
 
-function reference(source: Fields, name: string): CrossVersionObjectReference {
+function reference(source: JsonObject, name: string): CrossVersionObjectReference {
   const fields = fieldsOf(field(source, name)) ?? {};
   const apiVersion = string(fields, 'apiVersion');
   return { kind: string(fields, 'kind'), name: string(fields, 'name'), ...(apiVersion === '' ? {} : { apiVersion }) };
 }
 
-function identifier(source: Fields, selectorName: string): MetricIdentifier {
+function identifier(source: JsonObject, selectorName: string): MetricIdentifier {
   const selector = fieldsOf(field(source, selectorName)) as LabelSelector | undefined;
   return { name: string(source, 'metricName'), ...(selector === undefined ? {} : { selector }) };
 }
 
-function resourceTarget(source: Fields): MetricTarget {
+function resourceTarget(source: JsonObject): MetricTarget {
   const averageUtilization = integer(source, 'targetAverageUtilization');
   const amounts = definedFields({ averageValue: quantity(source, 'targetAverageValue'), averageUtilization });
   return { type: averageUtilization === undefined ? 'AverageValue' : 'Utilization', ...amounts };
 }
 
-function resourceCurrent(source: Fields): MetricValueStatus {
+function resourceCurrent(source: JsonObject): MetricValueStatus {
   const averageValue = quantity(source, 'currentAverageValue') ?? '0';
   return definedFields({ averageValue, averageUtilization: integer(source, 'currentAverageUtilization') });
 }
 
-function currentValues(source: Fields, averageName: string): MetricValueStatus {
+function currentValues(source: JsonObject, averageName: string): MetricValueStatus {
   return definedFields({ value: quantity(source, 'currentValue') ?? '0', averageValue: quantity(source, averageName) });
 }

@@ -1,4 +1,4 @@
-import { assertDefined, compareText, decodeBase64 } from '../../../base/index.ts';
+import { assertDefined, compareText, decodeBase64, type JsonObject } from '../../../base/index.ts';
 import { parseDuration } from '../../../formats/index.ts';
 import type { AnySchema, Field, ListSchema, MapSchema, ObjectSchema, Schema } from '../schema/schema.ts';
 import { builtInSchema } from '../schema/built-in-schemas.ts';
@@ -8,12 +8,11 @@ import { WireWriter } from './wire-writer.ts';
 /** The name of the schema for JSON Schemas. Some of its fields have union types that contain such schemas again. */
 export const jsonSchemaPropsName = 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps';
 
-type Json = Readonly<Record<string, unknown>>;
 type WriteValue = (writer: WireWriter, number: number, value: unknown) => void;
-type WriteField = (writer: WireWriter, object: Json) => void;
+type WriteField = (writer: WireWriter, object: JsonObject) => void;
 
 const shared = new WireWriter();
-const empty: Json = Object.freeze({});
+const empty: JsonObject = Object.freeze({});
 
 /**
  * Encodes an object exactly like the code that gogo generates from generated.proto: fields in the order of their
@@ -21,12 +20,12 @@ const empty: Json = Object.freeze({});
  * decodeBody returns.
  */
 export function encodeMessage(object: object, schema: ObjectSchema): Uint8Array {
-  writeMessage(shared, object as Json, schema);
+  writeMessage(shared, object as JsonObject, schema);
   return shared.take();
 }
 
 /** Writes a message in front of the writer's content. */
-function writeMessage(writer: WireWriter, object: Json, schema: ObjectSchema): void {
+function writeMessage(writer: WireWriter, object: JsonObject, schema: ObjectSchema): void {
   for (const write of programOf(schema)) write(writer, object);
 }
 
@@ -42,7 +41,7 @@ function programOf(schema: ObjectSchema): readonly WriteField[] {
       ...own.map((field) => ({ number: field.protobufNumber, write: writeField(field) })),
       ...schema.embedded.map(({ protobufNumber: number, schema: embedded }) => ({
         number,
-        write: (writer: WireWriter, object: Json) => writeStruct(writer, number, object, embedded),
+        write: (writer: WireWriter, object: JsonObject) => writeStruct(writer, number, object, embedded),
       })),
     ]
       .sort((a, b) => b.number - a.number)
@@ -63,7 +62,7 @@ function writeField(field: Field): WriteField {
     };
   }
   if (schema.type === 'map')
-    return (writer, object) => writeMap(writer, number, object[name] as Json | undefined, schema);
+    return (writer, object) => writeMap(writer, number, object[name] as JsonObject | undefined, schema);
   const write = writeValue(schema);
   // In Go, lists and bytes can be nil. Other types without a pointer always have a value.
   if (field.pointer || schema.type === 'bytes' || schema.type === 'list') {
@@ -79,11 +78,11 @@ function writeField(field: Field): WriteField {
 function writeValue(schema: Schema): WriteValue {
   switch (schema.type) {
     case 'object':
-      return (writer, number, value) => writeStruct(writer, number, (value ?? empty) as Json, schema);
+      return (writer, number, value) => writeStruct(writer, number, (value ?? empty) as JsonObject, schema);
     case 'list':
       return (writer, number, value) => writeWrapped(writer, number, (value ?? []) as readonly unknown[], schema);
     case 'map':
-      return (writer, number, value) => writeMap(writer, number, value as Json | undefined, schema);
+      return (writer, number, value) => writeMap(writer, number, value as JsonObject | undefined, schema);
     case 'any':
       return (writer, number, value) => writeAny(writer, number, value, schema);
     case 'string':
@@ -139,7 +138,7 @@ function writeBytes(writer: WireWriter, number: number, value: Uint8Array): void
   writer.tag(number, 2);
 }
 
-function writeStruct(writer: WireWriter, number: number, object: Json, schema: ObjectSchema): void {
+function writeStruct(writer: WireWriter, number: number, object: JsonObject, schema: ObjectSchema): void {
   const before = writer.length;
   writeMessage(writer, object, schema);
   writer.close(number, before);
@@ -153,7 +152,7 @@ function writeWrapped(writer: WireWriter, number: number, items: readonly unknow
   writer.close(number, before);
 }
 
-function writeMap(writer: WireWriter, number: number, map: Json | undefined, schema: MapSchema): void {
+function writeMap(writer: WireWriter, number: number, map: JsonObject | undefined, schema: MapSchema): void {
   if (map === undefined || map === null) return;
   const keys = Object.keys(map);
   if (keys.length > 1) keys.sort(compareText);
@@ -193,17 +192,17 @@ function writeAny(writer: WireWriter, number: number, value: unknown, schema: An
   const before = writer.length;
   switch (schema.goType) {
     case 'v1.JSONSchemaPropsOrBool':
-      if (typeof value === 'object') writeStruct(writer, 2, value as Json, jsonSchemaProps());
+      if (typeof value === 'object') writeStruct(writer, 2, value as JsonObject, jsonSchemaProps());
       writeVarint(writer, 1, value === false || value === undefined ? 0 : 1);
       break;
     case 'v1.JSONSchemaPropsOrArray':
       if (Array.isArray(value))
-        for (const item of value.toReversed() as Json[]) writeStruct(writer, 2, item, jsonSchemaProps());
-      else writeStruct(writer, 1, value as Json, jsonSchemaProps());
+        for (const item of value.toReversed() as JsonObject[]) writeStruct(writer, 2, item, jsonSchemaProps());
+      else writeStruct(writer, 1, value as JsonObject, jsonSchemaProps());
       break;
     case 'v1.JSONSchemaPropsOrStringArray':
       if (Array.isArray(value)) for (const item of value.toReversed() as string[]) writeText(writer, 2, item);
-      else writeStruct(writer, 1, value as Json, jsonSchemaProps());
+      else writeStruct(writer, 1, value as JsonObject, jsonSchemaProps());
       break;
     default:
       if (value !== undefined) writeText(writer, 1, JSON.stringify(value));

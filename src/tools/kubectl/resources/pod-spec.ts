@@ -1,7 +1,5 @@
-import { literally, ownValue } from '../../../base/index.ts';
+import { type JsonObject, literally, ownValue } from '../../../base/index.ts';
 import { type Container, type KubernetesObject, type PodSpec, splitApiVersion } from '../../../kubernetes/api/index.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** Where each kind has the spec of its pods. */
 const paths: Readonly<Record<string, readonly string[]>> = {
@@ -22,11 +20,11 @@ export function changePodSpec(object: KubernetesObject, change: (spec: PodSpec) 
     throw new Error(
       `the object is not a pod or does not have a pod template: *${splitApiVersion(object.apiVersion ?? '').version}.${object.kind}`,
     );
-  const step = (fields: Fields, [key, ...rest]: readonly string[]): Fields =>
+  const step = (fields: JsonObject, [key, ...rest]: readonly string[]): JsonObject =>
     key === undefined
-      ? (change(fields as unknown as PodSpec) as unknown as Fields)
-      : { ...fields, [key]: step((fields[key] ?? {}) as Fields, rest) };
-  return step(object as unknown as Fields, path) as unknown as KubernetesObject;
+      ? (change(fields as unknown as PodSpec) as unknown as JsonObject)
+      : { ...fields, [key]: step((fields[key] ?? {}) as JsonObject, rest) };
+  return step(object as unknown as JsonObject, path) as unknown as KubernetesObject;
 }
 
 /** Changes the containers whose names match a pattern such as `web*`. found: how many there are. */

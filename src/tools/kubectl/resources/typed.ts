@@ -1,10 +1,8 @@
-import { ownValue } from '../../../base/index.ts';
+import { type JsonObject, ownValue } from '../../../base/index.ts';
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** Fields that kubectl prints even if they are empty. Kubernetes: the fields in k8s.io/api without omitempty. */
-const always: Readonly<Record<string, Fields>> = {
+const always: Readonly<Record<string, JsonObject>> = {
   Deployment: { spec: { selector: null, strategy: {} }, status: {} },
   StatefulSet: {
     spec: { selector: null, serviceName: '', updateStrategy: {} },
@@ -47,10 +45,10 @@ const containers = new Set(['containers', 'initContainers', 'ephemeralContainers
 export function asTyped<T extends KubernetesObject>(object: T): T {
   const { kind, apiVersion, metadata, ...rest } = object;
   const fields = fill(typedFields(rest), ownValue(always, kind ?? '') ?? {});
-  return { kind, apiVersion, metadata: typedMetadata(metadata as unknown as Fields), ...fields } as unknown as T;
+  return { kind, apiVersion, metadata: typedMetadata(metadata as unknown as JsonObject), ...fields } as unknown as T;
 }
 
-function typedFields(fields: Fields): Fields {
+function typedFields(fields: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(fields).map(([key, value]) => [key, typedValue(key, value)]));
 }
 
@@ -59,37 +57,37 @@ function typedValue(key: string, value: unknown): unknown {
     if (value.length === 0) return key === 'rules' ? null : undefined;
     const items = value.map((item) => typedValue('', item));
     if (containers.has(key))
-      return items.map((item) => ({ ...(item as Fields), resources: (item as Fields)['resources'] ?? {} }));
+      return items.map((item) => ({ ...(item as JsonObject), resources: (item as JsonObject)['resources'] ?? {} }));
     if (key === 'volumeClaimTemplates')
-      return items.map((item) => fill(withMetadata(item as Fields), { spec: { resources: {} }, status: {} }));
+      return items.map((item) => fill(withMetadata(item as JsonObject), { spec: { resources: {} }, status: {} }));
     return items;
   }
   if (typeof value !== 'object' || value === null) return value;
   if (maps.has(key) && Object.keys(value).length === 0) return undefined;
   if (maps.has(key)) return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
-  const fields = typedFields(value as Fields);
+  const fields = typedFields(value as JsonObject);
   return key === 'template' || key === 'jobTemplate' ? withMetadata(fields) : fields;
 }
 
-const withMetadata = ({ metadata, ...rest }: Fields): Fields => ({
-  metadata: typedMetadata((metadata ?? {}) as Fields),
+const withMetadata = ({ metadata, ...rest }: JsonObject): JsonObject => ({
+  metadata: typedMetadata((metadata ?? {}) as JsonObject),
   ...rest,
 });
 
-function typedMetadata(metadata: Fields): Fields {
+function typedMetadata(metadata: JsonObject): JsonObject {
   const fields = typedFields({ ...metadata, creationTimestamp: metadata['creationTimestamp'] ?? undefined }); // no null since 1.34
   const names = [...metadataFields, ...Object.keys(fields).filter((name) => !metadataFields.includes(name))];
   return Object.fromEntries(names.filter((name) => fields[name] !== undefined).map((name) => [name, fields[name]]));
 }
 
 /** Adds missing fields after the existing ones. */
-function fill(fields: Fields, missing: Fields): Fields {
+function fill(fields: JsonObject, missing: JsonObject): JsonObject {
   const filled: Record<string, unknown> = { ...fields };
   for (const [key, value] of Object.entries(missing)) {
     const present = fields[key];
     if (present === undefined) filled[key] = value;
     else if (value !== null && typeof value === 'object' && typeof present === 'object' && present !== null)
-      filled[key] = fill(present as Fields, value as Fields);
+      filled[key] = fill(present as JsonObject, value as JsonObject);
   }
   return filled;
 }

@@ -1,5 +1,5 @@
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
-import { messageOf } from '../../../base/index.ts';
+import { type JsonObject, messageOf } from '../../../base/index.ts';
 import { isYamlMap } from '../../../formats/index.ts';
 import { availableNames } from './available-names.ts';
 import { checkForms } from './check-forms.ts';
@@ -13,7 +13,6 @@ export interface Problem {
 }
 
 type Path = readonly (string | number)[];
-type Fields = Readonly<Record<string, unknown>>;
 
 /** What the checks share. */
 interface Reader {
@@ -123,12 +122,12 @@ function readStep(value: unknown, path: Path, reader: Reader): Step {
 }
 
 /** The fields of a mapping. Any other value has none: `checkForms` has refused it. */
-function fieldsOf(value: unknown): Fields {
+function fieldsOf(value: unknown): JsonObject {
   return isYamlMap(value) ? value : {};
 }
 
 /** The same, without the empty ones. */
-function filledFieldsOf(value: unknown): Fields {
+function filledFieldsOf(value: unknown): JsonObject {
   return Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, item]) => item !== null));
 }
 
