@@ -40,7 +40,7 @@ const chromiumArgs = [
 /** Options of a browser's context. Without them, code-server compresses its 20 MB of scripts for each window. */
 export const plainFiles = { extraHTTPHeaders: { 'accept-encoding': 'identity' } };
 
-/** Chromium, Chrome or Edge: the one that CHROMIUM names, one on the PATH, or one where its installer puts it. */
+/** Chromium, Chrome or Edge: the one that CHROMIUM names, one on the PATH, or one where an installer or Playwright puts it. */
 export function findChromium(): string | undefined {
   const { env } = process;
   const inFolders = (folders: readonly (string | undefined)[], names: readonly string[]): string[] =>
@@ -49,12 +49,10 @@ export function findChromium(): string | undefined {
   const onWindows = ['Google/Chrome/Application/chrome.exe', 'Microsoft/Edge/Application/msedge.exe'];
   return [
     env['CHROMIUM'],
-    ...inFolders(
-      [...(env['PATH']?.split(path.delimiter) ?? []), '/usr/bin'],
-      ['chromium', 'chromium-browser', 'google-chrome'],
-    ),
+    ...inFolders(env['PATH']?.split(path.delimiter) ?? [], ['chromium', 'chromium-browser', 'google-chrome']),
     ...inFolders(['/Applications'], onMac),
     ...inFolders([env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']], onWindows),
+    chromium.executablePath(),
   ].find((file) => file !== undefined && existsSync(file));
 }
 

@@ -8,18 +8,24 @@ import { findTestFiles, isInLongSuite } from './test-kinds.ts';
 import { exitStatusOf, runSuite } from './test-process.ts';
 import { type Part, runParts } from './test-resume.ts';
 import { exitWithTallies, tallyArguments, tallyOfVitest } from './test-tally.ts';
-import { findWalks, quickWalks } from './test-walks.ts';
+import { chooseWalks } from './test-walks.ts';
 
 /*
- * test-long [NAME …] [--resume] [--list] [-t PATTERN]: runs the tests that take minutes (kills, soaks, many seeds,
- * walks); with a NAME, only the files and walks whose names contain it. Other flags go to vitest, as --flag=value.
+ * test-long [NAME …] [--resume] [--list] [--shard 2/8] [-t PATTERN]: runs the tests that take minutes (kills, soaks,
+ * many seeds, walks); with a NAME, only the files and walks whose names contain it.
+ * Other flags go to vitest, as --flag=value.
  * The top of each test says which environment variable makes it longer or shorter.
  */
 const { values, positionals: names } = parseArgs({
   strict: false,
-  options: { testNamePattern: { type: 'string', short: 't' }, update: { type: 'boolean', short: 'u' } },
+  options: {
+    shard: { type: 'string', default: '1/1' },
+    testNamePattern: { type: 'string', short: 't' },
+    update: { type: 'boolean', short: 'u' },
+  },
 });
-const { resume, list, ...others } = values;
+const { resume, list, shard, ...others } = values;
+const [shardNumber = 0, shardCount = 0] = /^(\d+)\/(\d+)$/.exec(String(shard))?.slice(1).map(Number) ?? [];
 const vitestFlags = Object.entries(others).map(([flag, value]) =>
   value === true ? `--${flag}` : `--${flag}=${value}`,
 );
@@ -29,9 +35,9 @@ let built: Promise<void> | undefined;
 let packaged: Promise<string> | undefined;
 
 const walks = [
-  ...[...findWalks()]
-    .filter(([name]) => !quickWalks.includes(name))
-    .map(([name, { file }]) => ({
+  ...chooseWalks()
+    .filter(({ suite }) => suite === 'long')
+    .map(({ name, file }) => ({
       ...walkPart(name, 'test/browser/run.ts', name),
       entries: ['test/browser/run.ts', `test/browser/${file}`],
     })),
@@ -41,10 +47,14 @@ const walks = [
 const all = [...findTestFiles().filter(isInLongSuite).map(filePart), ...walks];
 const matches = (part: Part, name: string): boolean =>
   part.name.includes(path.normalize(name).replaceAll(path.sep, '/'));
-const parts = all.filter((part) => names.length === 0 || names.some((name) => matches(part, name)));
+const parts = all
+  .filter((part) => names.length === 0 || names.some((name) => matches(part, name)))
+  .filter((_, index) => index % shardCount === shardNumber - 1);
 const failures = names
   .filter((name) => !all.some((part) => matches(part, name)))
   .map((name) => `no long test or walk has "${name}" in its name; see --list`);
+if (shardNumber < 1 || shardNumber > shardCount)
+  failures.push(`--shard takes a part and a count, such as 2/8, not "${shard}"`);
 
 if (failures.length > 0) exitWithTallies([{ passed: 0, failures, skips: [] }]);
 else if (list) console.log(parts.map(({ name }) => name).join('\n'));

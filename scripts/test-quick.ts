@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './root.ts';
 import { findTestFiles } from './test-kinds.ts';
-import { touchedTests } from './touched-tests.ts';
+import { touchedTests, touchedWalks } from './touched-tests.ts';
 
 /*
  * test-quick [COMMIT]: lints the files that differ from the commit, checks all types, and runs the tests and lessons
@@ -26,9 +26,12 @@ const isThere = (file: string): boolean => existsSync(path.join(root, file));
 const lessons = [...new Set(changed.map((file) => file.split('/', 2).join('/')))].filter(
   (folder) => folder.startsWith('lessons/') && isThere(`${folder}/lesson.yaml`),
 );
+const walks = touchedWalks(changed);
 /** Windows limits the length of a command line. */
 const linted = changed.length > 200 ? ['.'] : changed.filter(isThere);
-console.log(`${changed.length} changed files touch ${tests.length} test files and ${lessons.length} lessons`);
+console.log(
+  `${changed.length} changed files touch ${tests.length} test files, ${walks.length} walks and ${lessons.length} lessons`,
+);
 
 const tsc = ['node_modules/typescript/bin/tsc', '--noEmit', '-p'];
 const results = await Promise.all([
@@ -38,6 +41,7 @@ const results = await Promise.all([
 ]);
 if (tests.length > 0) results.push(await run('node_modules/vitest/vitest.mjs', 'run', ...tests));
 if (lessons.length > 0) results.push(await run('scripts/lesson.ts', 'check', ...lessons));
+if (walks.length > 0) results.push((await run('scripts/package.ts')) && (await run('test/browser/run.ts', ...walks)));
 process.exit(results.every(Boolean) ? 0 : 1);
 
 /** Runs a script with this Node.js. Resolves with true if it succeeds. */

@@ -6,9 +6,21 @@ import type { Tally } from './test-tally.ts';
 /** Writes a Tally. vitest's JSON reporter leaves out the errors of hooks, unhandled errors and crashed workers. */
 export default class TallyReporter implements Reporter {
   private file = '';
+  private doneCount = 0;
 
   onInit({ config }: Vitest): void {
     this.file = (config.outputFile as { tally: string }).tally;
+  }
+
+  /** Some files take minutes, so this also prints how far the run is. */
+  onTestRunStart(files: readonly unknown[]): void {
+    const half = process.env['DRYDOCK_TEST_HALF'];
+    if (half)
+      setInterval(() => console.log(`… ${this.doneCount} of ${files.length} ${half} files done`), 30_000).unref();
+  }
+
+  onTestModuleEnd(): void {
+    this.doneCount++;
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [test, walks]
+        part: [1, 2, 3, 4, 5, 6, 7, 8]
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
@@ -33,7 +33,7 @@ jobs:
           path: .vscode-test/long
           key: long-${{ matrix.part }}-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: long-${{ matrix.part }}-${{ github.run_id }}-
-      - run: xvfb-run -a npm run test:long -- --resume ${{ matrix.part }}/
+      - run: xvfb-run -a npm run test:long -- --resume --shard ${{ matrix.part }}/8
         timeout-minutes: 340 # leaves time to save the results
       - if: always()
         uses: actions/cache/save@v4

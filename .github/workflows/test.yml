@@ -24,9 +24,10 @@ jobs:
           cache: npm
       # The desktop VS Code needs a display. The runners have Chrome already.
       - if: runner.os == 'Linux'
-        run: xvfb-run -a npm test
+        run: xvfb-run -a .ci/run
       - if: runner.os != 'Linux'
-        run: npm test
+        run: .ci/run
+        shell: bash
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

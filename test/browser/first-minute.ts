@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { cleanUp, goOn as leaveStep } from '../support/window/take-lesson.ts';
+import { typeText } from '../support/window/typist.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
 /**
@@ -16,6 +17,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
   const bin = path.join(home, 'bin');
   const workspace = path.join(home, 'work');
   for (const folder of [bin, workspace]) mkdirSync(folder, { recursive: true });
+  writeFileSync(path.join(workspace, 'typed.yaml'), '');
   const code = await startVsCode(walk, 'first', {
     settings: { 'drydock.lessonButtons': 'all' },
     environment: { HOME: home, PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
@@ -60,6 +62,7 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
       assert.ok(await page.locator('.part.sidebar').isVisible());
     });
     await step('the app’s page shows both pods, and a new one after a pod is deleted', () => deletePodOfApp(page));
+    await step('a manifest is typed key by key, applied and drawn', () => typeAndApply(page));
     await step('a secondary button has a border, also in a theme that gives it none', async () => {
       const welcome = await webviewWith(page, 'button.secondary');
       const border = await welcome.evaluate<string>(`
@@ -96,6 +99,20 @@ export async function firstMinuteWalk(walk: Walk): Promise<void> {
   } finally {
     await code.stop();
   }
+}
+
+async function typeAndApply(page: Page): Promise<void> {
+  const { lens } = partsOf(page);
+  await page.locator('.tab').first().click();
+  await openFile(page, 'typed.yaml');
+  await lens(/./).waitFor();
+  const pod =
+    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: typed\nspec:\n  containers:\n    - name: web\n      image: nginx\n';
+  await typeText(page, pod, 'fast');
+  await page.keyboard.press('ControlOrMeta+S');
+  await lens('Apply').click();
+  await webviewWith(page, '.summary:has-text("3 of 3 pods ready")');
+  await closeTab(page, 'typed.yaml');
 }
 
 /** Opens the app's page, and does what it says. */

@@ -4,25 +4,27 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { chooseWalks, findWalks, quickWalks } from '../../scripts/test-walks.ts';
+import { chooseWalks } from '../../scripts/test-walks.ts';
 import longConfig from '../long/vitest.config.ts';
 import { readSourceFiles } from '../support/source-files.ts';
 
 const node = (...args: string[]) => spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
 const glob = (patterns: string[]) => globSync(patterns, { cwd: root }).map((file) => file.replaceAll(path.sep, '/'));
 const listed = node('scripts/test-long.ts', '--list').stdout.split('\n');
-const walks = findWalks();
+const walks = chooseWalks();
 
 it('has each walk in one suite', () => {
-  expect([...walks.keys()].filter((name) => !listed.includes(`walks/${name}`)).sort()).toEqual(quickWalks.toSorted());
+  expect(walks.filter(({ name }) => !listed.includes(`walks/${name}`))).toEqual(
+    walks.filter(({ suite }) => suite !== 'long'),
+  );
 });
 
-it('finds each exported walk that is not a part of another', () => {
+it('lists each exported walk that is not a part of another', () => {
   const code = readSourceFiles('test/browser')
     .map((source) => source.code)
     .join('');
   const exported = code.match(/(?<=^export [a-z ]+ )[a-z]\w*Walk\b/gm) ?? [];
-  expect([...walks.values()].map((walk) => walk.exported).sort()).toEqual(
+  expect(walks.map((walk) => walk.exported).sort()).toEqual(
     exported.filter((name) => !code.includes(`await ${name}(`)).sort(),
   );
 });
@@ -30,7 +32,7 @@ it('finds each exported walk that is not a part of another', () => {
 it('has no browser test that no suite or benchmark loads', () => {
   const sources = readSourceFiles('test/browser');
   const loaded = new Set([
-    ...['run.ts', 'start.ts', ...[...walks.values()].map(({ file }) => file)].map((file) => `test/browser/${file}`),
+    ...['run.ts', 'start.ts', ...walks.map(({ file }) => file)].map((file) => `test/browser/${file}`),
     ...[...sources, ...readSourceFiles('scripts/bench')].flatMap(({ imports }) => imports.map(({ target }) => target)),
   ]);
   const tests = sources.filter(({ text }) => text.includes("'node:assert")).map((source) => source.path);
@@ -43,6 +45,12 @@ it('has each file that mentions the variable of the long suite in that suite, so
   expect(listed.filter((name) => name.startsWith('test/'))).toEqual(included.sort());
   const gated = glob(['test/**/*.ts']).filter((file) => /\bLONG\b/.test(readFileSync(path.join(root, file), 'utf8')));
   expect(gated.filter((file) => !included.includes(file))).toEqual(['test/long/vitest.config.ts']);
+});
+
+it('has each long test in one shard, and refuses a shard that does not exist', () => {
+  const list = (shard: string) => node('scripts/test-long.ts', '--list', '--shard', shard);
+  expect(`${list('1/2').stdout}${list('2/2').stdout}`.split('\n').sort()).toEqual(listed.toSorted());
+  expect(list('3/2')).toMatchObject({ status: 1, stdout: expect.stringContaining('such as 2/8, not "3/2"') });
 });
 
 it('fails for an unknown name, also beside a known one', () => {

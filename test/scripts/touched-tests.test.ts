@@ -1,5 +1,9 @@
+import { globSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { touchedTests } from '../../scripts/touched-tests.ts';
+import { root } from '../../scripts/root.ts';
+import { findTestFiles } from '../../scripts/test-kinds.ts';
+import { chooseWalks } from '../../scripts/test-walks.ts';
+import { touchedTests, touchedWalks } from '../../scripts/touched-tests.ts';
 
 const tests = new Map([
   ['test/docs/links.test.ts', "read('package.json')"],
@@ -25,3 +29,22 @@ it.each([
   ['lessons/course.yaml', ['test/editor/lessons/course.test.ts']],
   ['LICENSE', []],
 ])('a change of %s touches its tests', (file, touched) => expect(touchedTests([file], tests)).toEqual(touched));
+
+const realTests = new Map(findTestFiles().map((file) => [file, '']));
+
+it.each([
+  ['lessons/pods/en.md', 'editor/lessons/voice'],
+  ['lessons/practice/apps/shop.yaml', 'editor/practice/puzzles'],
+  ['webview/lesson/footer.tsx', 'editor/extension/korean'],
+  ['src/editor/lessons/parse-check.ts', 'tidy/messages'],
+  ['media/l10n/bundle.l10n.ko.json', 'editor/lessons/voice'],
+])('a change of %s runs %s, but does not play the whole course', (file, test) => {
+  const touched = touchedTests([file], realTests);
+  expect(touched).toContain(`test/${test}.test.ts`);
+  expect(touched.join()).not.toContain('/plays/');
+});
+
+it('has a walk for each source file of a page', () => {
+  for (const file of globSync('webview/*/**/*.{ts,tsx}', { cwd: root }))
+    expect(chooseWalks(touchedWalks([file.replaceAll('\\', '/')])), file).toHaveLength(1);
+});

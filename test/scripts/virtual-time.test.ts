@@ -51,3 +51,19 @@ it.each([
   const wait = () => expect(withProgress(() => until(() => 'stuck', holds, 1000))).rejects.toThrow('stuck');
   expect(await durationMsOf(wait)).toBe(endMs);
 });
+
+it('ends work whose test has timed out, so that the next test gets the clock', async () => {
+  const ended: string[] = [];
+  const late = inVirtualTime(async () => {
+    realClock.holdFor?.(new Promise(() => undefined));
+    await until(
+      () => 'it never holds',
+      () => false,
+    ).finally(() => ended.push('late'));
+  });
+  const refused = expect(late).rejects.toThrow('it never holds');
+  await readFile(import.meta.filename); // the work has begun, and is stuck
+  await inVirtualTime(async () => ended.push('next'));
+  await refused;
+  expect(ended).toEqual(['late', 'next']);
+});

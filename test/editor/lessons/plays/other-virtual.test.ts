@@ -2,26 +2,20 @@
 // @module-tag isolated
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it, vi } from 'vitest';
-import { readLessons } from '../../../scripts/lesson/course.ts';
-import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
-import { needsRealTime } from '../../../scripts/lesson/runtimes.ts';
-import { root } from '../../../scripts/root.ts';
-import { buildProgram } from '../../support/program.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { expect, it } from 'vitest';
+import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
+import { root } from '../../../../scripts/root.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { playLessons } from './play-lessons.ts';
 
-vi.setConfig({ testTimeout: 600_000 });
-const program = await buildProgram();
-
-for (const { id } of await readLessons('en'))
-  if (!(await needsRealTime(id))) it(`plays ${id} in virtual time`, () => playLesson(id, { program }));
+const program = await playLessons('other', 'virtual');
 
 const template = path.join(root, 'media', 'my-lesson');
 
 it('plays the template of a teacher’s lesson', () => playLesson(template, { program }));
 
 it('plays a teacher’s lesson with other kinds of checks', () =>
-  playLesson(path.join(import.meta.dirname, 'testdata', 'checks'), { program }));
+  playLesson(path.join(import.meta.dirname, '..', 'testdata', 'checks'), { program }));
 
 it.each([
   ['ready: 3', 'ready: 1', 'step scale: the step passes before the learner does anything'],

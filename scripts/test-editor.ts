@@ -1,0 +1,50 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { findChromium } from './browser.ts';
+import { root } from './root.ts';
+import type { Tally } from './test-tally.ts';
+
+/** What the tests that start the extension can use on this computer. */
+export interface EditorMeans {
+  readonly platform: string;
+  readonly hasBrowser: boolean;
+  readonly hasDesktopCode: boolean;
+}
+
+/** Why the extension host's tests or a walk can't run here. */
+export function findObstacle(name: string, { platform, hasBrowser, hasDesktopCode }: EditorMeans): string | undefined {
+  if (name === 'extension host' && hasDesktopCode) return undefined;
+  if (!hasBrowser) return 'no Chromium, Chrome or Edge starts here; install one, or name it in CHROMIUM';
+  if (name === 'panels' || platform !== 'win32' || hasDesktopCode) return undefined;
+  return 'code-server does not run on Windows; name a desktop VS Code in DESKTOP_CODE';
+}
+
+/** A skip, or a failure if CI is set. */
+export function tallyOfObstacle(name: string, obstacle: string, env: NodeJS.ProcessEnv): Tally {
+  const lines = [`THE EDITOR IS NOT TESTED (${name}): ${obstacle}`];
+  return env['CI'] ? { passed: 0, failures: lines, skips: [] } : { passed: 0, failures: [], skips: lines };
+}
+
+/** Installs a browser if there is none. True if there is one that starts. */
+export function ensureChromium(): boolean {
+  if (findChromium() === undefined && process.getuid?.() === 0 && existsSync('/usr/bin/apt-get')) installWithApt();
+  if (findChromium() === undefined) downloadWithPlaywright();
+  const browser = findChromium();
+  // On Linux, a downloaded browser may lack system libraries.
+  return browser !== undefined && (process.platform !== 'linux' || spawnSync(browser, ['--version']).status === 0);
+}
+
+/** Installs Chromium, a Korean font, and the shells that tests of the terminal use. */
+function installWithApt(): void {
+  const packages = 'chromium fonts-nanum zsh fish';
+  console.log(`There is no Chromium. Installing these system packages with apt-get: ${packages}`);
+  const command = `apt-get update -qq && apt-get install -y -qq --no-install-recommends ${packages}`;
+  spawnSync('sh', ['-c', command], { stdio: ['ignore', 'ignore', 'inherit'] });
+}
+
+function downloadWithPlaywright(): void {
+  console.log('There is no Chromium. Playwright downloads one into its cache.');
+  const cli = path.join(root, 'node_modules', 'playwright-core', 'cli.js');
+  spawnSync(process.execPath, [cli, 'install', '--no-shell', 'chromium'], { stdio: 'inherit' });
+}

@@ -1,0 +1,4 @@
+// @module-tag isolated
+import { playLessons } from './play-lessons.ts';
+
+await playLessons('core', 'virtual');

@@ -1,0 +1,5 @@
+// @module-tag rest
+// @module-tag isolated
+import { playLessons } from './play-lessons.ts';
+
+await playLessons('other', 'real');
