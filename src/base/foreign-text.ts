@@ -12,6 +12,9 @@ export const withoutMarkdownLinks = (text: string): string => withoutLinks(text)
 /** For one line in a terminal. A control character could move the cursor, or begin an escape sequence. */
 export const withoutControls = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
 
+/** Removes the escape sequences that set colours. */
+export const withoutColours = (text: string): string => text.replace(/\x1b\[[\d;]*m/g, '');
+
 /**
  * Returns a filter for the chunks of a log that is shown in a terminal. Colours and cursor movements pass. Sequences
  * that make links, set the clipboard or speak for the shell are shown as text.

@@ -74,7 +74,13 @@ export { registryMirrors } from './registry-mirrors.ts';
 export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';
-export { createLogFilter, withoutControls, withoutLinks, withoutMarkdownLinks } from './foreign-text.ts';
+export {
+  createLogFilter,
+  withoutColours,
+  withoutControls,
+  withoutLinks,
+  withoutMarkdownLinks,
+} from './foreign-text.ts';
 export * from './escaped-bytes.ts';
 export * from './zone-offsets.ts';
 export { encodeDer } from './der.ts';

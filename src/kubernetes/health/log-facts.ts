@@ -1,4 +1,4 @@
-import { shortText } from '../../base/index.ts';
+import { shortText, withoutColours } from '../../base/index.ts';
 
 /** What a program has told in its log, as far as it helps. */
 export interface LogFacts {
@@ -34,7 +34,9 @@ const lengthMax = 300;
 /** Reads the end of a container's log. */
 export function logFacts(logEnd: string): LogFacts {
   if (kubeletError.test(logEnd)) return { tail: '' };
-  const lines = logEnd.split('\n').filter((line) => line.trim() !== '');
+  const lines = withoutColours(logEnd)
+    .split('\n')
+    .filter((line) => line.trim() !== '');
   const line = (
     pythonException(lines) ??
     lines.findLast((candidate) => error.test(candidate) && !noise.test(candidate)) ??

@@ -1,3 +1,4 @@
+import { withoutColours } from '../../base/index.ts';
 import { formatCalendar } from '../lib/strftime.ts';
 import { FileError, type FileSystemNode } from '../kernel/files/inodes.ts';
 import { joinPath } from '../kernel/files/path.ts';
@@ -223,7 +224,7 @@ function markOf(node: FileSystemNode, layout: Layout): string {
 
 /** The names go down the first column, and then down the next. */
 function inColumns(names: readonly string[], screenWidth: number): readonly string[] {
-  const lengths = names.map((name) => name.replace(/\x1b\[[\d;]*m/g, '').length);
+  const lengths = names.map((name) => withoutColours(name).length);
   const width = lengths.reduce((most, length) => Math.max(most, length)) + 2;
   const rows = Math.ceil(names.length / Math.max(1, Math.floor(screenWidth / width)));
   return Array.from({ length: rows }, (_, row) => {

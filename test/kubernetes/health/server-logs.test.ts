@@ -69,3 +69,8 @@ it.each([
     'image: mine, env: [{name: CACHE_HOST, value: localhost}], securityContext: {readOnlyRootFilesystem: true}';
   expect(explain(container, log).at(-1)).toBe(title);
 });
+
+it('reads a coloured log as a plain one', () => {
+  const coloured = 'Listening on port \x1b[33m3000\x1b[39m\n\x1b[38;5;3m[App] \x1b[39mError: no database\n';
+  expect(logFacts(coloured)).toEqual(logFacts('Listening on port 3000\n[App] Error: no database\n'));
+});

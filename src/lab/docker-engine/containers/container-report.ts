@@ -1,3 +1,4 @@
+import { withoutColours } from '../../../base/index.ts';
 import type { DockerReport } from '../../../kubernetes/api/index.ts';
 import type { Engine } from '../engine.ts';
 import { commandOf } from '../run-config.ts';
@@ -35,7 +36,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const { env, mask } = hideValues(config.Env, hide);
   const end = run.end?.error === undefined ? run.end : { ...run.end, error: mask(run.end.error) };
   const failedCheck = container.task && health?.Status === 'unhealthy' ? health.Log.at(-1) : undefined;
-  const log = mask(run.readLog());
+  const log = mask(withoutColours(run.readLog()));
   const hasFailed = (end ?? failedCheck) !== undefined || log !== '' || run.nginxResponses.size > 0;
   return {
     entrypoint: ownEntrypointOf(container),
