@@ -126,7 +126,7 @@ END`);
   ])('runs a pip freeze of 2023: %s', async (name, command, answer) => {
     const read = (file: string) => [file, readFileSync(new URL(`testdata/freeze/${file}`, import.meta.url), 'utf8')];
     const files = Object.fromEntries([`${name}.txt`, 'fastapi_app.py', 'flask_app.py'].map(read));
-    const sh = await shell({ image: 'python:3.11-slim', workingDir: '/app', mounts: [filesMount('/app', files)] });
+    const sh = await shell({ image: 'python:3.11', workingDir: '/app', mounts: [filesMount('/app', files)] });
     expect(await sh(`pip install -r ${name}.txt`)).toMatch(/is installed instead.*Successfully installed/s);
     expect(
       await sh(serve(command, 'localhost:8000 -o /tmp/answer || [ $? = 22 ]', 'cat /tmp/answer || cat /tmp/log')),
