@@ -42,7 +42,7 @@ await part('build and package', async () => {
 await vitest('foreground');
 await download;
 // The extension host mostly waits, and the panels need no VS Code, so they share the cores.
-const sharing = runnable.filter((name) => name === 'panels' || name === 'extension host');
+const sharing: string[] = runnable.filter((name) => name === 'panels' || name === 'extension host');
 await Promise.all(sharing.map(testEditor));
 for (const name of runnable) if (!sharing.includes(name)) await testEditor(name);
 await background;
