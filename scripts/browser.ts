@@ -63,6 +63,15 @@ export function launchChromium(): Promise<Browser> {
   return chromium.launch({ executablePath, args: chromiumArgs });
 }
 
+/**
+ * VS Code's keys for which ControlOrMeta is wrong. Control+Space for suggestions and Control+C in a terminal are the same
+ * on all systems.
+ */
+export const systemKeys: Readonly<Record<'fileStart' | 'fileEnd' | 'pasteInTerminal', string>> =
+  process.platform === 'darwin'
+    ? { fileStart: 'Meta+ArrowUp', fileEnd: 'Meta+ArrowDown', pasteInTerminal: 'Meta+V' }
+    : { fileStart: 'Control+Home', fileEnd: 'Control+End', pasteInTerminal: 'Control+Shift+V' };
+
 /** Runs a command from the palette, by the title that it shows. */
 export async function runCommand(page: Page, title: string): Promise<void> {
   await pick(page, 'F1', `>${title}`, title);
@@ -75,7 +84,7 @@ export async function reloadWindow(page: Page): Promise<void> {
 
 /** Opens a file of the workspace by name. */
 export async function openFile(page: Page, name: string): Promise<void> {
-  await pick(page, 'Control+P', name, name);
+  await pick(page, 'ControlOrMeta+P', name, name);
   await page.locator('.editor-group-container.active .tab.active', { hasText: name }).waitFor();
 }
 

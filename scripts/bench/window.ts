@@ -5,7 +5,7 @@ import { deployments, nodes } from '../../src/kubernetes/api/index.ts';
 import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
 import { goOn, openLesson } from '../../test/support/window/take-lesson.ts';
 import { partsOf, startVsCode } from '../../test/support/window/walk.ts';
-import { closeTab, closeWelcome, launchChromium, openFile, runCommand, webviewWith } from '../browser.ts';
+import { closeTab, closeWelcome, launchChromium, openFile, runCommand, systemKeys, webviewWith } from '../browser.ts';
 import { packageVsix } from '../package.ts';
 import { costRow, middleOf, type Row } from './row.ts';
 import { pauseDeployment } from '../../test/support/pause-deployment.ts';
@@ -55,7 +55,7 @@ export async function measureWindow(scratch: string): Promise<readonly Row[]> {
 async function measureAnswer(page: Page): Promise<number> {
   await openFile(page, 'bench.yaml');
   await partsOf(page).lens('not in the cluster').waitFor();
-  await page.keyboard.press('Control+End');
+  await page.keyboard.press(systemKeys.fileEnd);
   await page.evaluate("addEventListener('keydown', () => (globalThis.keyMs = Date.now()), true)");
   const times: number[] = [];
   for (let round = 0; round < rounds; round++) {
@@ -66,7 +66,7 @@ async function measureAnswer(page: Page): Promise<number> {
     await page.keyboard.press('Backspace');
     await page.locator('[class*=squiggly]').first().waitFor({ state: 'detached' });
   }
-  await page.keyboard.press('Control+S'); // or closing the file would open a dialog
+  await page.keyboard.press('ControlOrMeta+S'); // or closing the file would open a dialog
   return middleOf(times);
 }
 

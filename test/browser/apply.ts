@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { linkFiles, linkSteps } from './manifest-links.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
@@ -80,7 +80,7 @@ export async function applyWalk(walk: Walk): Promise<void> {
       await page.locator('.marker-widget', { hasText: '/var/cache/nginx' }).waitFor();
       await picture('apply-warning');
       await page.keyboard.press('Escape');
-      await page.keyboard.press('ControlOrMeta+Home');
+      await page.keyboard.press(systemKeys.fileStart);
       await lens(t('Apply')).click();
       await runCommand(page, 'Drydock: Open Graph');
       const graph = await webviewWith(page, '.problems');

@@ -53,7 +53,7 @@ export async function chartWalk(walk: Walk): Promise<void> {
       await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
     });
     await step('a value has a hover and a definition', async () => {
-      for (const key of ['Control+K', 'Control+I']) await page.keyboard.press(key);
+      for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
       await page.locator('.monaco-hover', { hasText: 'How many pods run.' }).waitFor();
       await picture('76-chart-hover');
       await page.keyboard.press('F12');

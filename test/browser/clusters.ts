@@ -79,7 +79,7 @@ export async function clustersWalk(walk: Walk): Promise<void> {
     };
     const save = async () => {
       await page.locator('.tab.dirty').click();
-      await page.keyboard.press('Control+s');
+      await page.keyboard.press('ControlOrMeta+s');
     };
     const deployments = admin.client.resource(resourceRefs.Deployment);
     const replicas = async () => (await deployments.list({ namespace: 'default' })).items[0]?.spec.replicas;

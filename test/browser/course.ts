@@ -125,7 +125,7 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     await page.locator('.view-line', { hasText: 'minutes' }).click();
     await page.keyboard.press('End');
     await page.keyboard.type(' ');
-    await page.keyboard.press('Control+S');
+    await page.keyboard.press('ControlOrMeta+S');
     await lesson.locator('h1', { hasText: 'Three of a kind' }).waitFor();
     await page.keyboard.type('\nuses');
     await page.keyboard.press('Control+Space');

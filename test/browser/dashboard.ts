@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
 import { connectSession } from '../../src/editor/extension/connection/session.ts';
 import { untilSeries } from './until-series.ts';
@@ -147,7 +147,7 @@ async function walkOwn(workspace: string, page: Page, { step }: Walk): Promise<v
     writeFileSync(path.join(workspace, 'mine.json'), mine('Jobs'));
     await board.getByRole('group', { name: 'Jobs' }).getByText('kubelet').waitFor();
     await page.locator('.view-line').first().click();
-    await page.keyboard.press('Control+Home');
+    await page.keyboard.press(systemKeys.fileStart);
     await page.keyboard.type('x');
     await board.getByText('This is not JSON').waitFor();
     await picture('77-own-file');

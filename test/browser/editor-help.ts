@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { inWindow, type Window } from './typing-window.ts';
@@ -58,7 +58,7 @@ function editorOf(page: Page) {
       await page.locator('.explorer-item', { hasText: name }).dblclick();
       await page.locator(`.monaco-editor.focused[data-uri$="${name}"]`).waitFor();
       await partsOf(page).lens(t('Apply')).waitFor();
-      await keyboard.press('ControlOrMeta+End');
+      await keyboard.press(systemKeys.fileEnd);
     },
     /** Types until a word is suggested first, and then presses a key. */
     async pressBeside(typed: string, hasText: string, key: string) {
@@ -69,9 +69,9 @@ function editorOf(page: Page) {
     },
     async fixFirstProblem(hasText: string, picture: string) {
       await marks.first().waitFor();
-      for (const key of ['ControlOrMeta+Home', 'F8']) await keyboard.press(key);
+      for (const key of [systemKeys.fileStart, 'F8']) await keyboard.press(key);
       await page.locator('[class*=codicon-gutter-lightbulb], .lightBulbWidget').first().waitFor();
-      await keyboard.press('Control+.');
+      await keyboard.press('ControlOrMeta+.');
       await page.locator('.action-widget .monaco-list-row.focused', { hasText }).waitFor();
       await partsOf(page).picture(picture);
       await keyboard.press('Enter');
@@ -95,7 +95,7 @@ async function completionSteps({ step }: Walk, { page, saved }: Window): Promise
     await pressBeside('', 'nginx:1.27', 'Enter');
     await pressBeside('resources:\nlimits:\nmem', 'memory', 'Enter');
     await page.keyboard.type('1Gi');
-    for (const key of ['Escape', 'ControlOrMeta+Home', 'ArrowDown', 'ArrowDown', 'End']) await page.keyboard.press(key);
+    for (const key of ['Escape', systemKeys.fileStart, 'ArrowDown', 'ArrowDown', 'End']) await page.keyboard.press(key);
     await pressBeside('\nlabels:\nap', 'app', 'Enter');
     const labelled = pod.replace('metadata:', 'metadata:\n  labels:\n    app: ');
     assert.equal(
@@ -110,7 +110,7 @@ async function secretSteps({ step }: Walk, { page, saved }: Window): Promise<voi
   const terminal = terminalOf(page);
   await step('the hover decodes a Secret, and two fixes repair its data', async () => {
     await openAtEnd('secret.yaml');
-    for (const key of ['ArrowLeft', 'Control+K', 'Control+I']) await page.keyboard.press(key);
+    for (const key of ['ArrowLeft', 'ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
     await page.locator('.monaco-hover', { hasText: 'hello' }).waitFor();
     await partsOf(page).picture('editor-help-hover');
     await fixFirstProblem('stringData', 'editor-help-plain-text');

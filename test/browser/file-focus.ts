@@ -40,7 +40,7 @@ export async function fileFocusWalk(walk: Walk): Promise<void> {
       await editor.waitFor();
       await page.keyboard.type('# mine');
       await page.locator('.tab.dirty', { hasText: 'Dockerfile' }).waitFor();
-      await page.keyboard.press('Control+S');
+      await page.keyboard.press('ControlOrMeta+S');
       await page.locator('.tab:not(.dirty)', { hasText: 'Dockerfile' }).waitFor({ timeout: 20_000 });
     });
   } finally {

@@ -57,7 +57,7 @@ export async function hintsWalk(walk: Walk): Promise<void> {
       await toast('number: 8080').getByText(t('Open {0}', 'ingress.yaml')).click();
       await untilAtLine(13);
       await partsOf(page).lens(t('Fix all problems')).waitFor();
-      for (const key of ['Control+K', 'Control+I']) await page.keyboard.press(key);
+      for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
       await page
         .locator('.monaco-hover')
         .getByText(/^Quick Fix/)

@@ -51,7 +51,7 @@ async function setUpWork(page: Page): Promise<Layout> {
   await openFile(page, 'kubia-rc.yaml');
   await page.locator('.view-line').first().click();
   await page.keyboard.type(' # mine');
-  await page.keyboard.press('Control+2');
+  await page.keyboard.press('ControlOrMeta+2');
   await openFile(page, 'kubia-service.yaml');
   await runCommand(page, 'Drydock: Open Drydock Terminal');
   await terminalOf(page).prompt();

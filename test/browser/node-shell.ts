@@ -1,6 +1,6 @@
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeWelcome, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { partsOf, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
@@ -31,10 +31,10 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
     const editInTab = async (command: string, shown: string, typed: string) => {
       await terminal.enter(`clear; ${command} note.yaml; echo "saved: $(tail -n1 note.yaml)"`);
       await page.locator('.editor-instance .view-lines', { hasText: shown }).click();
-      await page.keyboard.press('Control+End');
+      await page.keyboard.press(systemKeys.fileEnd);
       await page.keyboard.insertText(typed);
       await page.locator('.tab.dirty').waitFor();
-      await page.keyboard.press('Control+S');
+      await page.keyboard.press('ControlOrMeta+S');
       await page.locator('.tab.dirty').waitFor({ state: 'detached' });
       await picture(`node-shell-${command}`);
       await page.locator('.tab', { hasText: 'note.yaml' }).locator('.tab-actions a').click();

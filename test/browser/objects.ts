@@ -60,7 +60,7 @@ async function previewSteps(page: Page, step: Step): Promise<void> {
     await page.locator('.statusbar-item', { hasText: 'Ln 11, Col 1' }).waitFor();
     await picture('82-preview-click');
     await page.locator('.tab.dirty').click(); // a busy VS Code hears late of the click, and activates the picture's group
-    await page.keyboard.press('Control+S');
+    await page.keyboard.press('ControlOrMeta+S');
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
   });
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { systemKeys } from '../../scripts/browser.ts';
 import { helpers, modalKeys, redHatYaml } from './stand-ins.ts';
 import { checkKeys } from './typing.ts';
 import { inWindow, type Window } from './typing-window.ts';
@@ -110,7 +111,7 @@ function checkBusyWindow({ step }: Walk, window: Window): Promise<void> {
   const { page, clear, saved, name } = window;
   return step(`${name}: no indent drops out in a busy window`, async () => {
     const text = `${head}${'a:\n  b:\n    - c:\n        d: 1\n      e: 2\n'.repeat(3)}`;
-    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.press(systemKeys.fileStart);
     await roundTrip(window);
     const session = await page.context().newCDPSession(page);
     await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeTab, closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, closeWelcome, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { untilBaseline } from '../support/window/stored-state.ts';
@@ -82,7 +82,7 @@ async function inWorkspace(page: Page, workspace: string, step: Step): Promise<v
     await terminal.prompt();
     assert.equal(readFileSync(path.join(workspace, '메모.txt'), 'utf8'), '한글 입력\n');
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(heredoc)})`);
-    await page.keyboard.press('Control+Shift+V');
+    await page.keyboard.press(systemKeys.pasteInTerminal);
     await terminal.shows(/EOF$/);
     await page.keyboard.press('Enter');
     await terminal.shows('configmap/greeting created');

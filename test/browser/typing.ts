@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { openFile, runCommand } from '../../scripts/browser.ts';
+import { openFile, runCommand, systemKeys } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from '../support/window/korean.ts';
@@ -117,7 +117,7 @@ export async function checkKeys({ step }: Walk, { page, saved, clear }: Window) 
       await keyboard.press(key, { delay: 400 });
       assert.equal(await marks.count(), 0);
     }
-    await keyboard.press('ControlOrMeta+Home');
+    await keyboard.press(systemKeys.fileStart);
     await marks.first().waitFor();
   });
   await step('--- goes to the start of its line, and Enter takes a name only while none is typed', async () => {

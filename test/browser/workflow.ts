@@ -74,8 +74,8 @@ export async function workflowWalk(walk: Walk): Promise<void> {
     await step('a run can be cancelled', async () => {
       await run('endless.yml');
       await logged('42 begun');
-      await page.keyboard.press('Control+;');
-      await page.keyboard.press('Control+X');
+      await page.keyboard.press('ControlOrMeta+;');
+      await page.keyboard.press('ControlOrMeta+X');
       await logged('취소됨');
     });
   } finally {

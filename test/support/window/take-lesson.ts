@@ -90,7 +90,7 @@ export async function typeIntoFile(panel: Frame, file: string, text: string): Pr
     .locator(`.monaco-editor.focused[data-uri$="/${path.basename(file)}"] .view-lines`, { hasNotText: 'kind' })
     .waitFor();
   await typeText(page, text, 'fast');
-  await page.keyboard.press('Control+S');
+  await page.keyboard.press('ControlOrMeta+S');
   await tab.and(page.locator(':not(.dirty)')).waitFor();
   // The tab loses its dot when the save begins.
   await until(
