@@ -5,6 +5,7 @@ import { usualFolder } from '../lessons/course-progress.ts';
 import type { LessonLibrary } from '../lessons/lesson-library.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showInformation } from '../ui/notifications.ts';
+import { openSavedFile } from '../ui/open-saved-file.ts';
 import { withProgress } from '../ui/short-notices.ts';
 import { loadBookLesson } from './read-view.ts';
 
@@ -25,7 +26,7 @@ export async function saveHandbookFile(html: string): Promise<void> {
   // the browser can't read a file of another machine
   const buttons = vscode.env.remoteName === undefined && uri.scheme === 'file' ? [t('Open in Browser')] : [];
   void showInformation(t('Saved: {0}', uri.fsPath), ...buttons).then(async (clicked) => {
-    if (clicked !== undefined) await vscode.env.openExternal(uri);
+    if (clicked !== undefined) await openSavedFile(uri);
   });
 }
 

@@ -24,6 +24,7 @@ import { agrees, askText } from '../ui/ask.ts';
 import { editorColumn } from '../ui/editor-column.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
+import { openSavedFile } from '../ui/open-saved-file.ts';
 import { tell } from '../ui/short-notices.ts';
 import { readUserText, sayReadError } from '../ui/user-text.ts';
 import { deleteBackup } from './lesson-files.ts';
@@ -55,7 +56,7 @@ export async function printRecords(records: readonly LessonRecord[]): Promise<vo
     ...lessons,
   ];
   const uri = await saveAs('drydock-record.html', page.join('\n'));
-  if (uri !== undefined && vscode.env.remoteName === undefined) await vscode.env.openExternal(uri);
+  if (uri !== undefined && vscode.env.remoteName === undefined) await openSavedFile(uri);
 }
 
 /** Saves the summaries and notes of all finished lessons in a Markdown file that the user chooses, and opens it. */
