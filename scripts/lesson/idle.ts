@@ -1,14 +1,14 @@
 import { createHook } from 'node:async_hooks';
-import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import type { Socket } from 'node:net';
-import { setImmediate as nextTurn } from 'node:timers/promises';
+import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import type { Disposable } from '../../src/base/index.ts';
+import { watchLoopback } from './loopback.ts';
 
 /** Tells when this process has nothing to do but to wait for a timer. */
 export interface IdleDetector extends Disposable {
   /**
-   * Resolves after a turn of the event loop in which nothing has run, and no request to the system was pending. The
-   * result counts the child processes, threads and jobs of zlib. They may wait for us, so we can't wait for them.
+   * Resolves after a turn of the event loop in which nothing has run, no request to the system was pending, and
+   * nothing was in flight between our own sockets. The result counts the child processes, threads and jobs of zlib.
+   * They may wait for us, so we can't wait for them.
    */
   untilIdle(): Promise<number>;
 }
@@ -22,10 +22,12 @@ interface Job {
 /** These are names of process.getActiveResourcesInfo(). */
 const requests = new Set(['FSReqCallback', 'FSReqPromise', 'CloseReq', 'GetAddrInfoReqWrap', 'ConnectWrap']);
 const programs = new Set(['ProcessWrap', 'MessagePort']);
-const socketChannels = ['net.client.socket', 'net.server.socket'];
+/** Each poll waits a millisecond or more. */
+const deliveryPollsMax = 30_000;
 
-/** Sockets need no tracking: Linux delivers on the loopback during the write, so the reader runs in the next turn. */
+/** Follows the work that starts from now on. */
 export function createIdleDetector(): IdleDetector {
+  const loopback = watchLoopback();
   const cryptoJobs = new Map<number, Job>();
   const zlibJobs: Job[] = [];
   let callbackCount = 0;
@@ -34,6 +36,7 @@ export function createIdleDetector(): IdleDetector {
     trackPromises: false,
     init(id, type, _, job: Job) {
       if (type === 'ZLIB') zlibJobs.push(job);
+      else if (type === 'TLSWRAP') loopback.addTlsHandle(job);
       else if (type.endsWith('REQUEST')) cryptoJobs.set(id, job);
     },
     before(id) {
@@ -43,30 +46,30 @@ export function createIdleDetector(): IdleDetector {
       onCallback = undefined;
     },
   }).enable();
-  for (const channel of socketChannels) subscribe(channel, disableNagle);
   return {
     async untilIdle() {
       await nextTurn();
-      for (;;) {
+      for (let pollCount = 0; ; ) {
         const countBefore = callbackCount;
         await nextTurn();
         if (callbackCount > countBefore + 1) continue; // one is our own
         for (const [id, { ondone }] of cryptoJobs) if (ondone === undefined) cryptoJobs.delete(id);
         const active = process.getActiveResourcesInfo();
-        if (cryptoJobs.size === 0 && !active.some((name) => requests.has(name)))
-          return active.filter((name) => programs.has(name)).length + zlibJobs.filter(({ buffer }) => buffer).length;
-        await new Promise<void>((resolve) => (onCallback = resolve));
+        if (cryptoJobs.size > 0 || active.some((name) => requests.has(name))) {
+          await new Promise<void>((resolve) => (onCallback = resolve));
+        } else {
+          const connection = loopback.findInFlight();
+          if (connection === undefined)
+            return active.filter((name) => programs.has(name)).length + zlibJobs.filter(({ buffer }) => buffer).length;
+          if (++pollCount > deliveryPollsMax) throw new Error(`the connection from ${connection} never became idle`);
+          await sleep(1); // TLS and HTTP/2 may read without a callback
+        }
         await nextTurn();
       }
     },
     dispose() {
       hook.disable();
-      for (const channel of socketChannels) unsubscribe(channel, disableNagle);
+      loopback.dispose();
     },
   };
-}
-
-/** Nagle's algorithm would hold back bytes on a timer of the kernel. */
-function disableNagle(message: unknown): void {
-  (message as { readonly socket: Socket }).socket.setNoDelay(true);
 }
