@@ -1,8 +1,8 @@
 // @module-tag mocks
-import { rm, truncate } from 'node:fs/promises';
+import { cp, rm, truncate } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { openDiskStore, prefixRangeEnd } from '../../../src/control-plane/etcd/index.ts';
+import { openDiskStore, prefixRangeEnd, type StoreStatus } from '../../../src/control-plane/etcd/index.ts';
 import { createRealDisk } from '../../../src/platform/real/disk.ts';
 import { windows } from '../../../src/platform/real/systems/windows.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -41,13 +41,21 @@ const openIn = (name: string, logBytesMin?: number) =>
     ...(logBytesMin === undefined ? {} : { logBytesMin }),
   });
 
+async function statusAfterOpening(name: string): Promise<StoreStatus> {
+  const store = await openIn(name);
+  const status = store.status();
+  await store.close();
+  return status;
+}
+
 describeStore('a disk of Windows', () => openIn(`conformance-${count++}`));
 
 describe('a store on Windows', () => {
   it('opens after a power cut that left half of a write', async () => {
-    const store = await openIn('cut');
+    const store = await openIn('running');
     await putNow(store, '/a', '1');
     await putNow(store, '/b', 'x'.repeat(100));
+    await cp(path.join(folder, 'running'), path.join(folder, 'cut'), { recursive: true }); // a copy has no open files
     await truncate(path.join(folder, 'cut', 'log-0000000000000001.v2'), 200);
     await rm(path.join(folder, 'cut', 'revision')); // notes only finished writes
     const again = await openIn('cut');
@@ -56,7 +64,7 @@ describe('a store on Windows', () => {
     ]);
     expect(await putNow(again, '/c', '1')).toBe(3);
     await again.close();
-    expect((await openIn('cut')).status()).toMatchObject({ keyCount: 2, revision: 3 });
+    expect(await statusAfterOpening('cut')).toMatchObject({ keyCount: 2, revision: 3 });
     await store.close();
   });
 
@@ -69,6 +77,6 @@ describe('a store on Windows', () => {
     await expect.poll(snapshots).toBe(1);
     expect(refusals).toEqual([]);
     await store.close();
-    expect((await openIn('antivirus')).status().keyCount).toBe(30);
+    expect((await statusAfterOpening('antivirus')).keyCount).toBe(30);
   });
 });

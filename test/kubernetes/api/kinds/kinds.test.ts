@@ -1,5 +1,6 @@
 // @module-tag cpu-bound
 import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { readGolden, runGolden, writeGolden } from './golden.ts';
 
@@ -7,7 +8,7 @@ import { readGolden, runGolden, writeGolden } from './golden.ts';
 const folder = new URL('./testdata/', import.meta.url);
 
 for (const file of readdirSync(folder)) {
-  const path = new URL(file, folder).pathname;
+  const path = fileURLToPath(new URL(file, folder));
   if (process.env['UPDATE'] === '1')
     writeGolden(
       path,
