@@ -30,7 +30,6 @@ const pictures: readonly Picture[] = [
   ...readmePictures('en', ''),
   ...readmePictures('ko', '.ko'),
   { name: 'tabs', folder: path.join('media', 'graph'), settings: applySettings, take: captureTabs },
-  { name: 'docker', folder: path.join('media', 'graph'), settings: applySettings, take: captureDocker },
 ];
 
 const wanted = process.argv.length > 2 ? [...new Set(process.argv.slice(2))].map(pictureNamed) : pictures;
@@ -51,6 +50,7 @@ function readmePictures(language: 'en' | 'ko', suffix: string): Picture[] {
     { ...besideGraph, name: `apply${suffix}`, take: (page, workspace) => recordApply(page, workspace, language) },
     { ...besideGraph, name: `why${suffix}`, take: (page, workspace) => captureWhy(page, workspace, language) },
     { name: `screenshot${suffix}`, folder: 'media', settings, take: (page) => captureLesson(page, language) },
+    { ...besideGraph, name: `docker${suffix}`, folder: path.join('media', 'graph'), take: captureDocker },
   ];
 }
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { inKorean } from '../../test/support/window/korean.ts';
 import { partsOf } from '../../test/support/window/walk.ts';
-import { runCommand, webviewWith } from '../browser.ts';
+import { openFile, runCommand, webviewWith } from '../browser.ts';
 import { Animation } from './animation.ts';
 
 /** Without minReadySeconds, the rolling update would be over between two frames. */
@@ -28,7 +28,7 @@ spec:
 `;
 
 /** Little wider than a README's text, so that the letters keep their size. */
-const viewport = { width: 1000, height: 500 };
+const viewport = { width: 1000, height: 520 };
 const editorWidth = 370;
 
 /** Settings that leave the window to the manifest and the graph. */
@@ -98,7 +98,7 @@ export async function recordApply(page: Page, workspace: string, language: 'en' 
 /** Opens a file with this content on the left, and the graph on the right. */
 export async function openBesideGraph(page: Page, workspace: string, content: string): Promise<void> {
   writeFileSync(path.join(workspace, 'web.yaml'), content);
-  await partsOf(page).row('web.yaml').dblclick();
+  await openFile(page, 'web.yaml');
   await page.locator('.view-line').first().waitFor();
   await page.keyboard.press('ControlOrMeta+B');
   await page.setViewportSize(viewport);

@@ -39,7 +39,7 @@ export async function captureDocker(page: Page, workspace: string): Promise<Buff
   await runCommand(page, 'View: Toggle Panel Visibility');
   await runCommand(page, 'View: Join All Editor Groups');
   await runCommand(page, 'View: Toggle Primary Side Bar Visibility');
-  await page.setViewportSize({ width: 1040, height: 450 });
+  await page.setViewportSize({ width: 1040, height: 490 });
   await page.mouse.move(0, 0); // no hover in the picture
   await graph.locator('.dk-wide.dk-has-ports').waitFor();
   return graph.locator('html').screenshot();
