@@ -19,7 +19,7 @@ export function unknownKindAdvice(apiVersion: string, kind: string): Message | u
     );
   if (apiVersion === 'argoproj.io/v1alpha1')
     return message(
-      'A Drydock lab has its own small Argo CD, with the kind Application only. Install it with: kubectl create namespace {0}',
+      'A Drydock lab has its own small Argo CD, with the kind Application. AppProject needs the official install.yaml. Install the small one with: kubectl create namespace {0}',
       argoCdNamespace,
     );
   return apiVersion.startsWith('gateway.networking.k8s.io/')
