@@ -1,4 +1,4 @@
-export { readFlags } from '../prometheus/program/read-flags.ts';
+export { readFlags } from './read-flags.ts';
 export { nameLabel, readSampleLine, readSeries } from './exposition.ts';
 export { createGet, type GetRequest, type GetResponse } from './go-client.ts';
 export { readLines } from './read-lines.ts';

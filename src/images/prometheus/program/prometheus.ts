@@ -5,7 +5,7 @@ import { majorOf } from '../promql/index.ts';
 import { Rules } from '../rules/index.ts';
 import { Scraper } from '../scrape/scraper.ts';
 import { defaultRetentionMs, Storage } from '../storage/index.ts';
-import type { FlagTable } from './read-flags.ts';
+import type { FlagTable } from '../../shared/read-flags.ts';
 import type { Host } from './host.ts';
 import { type Loaded, ConfigLoader } from './config-loader.ts';
 import type { Log } from './log.ts';

@@ -2,7 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import { readConfig } from '../config/config.ts';
 import { folderOf, inFolder } from '../config/http-settings.ts';
 import { readRuleFile } from '../rules/index.ts';
-import { readFlags } from './read-flags.ts';
+import { readFlags } from '../../shared/read-flags.ts';
 import type { Host } from './host.ts';
 import { queryInstant } from './promtool-query.ts';
 import type { MonitoringCommand } from './run-program.ts';

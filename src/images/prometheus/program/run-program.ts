@@ -1,5 +1,5 @@
 import { messageOf } from '../../../base/index.ts';
-import { type FlagTable, readFlags } from './read-flags.ts';
+import { type FlagTable, readFlags } from '../../shared/read-flags.ts';
 import type { Host } from './host.ts';
 import { createLog, type Log, logLevels } from './log.ts';
 

@@ -1,4 +1,4 @@
-import { scanFlags } from '../../../formats/index.ts';
+import { scanFlags } from '../../formats/index.ts';
 
 /** The flags of a program, by name. */
 export interface FlagTable {
