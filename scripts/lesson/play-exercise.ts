@@ -17,7 +17,7 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import { getField, parsePath, withFields } from '../../src/editor/practice/fields.ts';
 import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practice/index.ts';
-import { readManifestDocuments, toYaml } from '../../src/formats/index.ts';
+import { readManifestDocuments, readTypedLine, toYaml } from '../../src/formats/index.ts';
 import { runHere } from '../../test/support/run-here.ts';
 import { until } from './until.ts';
 
@@ -189,9 +189,8 @@ async function runAction(action: Action, terminal: Terminal): Promise<boolean> {
       : 'apply' in action
         ? 'kubectl apply -f task.yaml'
         : `kubectl edit ${action.edit}`;
-  const words = (line.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []).map((word) =>
-    word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
-  );
+  const [command, next] = readTypedLine(line);
+  assert(command?.redirections.length === 0 && next === undefined, `this line needs a shell: ${line}`);
   const edit = async (file: string) => {
     const [object] = readManifestDocuments(await readFile(file, 'utf8'));
     assert(typeof action !== 'string' && 'edit' in action && typeof object === 'object' && object !== null);
@@ -201,7 +200,7 @@ async function runAction(action: Action, terminal: Terminal): Promise<boolean> {
     const fields = 'set' in action ? action.set : replaced(action.in, action.replace, action.with);
     await writeFile(file, toYaml(withFields(object, fields)));
   };
-  const { exitCode, output } = await runHere(words, { ...terminal, edit });
+  const { exitCode, output } = await runHere(command.words, { ...terminal, edit });
   terminal.transcript += `$ ${line}\n${output}`;
   return exitCode === 0;
 }

@@ -1,24 +1,36 @@
-// What a typed line tells about its end. The subcommand decides, because kubectl may have an alias.
+// Decides how a typed line ends. The subcommand decides, because kubectl may have an alias.
+import { readTypedLine, type TypedCommand } from '../../formats/index.ts';
 
 /** A prompt, such as that of `exec -it web -- sh`. A program with arguments, such as `ls /data`, usually ends by itself. */
 const prompt = /^(?:\S*|\S*sh(?: -[il]+| --login)+)$/;
 
 /** True if the line's exit code may be that of a kubectl command, such as `kubectl get`. */
 export function endsWithCommand(line: string, command: string): boolean {
-  return lastWordsOf(line).includes(command.split(' ')[1] ?? command);
+  return lastCommandsOf(line).some(({ words }) => words.includes(command.split(' ')[1] ?? command));
 }
 
-/** True if the line's last command does not end by itself, such as `kubectl get pods -w`. */
+/** True if one of the line's last commands does not end by itself, such as `kubectl get pods -w`. */
 export function isEndless(line: string): boolean {
-  const words = lastWordsOf(line);
-  const end = words.includes('--') ? words.indexOf('--') : words.length;
-  const hasTerminal = hasFlagAfter(words.slice(0, end), ['exec', 'run', 'debug'], /^(?:-i?ti?|--tty)(?:=true)?$/);
+  return lastCommandsOf(line).some(runsUntilStopped);
+}
+
+/** True if a line of kubectl or docker connects the keyboard to a program in a container. */
+export function isInteractive(line: string): boolean {
+  const commands = readTypedLine(line);
+  const takesKeys = ({ words }: TypedCommand): boolean =>
+    hasFlagAfter(ownWords(words), ['exec', 'run', 'attach', 'debug'], /^(?:-t?it?|--stdin|--interactive)(?:=|$)/);
+  return ['kubectl', 'docker'].includes(commands[0]?.words[0] ?? '') && commands.some(takesKeys);
+}
+
+function runsUntilStopped({ words, redirections }: TypedCommand): boolean {
+  const own = ownWords(words);
+  const hasTerminal = hasFlagAfter(own, ['exec', 'run', 'debug'], /^(?:-i?ti?|--tty)(?:=true)?$/);
   return (
     words[0] === 'watch' ||
     hasSubcommand(words, ['port-forward', 'proxy', 'attach']) ||
     hasFlagAfter(words, ['get', 'events'], /^(?:-A?wA?(?:[lno].*)?|--watch(?:-only)?)(?:=true)?$/) ||
     hasFlagAfter(words, ['logs'], /^(?:-p?fp?|--follow)(?:=true)?$/) ||
-    (hasTerminal && prompt.test(words.slice(end + 1).join(' ')))
+    (hasTerminal && prompt.test([...words.slice(own.length + 1), ...redirections].join(' ')))
   );
 }
 
@@ -33,12 +45,12 @@ function hasFlagAfter(words: readonly string[], subcommands: readonly string[], 
   return at > 0 && words.slice(at + 1).some((word) => flag.test(word));
 }
 
-/** In a pipeline or a list, the shell reports only the last command's exit code. Quoted strings become `_`. */
-function lastWordsOf(line: string): readonly string[] {
-  const [unquoted = ''] = line
-    .replaceAll('\\\n', ' ')
-    .replaceAll(/"[^"]*"|'[^']*'/g, '_')
-    .split('<<');
-  const last = unquoted.split(/[|;\n]/).findLast((part) => part.trim() !== '') ?? '';
-  return last.trim().split(/\s+/);
+/** The words before `--`. Those after it are for the program in the container. */
+const ownWords = (words: readonly string[]): readonly string[] =>
+  words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
+
+/** The commands whose exit code the shell may report: the last one, and those that `&&` joins to it. */
+function lastCommandsOf(line: string): readonly TypedCommand[] {
+  const commands = readTypedLine(line);
+  return commands.slice(commands.slice(0, -1).findLastIndex(({ operator }) => operator !== '&&') + 1);
 }

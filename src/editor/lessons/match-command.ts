@@ -1,3 +1,5 @@
+import { readTypedLine } from '../../formats/index.ts';
+
 /** Stands for the unknown value in a template. */
 export const slot = '\0';
 
@@ -93,8 +95,14 @@ function extraWords(wanted: readonly Word[], typed: readonly Word[]): ReadonlySe
 
 const onlyShows = (line: string): boolean => /--(?:help|dry-run)\b| -h(?!\S)/.test(line);
 
-const splitCommands = (line: string): readonly string[] => line.split(/[|;&\n]/);
+/** The places where a value may be: each command, also in the script of `sh -c`, and each line of a here-document. */
+const splitCommands = (line: string): readonly string[] =>
+  readTypedLine(line).flatMap(({ text, words, input }) => {
+    const script = words.find((word, at) => words[at - 1] === '-c' && word.includes(' ')) ?? '';
+    return [text.replace(script, ''), ...splitCommands(script), ...input];
+  });
 
+/** Cuts a command into the parts that are compared with a template's, also within quotes. */
 const splitWords = (line: string): readonly Word[] =>
   [...line.matchAll(/(["']?)([^\s="'/>;&|]+)(["']?)([=/]?)/g)].map(([, opening, text = '', closing, joint]) => ({
     text,

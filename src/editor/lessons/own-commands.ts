@@ -1,3 +1,4 @@
+import { readTypedLine } from '../../formats/index.ts';
 import { type RequestTrace, resourceRefs } from '../../kubernetes/api/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 
@@ -38,8 +39,7 @@ export function untracedCommandsOf(line: string): readonly string[] {
   const names = Object.values(resourceRefs).flatMap(({ group, kind, resource }) =>
     group === resourceRefs.Fault.group ? [resource, kind.toLowerCase()] : [],
   );
-  return line.split(/[;&|\n]/).flatMap((command) => {
-    const [program = '', ...words] = command.trim().split(/\s+/);
+  return readTypedLine(line).flatMap(({ words: [program = '', ...words] }) => {
     const end = words.findIndex((word) => !/^(?:\w[\w./-]*|--all)$/.test(word));
     const kept = end === -1 ? words : words.slice(0, end);
     const [kind = ''] = kept.filter((word) => word !== '--all')[1]?.split(/[./]/) ?? [];

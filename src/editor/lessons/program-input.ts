@@ -1,8 +1,7 @@
+import { readTypedLine } from '../../formats/index.ts';
+import { isInteractive } from './command-line.ts';
 import type { Lesson, LessonCommand } from './lesson.ts';
 
-/** A command that connects the keyboard to a program in a container. */
-const interactive =
-  /^(?:kubectl|docker) (?:\S+ )*?(?:exec|run|attach|debug) (?:(?!-- )\S+ )*?(?:-t?it?|--stdin|--interactive)(?:[ =]|$)/;
 const nodeLogin = /^(?:drydock )?ssh (\S+)$/;
 const labTool = /^(?:kubectl|docker|docker-compose|helm|etcdctl|drydock|git)(?: |$)/;
 
@@ -18,7 +17,7 @@ export function isInputFor({ steps }: Pick<Lesson, 'steps'>, command: LessonComm
   // A node has kubectl too, so all lines up to `exit` are for it.
   if (node !== undefined) return command.isInput !== false && node === nodeAfter(earlier);
   const isOfLesson = earlier.includes(line);
-  return isOfLesson && (command.isInput ?? (interactive.test(line) && !labTool.test(command.run)));
+  return isOfLesson && (command.isInput ?? (isInteractive(running) && !labTool.test(command.run)));
 }
 
 /** True if a command must never reach the computer's own prompt, such as a node's `kubeadm reset`. */
@@ -31,7 +30,7 @@ export function keepsRunningIn({ steps }: Pick<Lesson, 'steps'>, running: string
   const line = normalize(running);
   return steps
     .flatMap(({ commands }) => commands)
-    .some(({ run, keepsRunning }) => normalize(run) === line && (keepsRunning || interactive.test(line)));
+    .some(({ run, keepsRunning }) => normalize(run) === line && (keepsRunning || isInteractive(running)));
 }
 
 function linesBefore(steps: Lesson['steps'], command: LessonCommand): readonly string[] {
@@ -43,4 +42,9 @@ function linesBefore(steps: Lesson['steps'], command: LessonCommand): readonly s
 const nodeAfter = (lines: readonly string[]): string | undefined =>
   nodeLogin.exec(lines.findLast((line) => line === 'exit' || nodeLogin.test(line)) ?? '')?.[1];
 
-const normalize = (command: string): string => command.trim().split(/\s+/).join(' ');
+/** A line without its comments, and with one space between its words. */
+const normalize = (line: string): string =>
+  readTypedLine(line)
+    .flatMap(({ text, operator, input }) => [text, operator, ...input])
+    .join(' ')
+    .trim();

@@ -1,3 +1,4 @@
+import { readTypedLine } from '../../formats/index.ts';
 import type { ShellHttpRequest } from '../../formats/messages/index.ts';
 
 /** The flags that are followed by a value, which must not be taken for the URL or the pod. */
@@ -20,7 +21,7 @@ export function parseRequestCommand(args: readonly string[]): Omit<ShellHttpRequ
   const name = program.slice(program.lastIndexOf('/') + 1);
   if (name === 'kubectl' || name === 'k') return parseExec(words);
   if ((name === 'sh' || name === 'bash') && words[0] === '-c')
-    return parseRequestCommand(firstCommandOf(words[1] ?? ''));
+    return parseRequestCommand(readTypedLine(words[1] ?? '')[0]?.words ?? []);
   if (name !== 'curl' && name !== 'wget') return undefined;
   const operands = operandsOf(words, valueFlags[name]);
   const [url, other] = operands.length === 1 ? operands : operands.filter((word) => /^https?:\/\//.test(word));
@@ -44,9 +45,3 @@ function parseExec(words: readonly string[]): ReturnType<typeof parseRequestComm
 
 const operandsOf = (words: readonly string[], takesValue: RegExp): readonly string[] =>
   words.filter((word, index) => !word.startsWith('-') && !takesValue.test(words[index - 1] ?? ''));
-
-function firstCommandOf(script: string): readonly string[] {
-  const words = script.match(/"[^"]*"|'[^']*'|\d?[|;&<>]|[^\s|;&<>]+/g) ?? [];
-  const end = words.findIndex((word) => /^\d?[|;&<>]$/.test(word));
-  return words.slice(0, end < 0 ? undefined : end).map((word) => word.replace(/^["']|["']$/g, ''));
-}

@@ -27,6 +27,7 @@ describe('the exit code of a command', () => {
     [top, 'kubectl top pods', 1, false],
     [top, 'k -n shop top pods', 1, false],
     [top, 'clear; kubectl top pods -l "a|b"', 1, false],
+    [top, 'kubectl top pods 2>&1 && echo done', 1, false],
     [top, 'kubectl top pods', 0, true],
     [top, 'kubectl top pods', 130, true],
     [top, 'kubectl top pods', undefined, true],
@@ -80,6 +81,12 @@ describe('the exit code of a command', () => {
     ['kubectl rollout status -w deployment/web', false],
     ['kubectl exec -it web -- cat "/no file"', false],
     ['kubectl exec web -- ls -t', false],
+    ['kubectl apply -f a.yaml && kubectl port-forward svc/web 80', true],
+    ['clear && watch kubectl get pods', true],
+    ['kubectl logs web && kubectl apply -f a.yaml', false],
+    ['kubectl get pods # or -w', false],
+    ['kubectl get pods -w 2>&1 && echo done', true],
+    ['kubectl exec -it db -- psql < a.sql', false],
   ])('never comes by itself for “%s”: %s', (line, expected) => expect(isEndless(line)).toBe(expected));
   it('matters in each lesson of the course that checks a command', async () => {
     const lessons = await readLessons('en');
@@ -95,6 +102,7 @@ it.each([
   ['kubectl exec -it web -- sh', 'kubectl get pods', undefined, false],
   ['kubectl exec -it web -- sh', 'curl localhost', 'kubectl exec -it web -- bash', false],
   ['kubectl exec web -- grep -i a log', 'ls', undefined, false],
+  ['kubectl run a --image=nginx && grep -i a log', 'ls', undefined, false],
   ['kubectl get pods -w', 'curl localhost', undefined, false],
   ['kubectl port-forward web 8080', 'curl localhost:8080', undefined, false],
   ['docker login -u me', 'curl localhost', undefined, false],

@@ -166,6 +166,9 @@ describe('the value of an input box', () => {
     ['kubectl logs ?', 'kubectl logs deploy/web', undefined],
     ['kubectl delete pod ?', 'kubectl delete pod -l app=web', undefined],
     ['kubectl create ns ?', 'kubectl create ns foo -h', undefined],
+    ['kubectl create ns ?', 'kubectl create ns shop # mine', 'shop'],
+    ['sh -c "echo ?"', 'sh -c "echo hi; ls"', 'hi'],
+    ['cat <<EOF\nname: ?\nEOF', 'cat <<EOF\nname: web\nsize: 2\nEOF', 'web'],
     ['echo ?', 'echo hello world', undefined],
     ['git commit -m "?"', 'git commit -m "hello world"', undefined],
   ])('in %s is read from %s', (template, line, value) => {

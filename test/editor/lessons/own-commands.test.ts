@@ -17,6 +17,7 @@ it.each([
   ['kubectl delete fault stop', ['kubectl delete fault stop']],
   ['kubectl delete pod faults', []],
   ['echo delete faults', []],
+  ['echo "a; kubectl get faults -A" # ; k get faults', []],
 ])('reads from “%s” the commands that leave no trace', (line, commands) =>
   expect(untracedCommandsOf(line)).toEqual(commands),
 );

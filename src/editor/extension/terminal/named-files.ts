@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { readTypedLine } from '../../../formats/index.ts';
 
 /** A command reads whole folders if it has one word of each list. */
 const folderTools = ['docker', 'podman', 'docker-compose', 'kubectl', 'helm'];
@@ -19,9 +20,11 @@ const wordsMax = 200;
 
 /** Guesses from its words which of some files a command line reads. It runs in `folder`. Paths are absolute. */
 export function filesNamedBy(commandLine: string, folder: string, files: readonly string[]): readonly string[] {
-  const words = (commandLine.match(/"[^"]*"|'[^']*'|[^\s"'=<|;&]+/g) ?? [])
+  const words = readTypedLine(commandLine)
+    .flatMap((command) => [...command.words, ...command.redirections])
     .slice(0, wordsMax)
-    .map((word) => word.replace(/^["']?@?|["']$/g, ''))
+    .flatMap((word) => (word.includes('=') ? [word, ...word.split('=')] : word))
+    .map((word) => word.replace(/^@/, ''))
     .filter((word) => word !== '');
   const hasOneOf = (some: readonly string[]) => some.some((word) => words.includes(word));
   const readsFolders = hasOneOf(folderTools) && hasOneOf(folderWords);

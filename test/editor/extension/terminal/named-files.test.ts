@@ -12,6 +12,7 @@ it.each([
   ['kubectl apply --filename=k8s/', ['k8s/my web.yaml']],
   ['cat "k8s/my web.yaml"|wc', ['k8s/my web.yaml']],
   ['curl -d @app/app.js localhost', ['app/app.js']],
+  ['wc <app/app.js # k8s', ['app/app.js']],
   ['docker build ap', []],
   ['docker compose ps', []],
   ['kubectl get pods -l app=k8s', []],
