@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { Readable } from 'node:stream';
+import { extract } from 'tar-stream';
 import { expect, it } from 'vitest';
 import {
   concatBytes,
@@ -13,10 +14,13 @@ import {
 
 const link: TarHeader = { name: 'a', flag: '2', sizeBytes: 0, mode: 0o777, modifiedMs: 1000, target: 'b' };
 
-it.each(['pax', 'gnu'] as const)('%s keeps a long name and a long target', (format) => {
+it.each(['pax', 'gnu'] as const)('%s keeps a long name and a long target, also for another reader', async (format) => {
   const [name, target] = ['배'.repeat(40), 'x'.repeat(150)];
   const archive = concatBytes([writeTarHeader({ ...link, name, target }, format), tarEnd]);
   expect(readTarEntries(archive)).toMatchObject([{ name, type: 'link', target }]);
+  const other = extract();
+  other.end(Buffer.from(archive));
+  expect((await other[Symbol.asyncIterator]().next()).value.header).toMatchObject({ name, linkname: target });
 });
 
 it('refuses a header with a wrong checksum', () => {

@@ -4,6 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
+import { findTestFiles, hasTag } from '../../scripts/test-kinds.ts';
 import { chooseWalks } from '../../scripts/test-walks.ts';
 import longConfig from '../long/vitest.config.ts';
 import { readSourceFiles } from '../support/source-files.ts';
@@ -45,6 +46,12 @@ it('has each file that mentions the variable of the long suite in that suite, so
   expect(listed.filter((name) => name.startsWith('test/'))).toEqual(included.sort());
   const gated = glob(['test/**/*.ts']).filter((file) => /\bLONG\b/.test(readFileSync(path.join(root, file), 'utf8')));
   expect(gated.filter((file) => !included.includes(file))).toEqual(['test/long/vitest.config.ts']);
+});
+
+it('has the tag isolated on each file that calls for virtual time', () => {
+  const call = /\b(inVirtualTime|withLab|playLessons?|retryLesson|replayInNewLab|openPracticeLab)\(/;
+  const sharing = findTestFiles().filter((file) => !hasTag(file, 'isolated', 'mocks', 'mocks-vscode'));
+  expect(sharing.filter((file) => call.test(readFileSync(path.join(root, file), 'utf8')))).toEqual([]);
 });
 
 it('has each long test in one shard, and refuses a shard that does not exist', () => {

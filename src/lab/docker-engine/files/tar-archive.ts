@@ -33,6 +33,7 @@ import { type Chunks, putNode, removeAll, slicesOf, type TreeEntry, treeBytesMax
 const whiteout = '.wh.';
 const opaque = '.wh..wh..opq';
 const chunkBytes = 128 * 1024;
+/** They replace the mode 000, as in the layers of earlier releases. */
 const defaultModes = { file: 0o644, folder: 0o755 };
 
 /** Makes a tar archive. */
