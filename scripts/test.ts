@@ -41,10 +41,10 @@ await part('build and package', async () => {
 });
 await vitest('foreground');
 await download;
-// The extension host mostly waits, and the panels need no VS Code, so they share the cores.
-const sharing: string[] = runnable.filter((name) => name === 'panels' || name === 'extension host');
-await Promise.all(sharing.map(testEditor));
-for (const name of runnable) if (!sharing.includes(name)) await testEditor(name);
+// The tests in VS Code often wait, and the panels need no VS Code, so they share the cores.
+const panels = runnable.includes('panels') && testEditor('panels');
+for (const name of runnable) if (name !== 'panels') await testEditor(name);
+await panels;
 await background;
 
 console.log(`\nThis took ${Math.round(process.uptime())} s. ${describeLeftOut()}`);
@@ -62,7 +62,7 @@ function describeLeftOut(): string {
 async function planEditorTests(): Promise<{ runnable: string[]; blocked: Tally[] }> {
   const means = { platform: process.platform, hasBrowser: ensureChromium(), hasDesktopCode: await canRunDesktopCode() };
   const plan = { runnable: [] as string[], blocked: [] as Tally[] };
-  for (const { name, suite } of [...chooseWalks(), { name: 'extension host', suite: 'rest' } as const]) {
+  for (const { name, suite } of [{ name: 'extension host', suite: 'rest' } as const, ...chooseWalks()]) {
     if (!suites.includes(suite)) continue;
     const obstacle = findObstacle(name, means);
     if (obstacle === undefined) plan.runnable.push(name);
