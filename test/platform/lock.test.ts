@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { openSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { beforeAll, describe, expect, it, vi } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { tryRenewFile } from '../../src/platform/real/systems/renewed-file.ts';
 import { tryLockFile } from '../../src/platform/real/systems/locked-file.ts';
 import { realClock } from '../../src/platform/real/clock.ts';
@@ -114,6 +114,8 @@ describe('the lock of a folder', { timeout: 60_000 }, () => {
   });
 
   it("is on another file of this machine if the folder's disk has no locks", async () => {
+    vi.stubEnv('TMPDIR', temporaryFolder()); // each user has one on macOS, where this lock is used
+    onTestFinished(() => void vi.unstubAllEnvs());
     const taken = new Set<unknown>();
     const refuse = (code: string) => {
       throw Object.assign(new Error(code), { code });
