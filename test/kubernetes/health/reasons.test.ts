@@ -105,6 +105,11 @@ describe('an image', () => {
       (Open manifest) manifest of Deployment at spec.template.spec.containers.0.image"
     `);
   });
+  it('that has no tag either, so that loading it is not enough', async () => {
+    expect(await told('image-not-here', deployment('own', 'image: shopfront'))).toContain(
+      '“minikube image load shopfront”. The pod also needs imagePullPolicy: IfNotPresent.',
+    );
+  });
   it('of a language that this lab cannot run', async () => {
     expect(await told('image-language', deployment('own', 'image: "tomcat:10"'))).toMatchInlineSnapshot(`
       "error Pod own-… (unsupported language)

@@ -12,7 +12,7 @@ import type { Explanation, Fix, Proof, Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { similarImage } from '../similar-images.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
-import { explainOwnImage } from './own-image.ts';
+import { explainOwnImage, policyField } from './own-image.ts';
 
 /** The reasons of a waiting container whose image can't be fetched. */
 export const waitsForImage: ReadonlySet<string> = new Set([
@@ -191,7 +191,7 @@ function missingImage(pod: Pod, container: ContainerView, source: PodSource | un
       id: 'image-not-here',
       lesson: 'real-clusters/beyond-the-lab',
       sentence: message('This lab does not have the image {0}.', hasOtherTags ? image : name),
-      ...(!hasOtherTags && { more: adviceFor(name, tag) }),
+      ...(!hasOtherTags && { more: adviceFor(name, tag, container.spec.imagePullPolicy) }),
       short: message('image not in this lab'),
       ...(proof && { proof }),
       fixes: hasOtherTags ? open : [...runPlaceholder, runOnRealCluster, ...open],
@@ -219,7 +219,7 @@ function missingImage(pod: Pod, container: ContainerView, source: PodSource | un
   };
 }
 
-function adviceFor(name: string, tag: string): Message {
+function adviceFor(name: string, tag: string, pullPolicy: string | undefined): Message {
   const similar = similarImage(name);
   if (similar !== undefined) return message('It has {0}, which serves a similar purpose.', similar);
   // Nobody may push to a name without an owner.
@@ -229,10 +229,17 @@ function adviceFor(name: string, tag: string): Message {
   const [owner = ''] = own.replace(/^docker\.io\//, '').split('/');
   const login = /[.:]|^localhost$/.test(owner) ? [] : [`docker login -u ${owner}`];
   const delivery = hasOwner ? [...login, `docker push ${own}`] : [`minikube image load ${own}`];
-  return message(
-    'A public image needs a real cluster. If it is yours, build it under that name: {0}. Or run a placeholder.',
-    [`docker build -t ${own} .`, ...delivery].map((line) => `“${line}”`).join(', '),
-  );
+  const commands = [`docker build -t ${own} .`, ...delivery].map((line) => `“${line}”`).join(', ');
+  return !hasOwner && pullPolicy === 'Always'
+    ? message(
+        'A public image needs a real cluster. If it is yours, build it under that name: {0}. The pod also needs {1}. Or run a placeholder.',
+        commands,
+        policyField,
+      )
+    : message(
+        'A public image needs a real cluster. If it is yours, build it under that name: {0}. Or run a placeholder.',
+        commands,
+      );
 }
 
 /** The lab's registry lists its images. */

@@ -6,7 +6,8 @@ import type { PodSource } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
 import type { Explanation, Fix } from '../reason.ts';
 
-const policyField = 'imagePullPolicy: IfNotPresent';
+/** Lets a pod use an image that was loaded into its node. */
+export const policyField = 'imagePullPolicy: IfNotPresent';
 
 /** A missing image that the user has under nearly that name, or only in Docker. */
 export function explainOwnImage(
