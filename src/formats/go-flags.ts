@@ -32,6 +32,8 @@ interface FlagMistake {
   readonly problem: 'unknown' | 'missing' | 'invalid';
   readonly flag: string;
   readonly value?: string;
+  /** The name of an unknown long flag, with dashes for underscores. */
+  readonly unknownName?: string;
 }
 
 /** The arguments do not fit the flags. The message is upstream's, without its last line about `--help`. */
@@ -80,7 +82,8 @@ function readLongFlag({ word, name: typed, attached, takeValue }: FlagWord, { fl
   if (/^(-|$)/.test(typed)) throw new FlagError(`bad flag syntax: ${word}`, { problem: 'unknown', flag: word });
   const name = typed.replaceAll('_', '-');
   const flag = flags.get(name);
-  if (flag === undefined) throw new FlagError(`unknown flag: --${typed}`, { problem: 'unknown', flag: typed });
+  if (flag === undefined)
+    throw new FlagError(`unknown flag: --${typed}`, { problem: 'unknown', flag: typed, unknownName: name });
   const value = attached ?? flag.bare ?? takeValue();
   if (value === undefined) throw new FlagError(`flag needs an argument: ${word}`, { problem: 'missing', flag: name });
   set(name, value);

@@ -66,7 +66,7 @@ const dialectFor = (docker: Docker): Dialect<DockerCommand> => ({
   parse,
   printHelp: ({ path, command }) => docker.print(dockerHelp(path, command)),
   warn: ({ warnings }) => docker.warn(...warnings(docker.machine.errors.t)),
-  flagError({ path, command }, message) {
+  flagError({ path, command }, { message }) {
     const hint = message.startsWith('unknown ')
       ? (alternativeTo(message.split(' ').at(-1) ?? '', command, docker) ??
         docker.machine.errors.t("The built-in docker has only the flags that '{0} --help' lists.", path))

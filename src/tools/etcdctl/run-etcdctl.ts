@@ -57,9 +57,8 @@ function dialectFor(root: Tool<Command>, machine: Machine): Dialect<Command> {
     ...(root === etcdctl && { parse: (invocation) => parseWithVariables(machine, invocation) }),
     printHelp: (invocation) => print(helpLines(root, invocation)),
     warn: ({ warnings }) => warn(warnings(machine.errors.t)),
-    flagError({ path }, message) {
-      const missing =
-        root === etcdctl && lackingFlags.find((flag) => message.replaceAll('_', '-') === `unknown flag: --${flag}`);
+    flagError({ path }, { message, mistake }) {
+      const missing = root === etcdctl && lackingFlags.find((flag) => flag === mistake?.unknownName);
       return missing ? lacking(`--${missing}`) : new EtcdctlExit('error', message, `Run '${path} --help' for usage.`);
     },
     runGroup(invocation) {

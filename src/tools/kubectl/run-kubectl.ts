@@ -44,10 +44,9 @@ const dialectFor = (machine: Machine): Dialect<Command> => ({
   parse,
   printHelp: ({ command, path }) => machine.output.write(helpText(command, path)),
   warn: ({ warnings }) => machine.errors.write(`${warnings(machine.errors.t).join('\n')}\n`),
-  flagError({ command, path, args }, message) {
+  flagError({ command, path, args }, { message, mistake }) {
     if (command.flagError !== undefined) return command.flagError(path, message);
-    const [, unknown = ''] = /^unknown flag: --(.+)/.exec(message) ?? [];
-    const today = command.todaysCommand?.(unknown.replaceAll('_', '-'), args, machine.errors.t);
+    const today = command.todaysCommand?.(mistake?.unknownName ?? '', args, machine.errors.t);
     return new CommandError(`${message}\nSee '${path} --help' for usage.${today === undefined ? '' : `\n${today}`}`);
   },
   async runGroup(group) {

@@ -9,7 +9,7 @@ export interface Dialect<C extends Command> {
   /** Reports flags that are deprecated or not simulated. Only called if there are any. */
   warn(parsed: ParsedArguments): Promise<void>;
   /** Rewords a FlagError of the parser or of the command. */
-  flagError?(invocation: Invocation<C>, message: string): Error;
+  flagError?(invocation: Invocation<C>, error: FlagError): Error;
   /** The error for a wrong number of operands. Without it, each command counts its own. */
   countError?(invocation: Invocation<C>, allowed: OperandCount, count: number): Error;
   /** Answers a command line that ends at a group. */
@@ -33,7 +33,7 @@ export async function dispatch<C extends Command>(dialect: Dialect<C>, invocatio
   try {
     return (await (invocation.command.run ? checkAndRun(dialect, invocation) : dialect.runGroup(invocation))) ?? 0;
   } catch (error) {
-    throw error instanceof FlagError && dialect.flagError ? dialect.flagError(invocation, error.message) : error;
+    throw error instanceof FlagError && dialect.flagError ? dialect.flagError(invocation, error) : error;
   }
 }
 

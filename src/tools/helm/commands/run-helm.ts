@@ -58,8 +58,8 @@ function dialectFor(machine: Machine): Dialect<Command> {
   return {
     printHelp: (invocation) => print(helpText(invocation)),
     warn: ({ warnings }) => tell(warnings(machine.errors.t).join('\n')),
-    flagError(_invocation, message) {
-      const missing = lackingFlags.find((flag) => message.replaceAll('_', '-') === `unknown flag: --${flag}`);
+    flagError(_invocation, { message, mistake }) {
+      const missing = lackingFlags.find((flag) => flag === mistake?.unknownName);
       return missing ? lacking(`--${missing}`) : new Error(message);
     },
     countError,
