@@ -1,7 +1,8 @@
+import { fieldsOf } from '../../base/index.ts';
 import type { Task } from './catalog.ts';
 import { seedCount, type TaskRecipe } from './code.ts';
 import type { ExamResult } from './record.ts';
-import { countOf, examCodeOf, fieldsOf, listOf, stringOf } from './stored.ts';
+import { countOf, examCodeOf, listOf, stringOf } from './stored.ts';
 
 /** The domains of the CKAD curriculum, with their weights in percent. */
 export const examWeights: ReadonlyMap<string, number> = new Map([

@@ -1,5 +1,6 @@
+import { fieldsOf } from '../../base/index.ts';
 import type { Exercise } from './exercise.ts';
-import { countOf, examCodeOf, fieldsOf, listOf, stringOf } from './stored.ts';
+import { countOf, examCodeOf, listOf, stringOf } from './stored.ts';
 
 /** How a learner has fared with one fault or task. */
 export interface Skill {

@@ -8,9 +8,6 @@ const countMax = 8.64e15;
 
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null;
 
-/** The fields of an object. */
-export const fieldsOf = (value: unknown): JsonObject => (isObject(value) ? value : {});
-
 /** The last objects of a list. */
 export const listOf = (value: unknown, lengthMax: number): readonly JsonObject[] =>
   Array.isArray(value) ? value.filter(isObject).slice(-lengthMax) : [];

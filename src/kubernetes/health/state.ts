@@ -1,4 +1,4 @@
-import { type JsonObject, message } from '../../base/index.ts';
+import { fieldsOf, type JsonObject, message } from '../../base/index.ts';
 import {
   type Application,
   type Deployment,
@@ -207,11 +207,6 @@ function conditionState(status: JsonObject): ObjectState {
       return value === 'True' ? { health: 'ok', text: type } : { health: 'error', text: `Not${type}` };
   }
   return { health: 'none', text: '' };
-}
-
-function fieldsOf(object: KubernetesObject, name: string): JsonObject {
-  const value = (object as unknown as JsonObject)[name];
-  return typeof value === 'object' && value !== null ? (value as JsonObject) : {};
 }
 
 function conditionOf(status: JsonObject, wanted: string): string | undefined {

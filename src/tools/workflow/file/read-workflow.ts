@@ -1,6 +1,5 @@
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
-import { type JsonObject, messageOf } from '../../../base/index.ts';
-import { isYamlMap } from '../../../formats/index.ts';
+import { fieldsOf, type JsonObject, messageOf } from '../../../base/index.ts';
 import { availableNames } from './available-names.ts';
 import { checkForms } from './check-forms.ts';
 import { expressionProblem } from './expressions.ts';
@@ -119,11 +118,6 @@ function readStep(value: unknown, path: Path, reader: Reader): Step {
   else if (uses != null && (typeof uses !== 'string' || !/^(\.\/|docker:\/\/|[^/@]+\/[^@]+@.)/.test(uses)))
     reader.complain([...path, 'uses'], `Expected format {org}/{repo}[/path]@ref. Actual '${String(uses)}'`);
   return { ...step, ...(uses == null && { run: run ?? '' }), line: reader.lineOf(path) };
-}
-
-/** The fields of a mapping. Any other value has none: `checkForms` has refused it. */
-function fieldsOf(value: unknown): JsonObject {
-  return isYamlMap(value) ? value : {};
 }
 
 /** The same, without the empty ones. */
