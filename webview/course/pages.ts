@@ -138,7 +138,7 @@ function renderPassage(
     'button',
     { class: 'passage', onclick: () => post({ type: 'readLesson', lessonId, step }) },
     element('span', { class: 'link' }, title),
-    element('span', { class: 'muted' }, before, element('mark', {}, match), after),
+    element('span', { class: 'muted' }, before, match && element('mark', {}, match), after),
   );
 }
 

@@ -14,10 +14,13 @@ export function proseOf({ body, task, answer, result, today, notes, figures = []
 
 const fences = /^ *(?:```|~~~).*$/gm;
 const tableRules = /^\|[-|: ]+$/gm;
+const tableRows = /^\| (.*) \|$/gm;
+
+const plainRow = (_row: string, cells: string): string => `${cells.replaceAll(' | ', ' · ').replaceAll('\\|', '|')};`;
 
 /** Blocks of Markdown as one line of plain text. */
 const plainLine = (markdown: string): string =>
-  plain(markdown.replace(fences, '```').replace(tableRules, '')).replaceAll(/\s+/g, ' ');
+  plain(markdown.replace(fences, '```').replace(tableRules, '').replace(tableRows, plainRow)).replaceAll(/\s+/g, ' ');
 
 /** What a passage shows unfolded below its title, as one line of plain text. Wrong options are left out. */
 export function passageText(passage: Passage): string {

@@ -80,6 +80,11 @@ steps: { work: [{ run: "kubectl run {{name}}", output: "| <b>\\n~\\n> hint\\nK �
       /^schedule: \*\/5 \* Run/,
     ));
 
+  it('gives the search a table without its bars', async () =>
+    expect((await workPage('Pods', '| a | b |\n|---|---|\n| `c \\| d` | e |')).passages.map(passageText)[0]).toMatch(
+      /^a · b; c \| d · e; Run/,
+    ));
+
   it('is shown although the summary has a mistake', async () => {
     const { passages, summary, problems } = await workPage('Pods', 'Why.', { 'summary.yaml': 'what: 1' });
     expect([passages.length, summary, problems]).toEqual([1, undefined, [expect.stringContaining('summary.yaml')]]);
