@@ -150,6 +150,10 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await goOn('kubectl run: create a pod');
   await run('kubectl run kubia');
   await goOn('kubectl exec: inside the pod');
+  // A pod without a probe is Ready before its program listens.
+  await page.locator('.terminal-wrapper.active .xterm').first().click();
+  await page.keyboard.type('until kubectl logs kubia | grep starting; do sleep 0.2; done\n');
+  await said(page, 'Kubia server starting');
   await run('kubectl exec');
   await said(page, "You've hit kubia");
   await page.locator('.terminal-wrapper.active .xterm').first().click();

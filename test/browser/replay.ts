@@ -65,6 +65,7 @@ export async function replayWalk(walk: Walk): Promise<void> {
       await terminal.shows('deleted');
       await panel.locator('main .task .link', { hasText: 'replicas' }).first().click();
       await page.locator('.monaco-editor.focused[data-uri$="/web.yaml"]').waitFor();
+      await page.locator('.monaco-editor.focused .selected-text').first().waitFor();
       await page.keyboard.type('# my words\n');
       await button('retry').click();
       await answer('이 단계 다시');
