@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import manifest from '../../package.json' with { type: 'json' };
 import { launchChromium } from '../../scripts/browser.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { countSteps, type Walk } from '../support/window/walk.ts';
@@ -14,8 +15,8 @@ import { chooseWalks } from '../../scripts/test-walks.ts';
  * desktop one that DESKTOP_CODE names.
  */
 const chosen = chooseWalks(process.argv.slice(2));
-const vsix = readdirSync(root).find((name) => /^drydock-.*\.vsix$/.test(name));
-assert.ok(vsix !== undefined, 'npm run package comes first');
+const vsix = path.join(root, `drydock-${manifest.version}.vsix`);
+assert.ok(existsSync(vsix), 'npm run package comes first');
 const scratch = mkdtempSync(path.join(tmpdir(), 'dw-'));
 const browser = await launchChromium();
 const { step, skip, end } = countSteps(browser, 'walk');
@@ -26,7 +27,7 @@ try {
   for (const { name, file, exported } of chosen) {
     const run: (walk: Walk) => Promise<void> = (await import(`./${file}`))[exported];
     if (name in skipReasons) skip(`${name}: ${skipReasons[name]}`);
-    else await run({ browser, vsix: path.join(root, vsix), scratch, step });
+    else await run({ browser, vsix, scratch, step });
   }
 } finally {
   await browser.close();
