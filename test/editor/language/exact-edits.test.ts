@@ -224,7 +224,7 @@ function checkRewrites(pick: Pick): void {
   expectSameLayout({ text }, { fixed });
 }
 
-it('every fix, rename and format changes only what it says', () => {
+it('every fix, rename and format changes only what it says', { timeout: seedCount * 20_000 }, () => {
   const done = new Set<string>();
   const failures = seeds.flatMap((seed) => {
     const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
@@ -248,4 +248,4 @@ it('every fix, rename and format changes only what it says', () => {
   expect(failures).toEqual([]);
   if (seeds.length > 1)
     expect([...done]).toEqual(expect.arrayContaining(['Add', 'Change', 'Give', 'Rename', 'Request']));
-}, 1_800_000);
+});
