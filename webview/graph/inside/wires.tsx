@@ -32,7 +32,7 @@ export function Wires({ scene, layout }: WiresProps): JSX.Element {
         const way = Math.sign(toY - fromY);
         const number = numbers.get(part);
         const isDead = isWireDead(scene, wire);
-        const middle = (fromY + toY) / 2 - way;
+        const middle = (fromY + toY) / 2 - 1; // a number stays above the frame of its node
         return (
           <g
             key={part}
