@@ -91,7 +91,7 @@ export async function nodeShellWalk(options: Walk): Promise<void> {
       await page.keyboard.press('Enter');
       await webviewWith(page, '.option');
       await page.locator('.editor-instance .xterm').waitFor();
-      await (await webviewWith(page, '.head')).getByText('node-9').first().waitFor({ state: 'detached' }); // it is the user's
+      await (await headOf('node-9')).waitFor(); // only the lesson's lab has it
       await chooseShell(await headOf('node-2'));
       await page.locator('.editor-instance .xterm:focus-within', { hasText: 'root@node-2:~#' }).waitFor();
     });

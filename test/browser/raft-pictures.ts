@@ -52,7 +52,7 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
       assert.deepEqual(tooWide, []);
     }
     await page.locator('.raft .story .action').press('Enter');
-    await page.locator('.tabs .tab').first().click();
+    await page.locator('[data-view=apps]').click();
     await page.locator('.planes .story.error').waitFor();
     await page.screenshot({ path: path.join(screens, 'raft', `graph-${look.theme}.png`) });
     const lost = membersWith({}, { state: 'Stopped' }, { state: 'Stopped' });

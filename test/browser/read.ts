@@ -46,7 +46,7 @@ async function readSteps(page: Page, { step }: Walk, language: string): Promise<
     const book = await webviewWith(page, '[id="teacher.my-lesson/"] h1:focus');
     await picture('teacher');
     await book.locator('.neighbours button').first().press('Enter');
-    await book.locator('[id="build-cluster/"] h1:focus').waitFor();
+    await book.locator('[id="join-node/"] h1:focus').waitFor();
   });
   await step(`the search leads to a passage, and the keyboard goes on from there (${language})`, async () => {
     const map = await openMap();

@@ -99,7 +99,7 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
       'toolbar "Graph"',
       'grid "Apps and the nodes that they run on"',
       'columnheader "node-1: 1 pod +7 for Kubernetes, CPU',
-      'rowheader "nginx-deployment, Deployment, 3 of 3 ready"',
+      'rowheader "nginx-deployment, Deployment, 3 of 3 ready, revision 1',
       'gridcell "nginx-deployment, node-2: 1 pod,',
       'button "Open log"',
     ])
@@ -188,6 +188,10 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await row('Pods: your first app').waitFor(); // the side bar is back
   });
   await step('lesson and graph stand side by side, and the graph shows where traffic goes', async () => {
+    await runCommand(page, 'View: Close All Editors');
+    await openFile(page, 'kubia-rc.yaml'); // a Service without pods would count as a problem
+    await partsOf(page).lens('Apply').click();
+    await page.locator('.codelens-decoration', { hasText: /(\d)\/\1 ready/ }).waitFor();
     await runCommand(page, 'View: Close All Editors');
     await openFile(page, 'kubia-service.yaml');
     await page.locator('.codelens-decoration', { hasText: 'not in the cluster' }).waitFor(); // only the lesson's lab has it

@@ -15,7 +15,7 @@ const replies: readonly (readonly [command: RegExp, shown: string, keys: string]
   [/ -it /, 'try pressing enter', 'exit\r'],
   [/^(?:drydock )?ssh \S+\s*(?:#|$)/, 'root@', 'exit\r'],
 ];
-const neverEnds = /^etcdctl watch/;
+const neverEnds = /^etcdctl watch|^kubectl .*proxy$/;
 
 /**
  * The commands of a page, with their heredocs.
@@ -59,6 +59,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
     terminal.on('edit', ({ id }) => terminal.send({ type: 'edited', id }));
     try {
       await terminal.next('prompt');
+      if (page.endsWith('add-ons.md')) await terminal.run('kubectl create namespace metallb-system');
       for (const command of commandsOf(page)) {
         if (command.startsWith('kubectl top'))
           await expect
