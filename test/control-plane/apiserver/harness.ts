@@ -179,20 +179,7 @@ export function lateStore(): Store {
   };
 }
 
-/** The message of the refusal, with its code and reason. */
-export async function refusal(promise: Promise<unknown>): Promise<string> {
-  try {
-    await promise;
-    return 'was not refused';
-  } catch (error) {
-    const { code, reason, message } = error as {
-      readonly code: number;
-      readonly reason: string;
-      readonly message: string;
-    };
-    return `${code} ${reason}: ${message}`;
-  }
-}
+export { refusal } from '../../support/resource.ts';
 
 /** The Status of the refusal. */
 export async function refusalStatus(promise: Promise<unknown>): Promise<unknown> {
