@@ -120,7 +120,7 @@ function readStep(value: unknown, path: Path, reader: Reader): Step {
   return { ...step, ...(uses == null && { run: run ?? '' }), line: reader.lineOf(path) };
 }
 
-/** The same, without the empty ones. */
+/** The fields of a mapping, without the empty ones. Any other value has none: `checkForms` has refused it. */
 function filledFieldsOf(value: unknown): JsonObject {
   return Object.fromEntries(Object.entries(fieldsOf(value)).filter(([, item]) => item !== null));
 }
