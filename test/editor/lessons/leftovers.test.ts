@@ -50,6 +50,20 @@ it.each([
   expect(verdictOf(step, 'ready', labWithPodsOf(...owners))).toBe(verdict);
 });
 
+it('does not tick while a workload passes the right count on its way to another', async () => {
+  const step = stepOf(await readLessonAt('project-1', 'en'), 'pods');
+  const verdictWith = (replicas: number) =>
+    verdictOf(step, 'ready', {
+      ...labWithPodsOf('web', 'web'),
+      deployments: [{ metadata: { name: 'web', uid: 'web' }, spec: { replicas } }],
+    });
+  expect([1, 2, 3].map(verdictWith)).toEqual([
+    'spec.replicas is 1. It should be 2.',
+    true,
+    'spec.replicas is 3. It should be 2.',
+  ]);
+});
+
 it('names a leftover Deployment that gets the requests of a Service', async () => {
   const step = stepOf(await readLessonAt('project-1', 'en'), 'service');
   expect(verdictOf(step, 'endpoints', labWithPodsOf('front', 'web'))).toBe(
