@@ -26,6 +26,7 @@ export function followLesson({ post, open }: LessonStage): (message: GraphHostMe
   };
   const point = ({ tab: wanted, packet }: GraphPoint): void => {
     const isNewTurn = wanted?.turn !== tab?.turn;
+    if (wanted === undefined && tab?.view === 'docker') open('apps'); // the user's pods would be out of sight
     tab = wanted;
     if (wanted !== undefined && isNewTurn) {
       open(wanted.view);

@@ -107,6 +107,9 @@ describe('the graph beside a lesson', () => {
     expect(doneFor(step('a/1'), step('a/2'))).toEqual(['objects', 'objects']);
   });
 
+  it('leaves the tab Docker when the lesson closes', () =>
+    expect(doneFor(point({ tab: { view: 'docker', turn: 'a/1' } }), point({}), point({}))).toEqual(['docker', 'apps']));
+
   it('follows the latest change while its story grows', () =>
     expect(doneFor(moment('change', '7'), request, moment('change', '9'), moment('progress', '12'))).toEqual([
       'request',
