@@ -87,12 +87,13 @@ function repositoryMeant(
   return familiarName(found) + (mended === undefined || mended === 'latest' ? '' : `:${mended}`);
 }
 
-/** A whole other word makes another program, as in nginx-exporter. So does another letter under another owner. */
+/** A whole other word makes another program, as in nginx-exporter or mynginx. So does another letter under another owner. */
 function mayBeSameProgram(wanted: string, candidate: string): boolean {
   if (otherPrograms.test(wanted)) return false;
   const name = lastPart(wanted);
   const right = lastPart(candidate);
   if (lettersOf(name) === lettersOf(right)) return true;
+  if (name.slice(2).endsWith(right)) return false;
   const owner = ownerOf(wanted);
   if (owner !== undefined && closest(owner, [ownerOf(candidate) ?? 'library']) === undefined) return false;
   return right.startsWith(name) || closestName(name, [right]) !== undefined;

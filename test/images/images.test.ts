@@ -163,7 +163,7 @@ describe('the error for an image that the registry does not have', () => {
 
   it('suggests no other program', () => {
     const others = `bitnami/nginx-exporter prom/snmp-exporter redis-exporter bitnami/kube-rbac-proxy postgis/postgis
-      postgrest/postgrest coder/code me/post mssql kindest/node`;
+      postgrest/postgrest coder/code me/post mssql kindest/node myshop mynginx myredis:1`;
     expect(others.split(/\s+/).filter((name) => meant(name) !== undefined)).toEqual([]);
   });
 

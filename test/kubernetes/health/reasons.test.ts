@@ -88,7 +88,7 @@ describe('an image', () => {
       await told('image-not-here', pod('own', 'containers: [{name: main, image: "example.com/team/shop-backend:2"}]')),
     ).toMatchInlineSnapshot(`
       "error Pod own (image not in this lab)
-      This lab does not have the image example.com/team/shop-backend. A public image needs a real cluster. If it is yours, build it under that name: “docker build -t example.com/team/shop-backend:2 .”, “docker push example.com/team/shop-backend:2”. Or run a placeholder.
+      This lab does not have the image example.com/team/shop-backend. If it is yours, build it under that name: “docker build -t example.com/team/shop-backend:2 .”, “docker push example.com/team/shop-backend:2”. If it is a public image, use a real cluster or run a placeholder.
       This lab has: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
       (Run a placeholder) Pod own: spec.containers.0.image = "lab.drydock.dev/placeholder/example.com/team/shop-backend:2"
       (Run on a real cluster) Pod own
@@ -98,7 +98,7 @@ describe('an image', () => {
   it('that is a learner’s own, and has no owner in its name', async () => {
     expect(await told('image-not-here', deployment('own', 'image: "shopfront:2"'))).toMatchInlineSnapshot(`
       "error Pod own-… (image not in this lab)
-      This lab does not have the image shopfront. A public image needs a real cluster. If it is yours, build it under that name: “docker build -t shopfront:2 .”, “minikube image load shopfront:2”. Or run a placeholder.
+      This lab does not have the image shopfront. If it is yours, build it under that name: “docker build -t shopfront:2 .”, “minikube image load shopfront:2”. If it is a public image, use a real cluster or run a placeholder.
       This lab has: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
       (Run a placeholder) Deployment own: spec.template.spec.containers.0.image = "lab.drydock.dev/placeholder/shopfront:2"
       (Run on a real cluster) Deployment own

@@ -232,12 +232,12 @@ function adviceFor(name: string, tag: string, pullPolicy: string | undefined): M
   const commands = [`docker build -t ${own} .`, ...delivery].map((line) => `“${line}”`).join(', ');
   return !hasOwner && pullPolicy === 'Always'
     ? message(
-        'A public image needs a real cluster. If it is yours, build it under that name: {0}. The pod also needs {1}. Or run a placeholder.',
+        'If it is yours, build it under that name: {0}. The pod also needs {1}. If it is a public image, use a real cluster or run a placeholder.',
         commands,
         policyField,
       )
     : message(
-        'A public image needs a real cluster. If it is yours, build it under that name: {0}. Or run a placeholder.',
+        'If it is yours, build it under that name: {0}. If it is a public image, use a real cluster or run a placeholder.',
         commands,
       );
 }
