@@ -192,8 +192,9 @@ export class DiagramPane {
   private keepInSight(placed: Extent | undefined): void {
     const scroller = this.root.querySelector('.ob-scroller');
     const place = `${placed?.y} ${placed?.height} ${scroller?.clientHeight}`;
-    if (placed === undefined || scroller === null || this.isText || place === this.followedAt) return;
-    this.followedAt = place;
+    if (scroller === null || this.isText || place === this.followedAt) return;
+    this.followedAt = place; // also without a box, because it may come back at its old place
+    if (placed === undefined) return;
     const { y, height, bandTop } = placed;
     if (y >= scroller.scrollTop && y + height + 8 <= scroller.scrollTop + scroller.clientHeight) return;
     // With as much of its app above it as fits.
