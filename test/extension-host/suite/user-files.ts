@@ -195,6 +195,18 @@ describe('the files of a user', () => {
       assert.equal(readFileSync(a ?? '', 'utf8'), configMap('why-two', 'old'));
     });
 
+    it('changes the applied file, although an untitled draft has the same object', async () => {
+      const content = configMap('why-draft', 'old');
+      const draft = await vscode.workspace.openTextDocument({ language: 'yaml', content });
+      const uri = write('why/drafted.yaml', content);
+      await run('apply', uri);
+      await fix('why-draft');
+      const texts = [readFileSync(uri.fsPath, 'utf8'), draft.getText()];
+      await vscode.window.showTextDocument(draft);
+      await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+      assert.deepEqual(texts, [configMap('why-draft', 'new'), content]);
+    });
+
     it('opens a closed file outside the workspace from which the object was applied (long)', async () => {
       const outside = mkdtempSync(path.join(file('..').fsPath, 'outside-'));
       const uri = write(path.join(outside, 'far.yaml'), configMap('why-far', 'old'));
