@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { typeKeys } from '../../test/support/type-keys.ts';
+import { spawnInTty, typeKeys } from '../../test/support/type-keys.ts';
 import { canRunHere, runHere } from '../../test/support/run-here.ts';
 import type { Command } from '../../src/editor/extension/replay/learner-script.ts';
 import type { PrintedOutput, Terminal } from '../../src/editor/extension/replay/player-terminals.ts';
 import { sharedCacheFolder } from '../../test/support/program.ts';
-import { attachNodeLogin, type NodeLogin } from './node-login.ts';
+import { attachRemoteShell, type RemoteShell } from './remote-shell.ts';
 import { noteProgress, waitMsMax } from './until.ts';
 
 /** An editor for `kubectl edit`. */
@@ -62,7 +62,7 @@ export function createTerminal(
     DRYDOCK_ETCD_USER: 'guest',
     KUBE_EDITOR: 'node editor.cjs',
   };
-  let login: { readonly line: string; readonly shell: NodeLogin } | undefined;
+  let login: { readonly line: string; readonly shell: RemoteShell } | undefined;
   const terminal = {
     transcript: '',
     output: '',
@@ -88,16 +88,17 @@ export function createTerminal(
             note(text);
             resolve({ output, hasFailed: false });
           }, reject);
-        if (takesInput && run.startsWith('drydock ssh ')) {
-          const child = spawn(process.execPath, ['--', cliPath, ...words], { cwd, env });
+        const [program = '', ...args] = [...(programs.get(name) ?? [name]), ...words];
+        const line = `cd '${cwd}' && ${[program, ...args].map((word) => `'${word}'`).join(' ')}`;
+        if (takesInput) {
+          const child = run.startsWith('drydock ssh ') ? spawn(program, args, { cwd, env }) : spawnInTty(line, env);
           running.add(child);
-          login = { line: run, shell: attachNodeLogin(child) };
+          login = { line: run, shell: attachRemoteShell(child) };
           return resolve({ output, hasFailed: false });
         }
         if (prompts.length > 0) {
-          const line = [...(programs.get(name) ?? [name]), ...words].map((word) => `'${word}'`).join(' ');
           const dialogue = prompts.map(([prompt, answer]) => [prompt, `${answer}\r`] as const);
-          return void typeKeys(`cd '${cwd}' && ${line}; echo "[exit $?]"`, env, dialogue).then((text) => {
+          return void typeKeys(`${line}; echo "[exit $?]"`, env, dialogue).then((text) => {
             note(text);
             resolve({ output, hasFailed: !text.includes('[exit 0]') });
           }, reject);
@@ -109,7 +110,6 @@ export function createTerminal(
             resolve({ output, hasFailed: ended.exitCode !== 0 });
           }, reject);
         }
-        const [program = '', ...args] = [...(programs.get(name) ?? [name]), ...words];
         const child = spawn(program, args, {
           cwd,
           env: { ...env, LEARNER_EDIT: JSON.stringify(edit ?? {}) },

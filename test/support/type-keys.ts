@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
@@ -10,8 +10,16 @@ const pauseMs = 500;
 /** Wait for a text on the screen, then type keys. */
 export type Exchange = readonly [shown: string, keys: string];
 
+/** Starts a shell command in a pseudo-terminal, by util-linux' `script`. */
+export function spawnInTty(command: string, env: NodeJS.ProcessEnv): ChildProcessWithoutNullStreams {
+  return spawn('script', ['-qec', `stty cols 200 rows 50; ${command}`, '/dev/null'], {
+    env: { TERM: 'xterm', LANG: 'C.UTF-8', ...env },
+    timeout: commandMsMax,
+  });
+}
+
 /**
- * Runs a shell command in a pseudo-terminal, by util-linux' `script`, and answers it. Resolves with all that it has
+ * Runs a shell command in a pseudo-terminal, and answers it. Resolves with all that it has
  * printed, including control sequences, when it has ended.
  */
 export async function typeKeys(
@@ -19,10 +27,7 @@ export async function typeKeys(
   env: NodeJS.ProcessEnv,
   dialogue: readonly Exchange[],
 ): Promise<string> {
-  const child = spawn('script', ['-qec', `stty cols 200 rows 50; ${command}`, '/dev/null'], {
-    env: { TERM: 'xterm', LANG: 'C.UTF-8', ...env },
-    timeout: commandMsMax,
-  });
+  const child = spawnInTty(command, env);
   const closed = once(child, 'close');
   let output = '';
   child.stdin.on('error', () => undefined); // the command has ended early, which its output shows
