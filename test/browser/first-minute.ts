@@ -150,12 +150,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await goOn('kubectl run: create a pod');
   await run('kubectl run kubia');
   await goOn('kubectl exec: inside the pod');
-  // A pod without a probe is Ready before its program listens.
-  await page.locator('.terminal-wrapper.active .xterm').first().click();
-  await page.keyboard.type('until kubectl logs kubia | grep starting; do sleep 0.2; done\n');
-  await said(page, 'Kubia server starting');
-  await run('kubectl exec');
-  await said(page, "You've hit kubia");
+  await repeatUntilKubiaAnswers(page, () => run('kubectl exec'));
   await page.locator('.terminal-wrapper.active .xterm').first().click();
   await page.keyboard.type('clear; pwd\n');
   await said(page, '/lessons/first-app');
@@ -205,6 +200,20 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await page.locator('.view-line', { hasText: 'kind: Pod' }).waitFor();
   await cleanUp(lesson);
   await page.locator('.tab', { hasText: 'kubectl port-forward' }).waitFor({ state: 'detached' });
+}
+
+/** A pod without a probe is Ready before its program listens. The step's hint says to try again. */
+async function repeatUntilKubiaAnswers(page: Page, request: () => Promise<void>): Promise<void> {
+  const failure = page.locator('.terminal-wrapper.active .xterm', { hasText: 'exit code 7' }).first();
+  for (let tries = 0; tries < 20; tries++) {
+    await request();
+    await said(page, /You've hit kubia|exit code 7/);
+    if (!(await failure.isVisible())) return;
+    await failure.click();
+    await page.keyboard.type('clear\n');
+    await failure.waitFor({ state: 'detached' });
+  }
+  assert.fail('kubia does not answer');
 }
 
 /** Reads the pod's address in the terminal. */
