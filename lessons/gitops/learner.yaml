@@ -3,7 +3,7 @@ connect:
     # Nothing is committed yet.
     - do:
         - kubectl apply -f application.yaml
-        - { run: kubectl describe application board, until: has no commit yet }
+        - { run: kubectl describe application board, until: git commit }
       meets: read
   more:
     - { run: kubectl get applications, until: OutOfSync }

@@ -102,7 +102,8 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   const time = options.time ?? (mayBeVirtual ? 'virtual' : 'real');
   await addRuntimesOfLesson(options.program, source);
   const { emptyMachines = false } = await readLessonAt(source, 'en');
-  const isOnDisk = options.reloads === true || killsTheCluster(source);
+  // The terminal needs the lab's folder, and another starter may keep its temporary one anywhere.
+  const isOnDisk = options.start !== undefined || options.reloads === true || killsTheCluster(source);
   await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
     const terminals = isLab ? new PlayerTerminals(await shellOptionsOf(lab, options.program)) : undefined;
     const before = emptyMachines ? undefined : await restingContents(lab.session);

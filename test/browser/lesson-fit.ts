@@ -19,7 +19,7 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import type { LessonHostMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage, type ThemeName } from './graph-page.ts';
-import { findHiddenParts } from './lesson-parts.ts';
+import { findHiddenParts, crowdedSteps, hiddenQuestion } from './lesson-parts.ts';
 
 /** A lesson's page in a window of 1366 × 768. The walk `layout` checks this in VS Code. */
 export const laptopPage = { width: 504, height: 667 };
@@ -45,9 +45,6 @@ const emptyCluster: ClusterView = {
   written: () => undefined,
 };
 
-/** These have a box, several commands and three checks. The last options of their question are behind “More below”. */
-const crowdedSteps = ['rbac/account', 'kube-proxy/stopped', 'gitops/pipeline'];
-
 /** Shows each step of the course. Its text may scroll, but its work, warnings and checks have to be in view. */
 export async function checkLessonFit(browser: Browser): Promise<void> {
   const page = await openLessonPage(browser, readFileSync(path.join(root, 'dist', 'webview', 'lesson.js'), 'utf8'));
@@ -57,7 +54,7 @@ export async function checkLessonFit(browser: Browser): Promise<void> {
     problems.push(...(await findUnfitSteps(page, await viewsOfLessons(await readLessons(language), language))));
   await page.context().close();
   const isKnown = (problem: string) =>
-    problem.endsWith('a question is out of view') && crowdedSteps.some((id) => problem.startsWith(`${id} `));
+    problem.endsWith(hiddenQuestion) && crowdedSteps.some((id) => problem.startsWith(`${id} `));
   assert.deepEqual(
     problems.filter((problem) => !isKnown(problem)),
     [],

@@ -34,3 +34,7 @@ export const findHiddenParts = `(moment) => {
   };
   return Object.keys(parts).filter((name) => parts[name].some(isHidden)).map((name) => name + ' is out of view');
 }`;
+
+/** These have a box, several commands and three checks. The last options of their question are behind “More below”. */
+export const crowdedSteps = ['rbac/account', 'kube-proxy/stopped', 'gitops/pipeline'];
+export const hiddenQuestion = 'a question is out of view';

@@ -5,7 +5,7 @@ import type { LabSession } from '../../src/editor/extension/connection/session.t
 import { stageOf } from '../../src/editor/extension/lessons/lesson-pointer.ts';
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
-import { findHiddenParts, visibleShare } from './lesson-parts.ts';
+import { crowdedSteps, findHiddenParts, hiddenQuestion, visibleShare } from './lesson-parts.ts';
 import { partsOf, setTheme } from '../support/window/walk.ts';
 
 /** The panes move and the graph draws a little after the page. What is still hidden after this time is a finding. */
@@ -80,7 +80,9 @@ async function findHidden(panel: Frame, cluster: LabSession, state: LessonState,
   if (isReading !== isWide)
     return [isReading ? 'the reading does not take the window' : 'the lesson covers the window'];
 
-  const hidden = await panel.evaluate<string[]>(`(${findHiddenParts})('${moment}')`);
+  const parts = await panel.evaluate<string[]>(`(${findHiddenParts})('${moment}')`);
+  const isCrowded = crowdedSteps.includes(`${state.lesson.id}/${state.step.id}`);
+  const hidden = parts.filter((part) => !isCrowded || part !== hiddenQuestion);
   if (isReading || state.step.about === undefined) return hidden;
   const mayCoverGraph = moment === 'opening' || !isAboutGraph(state.lesson, state.step);
   const showsFile =

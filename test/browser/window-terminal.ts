@@ -59,7 +59,7 @@ export class WindowTerminal implements Terminal {
     await this.beforeCommand();
     if (command.isInput && this.login !== undefined) return this.sendInput(this.login, command.run);
     await this.clearLastUsed(); // so that this command is the only one there
-    const button = this.panel.getByRole('button', { name: command.run }).first();
+    const button = this.panel.locator('.command').getByRole('button', { name: command.run }).first();
     if (await button.isVisible()) await button.click();
     else {
       await this.showFreeTerminal();

@@ -76,7 +76,7 @@ it('plays the lesson about Helm with the real helm', async ({ skip }) => {
 
 it.concurrent.for(['first-app', 'docker-build'])('plays %s on a Windows process', async (id, { skip }) => {
   const node = findWindowsNode() ?? skip('there is no Wine with a Node.js for Windows');
-  await playLesson(id, { program, start: (_, home) => startOnWindows(node, program, home) });
+  await playLesson(id, { program, start: (_, home, args) => startOnWindows(node, program, home, args) });
 });
 
 let packaged: Promise<string> | undefined;
