@@ -71,7 +71,7 @@ export async function cleanUp(panel: Frame): Promise<void> {
   await button.click();
   await agree(panel.page());
   await button.waitFor({ state: 'detached' });
-  await terminalOf(panel.page()).prompt();
+  await terminalOf(panel.page()).shows(/[$#]$/);
 }
 
 /** Opens a file of the shown step by its link, replaces its text key by key, and saves it. */
