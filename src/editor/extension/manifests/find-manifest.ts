@@ -27,9 +27,9 @@ export async function findManifest(
   let found = await search(language, files, ref, namespaceIn);
   if (found.length === 0)
     found = await search(language, await lessonFilesLike('**/*.{yaml,yml}', ref), ref, namespaceIn);
-  // Only this window can apply an untitled document, so it knows which drafts are not the source.
-  if (found.length > 1)
-    found = found.filter(({ uri }) => uri.scheme !== 'untitled' || uri.toString() === appliedFileOf(ref)?.toString());
+  // kubectl may have applied another file since this window's last Apply, but not an untitled document.
+  const wasApplied = ({ uri }: ManifestInFile): boolean => uri.toString() === appliedFileOf(ref)?.toString();
+  if (found.some(wasApplied)) found = found.filter((file) => file.uri.scheme !== 'untitled' || wasApplied(file));
   return found.length === 1 ? found[0] : undefined;
 }
 
