@@ -208,7 +208,8 @@ operators:
 debugging:
   fields: ephemeralContainers
   words: debug, debugging, troubleshooting, previous, exit code, CrashLoopBackOff, BackOff, Evicted, Terminating,
-    디버그, 디버깅, 트러블슈팅, 문제 해결, 크래시 루프 백오프
+    디버그, 디버깅, 트러블슈팅, 문제 해결, 크래시 루프 백오프, not starting, won’t start, keeps crashing, 안 떠요, 안 뜸,
+    안 뜨는, 죽어요
 release-strategies:
   words: blue-green deployment, blue-green, canary, canary release, Recreate, deployment strategy, A/B testing,
     set selector, 블루 그린, 카나리, 배포 전략

@@ -63,6 +63,9 @@ describe.each(['en', 'ko'] as const)('the search (%s)', (language) => {
     ['deamonset', 'daemonset'],
     ['kubectl rollout status', 'rollout'],
     ['spec.template.spec.containers[0].env', 'configuration'],
+    ['파드가 안 떠요', 'debugging'],
+    ['컨테이너가 자꾸 죽어요', 'debugging'],
+    ['my pod won’t start', 'debugging'],
     ['(*[', undefined],
     ['zq '.repeat(100_000), undefined],
   ])('understands query %#', (query, lesson) => expect(first(query)).toBe(lesson));
