@@ -169,12 +169,13 @@ export function renderFound(
 ): readonly HTMLElement[] {
   const { terms, lessons, passagesOf, isAboutExams } = searchCourse(course, query);
   if (isAboutExams && terms.length + lessons.length === 0) return [renderExamLink(showExams)];
+  const broken = lessons.filter(({ isBrokenCluster }) => isBrokenCluster).length;
   return [
     ...(isAboutExams ? [renderExamLink(showExams)] : []),
     element(
       'p',
       { class: 'muted', role: 'status' },
-      translate('Terms: {0} · Lessons: {1}', terms.length, lessons.length),
+      translate('Terms: {0} · Lessons: {1} · Broken clusters: {2}', terms.length, lessons.length - broken, broken),
     ),
     renderLessons(course, lessons.slice(0, lessonsAboveTerms), post, passagesOf),
     renderGlossary(course, terms, post),
