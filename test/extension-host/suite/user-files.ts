@@ -207,6 +207,17 @@ describe('the files of a user', () => {
       assert.deepEqual(texts, [configMap('why-draft', 'new'), content]);
     });
 
+    it('leaves a file alone if an untitled draft may have been applied before a reload', async () => {
+      const content = configMap('why-unknown', 'old');
+      const draft = await vscode.workspace.openTextDocument({ language: 'yaml', content });
+      const uri = write('why/unknown.yaml', content);
+      await fix('why-unknown');
+      const texts = [readFileSync(uri.fsPath, 'utf8'), draft.getText()];
+      await vscode.window.showTextDocument(draft);
+      await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+      assert.deepEqual(texts, [content, content]);
+    });
+
     it('opens a closed file outside the workspace from which the object was applied (long)', async () => {
       const outside = mkdtempSync(path.join(file('..').fsPath, 'outside-'));
       const uri = write(path.join(outside, 'far.yaml'), configMap('why-far', 'old'));
