@@ -86,6 +86,11 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   disposables.add(
     vscode.workspace.onDidChangeTextDocument(({ document }) => said.has(document.uri.toString()) && edited.soon()),
   );
+  // The first request can get lost in the same way. There is only one try, because a diff editor never asks.
+  const isUnasked = ({ document }: vscode.TextEditor): boolean =>
+    document.languageId === 'yaml' && !said.has(document.uri.toString());
+  const switched = afterPause(askAgainMs, () => vscode.window.visibleTextEditors.some(isUnasked) && changed.fire());
+  disposables.add(vscode.window.onDidChangeActiveTextEditor(disposables.add(switched).soon));
   const scrolled = disposables.add(afterPause(scrollPauseMs, look));
   disposables.add(vscode.window.onDidChangeTextEditorVisibleRanges(scrolled.soon));
   disposables.add(vscode.workspace.onDidCloseTextDocument((document) => said.delete(document.uri.toString())));

@@ -15,10 +15,13 @@ vi.mock('vscode', async () => ({
   languages: { registerCodeLensProvider: vi.fn(listen), onDidChangeDiagnostics: listen },
   window: {
     visibleTextEditors: [
-      { document: { uri: 'file:///web.yaml', getText: () => 'kind: ConfigMap' }, visibleRanges: [] },
+      {
+        document: { uri: 'file:///web.yaml', languageId: 'yaml', getText: () => 'kind: ConfigMap' },
+        visibleRanges: [],
+      },
     ],
     createStatusBarItem: () => ({ ...listen(), hide: () => undefined }),
-    onDidChangeActiveTextEditor: listen,
+    onDidChangeActiveTextEditor: vi.fn(listen),
     onDidChangeTextEditorVisibleRanges: listen,
   },
   workspace: { onDidChangeTextDocument: () => ({ dispose() {} }), onDidCloseTextDocument: listen, textDocuments: [] },
@@ -28,7 +31,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** An editor with the manifest of a ConfigMap, which has just been applied. */
-async function applied(token = {}) {
+async function applied(token = {}, isDrawn = true) {
   let object: object | undefined;
   const changes = new Emitter<void>();
   const session = {
@@ -46,7 +49,7 @@ async function applied(token = {}) {
   onTestFinished(() => lenses.dispose());
   const provider = vi.mocked(vscode.languages.registerCodeLensProvider).mock.lastCall![1];
   const draw = () => provider.provideCodeLenses(vscode.window.visibleTextEditors[0]!.document, token as never);
-  await draw();
+  if (isDrawn) await draw();
   const asked = vi.fn();
   provider.onDidChangeCodeLenses?.(asked);
   object = { metadata: { name: 'web' } };
@@ -65,6 +68,14 @@ it('asks for new lenses again until VS Code has drawn them, since it forgets whe
 
 it('asks again if VS Code has cancelled its first request', async () => {
   const { asked } = await applied({ isCancellationRequested: true });
+  expect(asked).toHaveBeenCalledTimes(1);
+});
+
+it('asks once for a file that lost the focus before the first request', async () => {
+  const listeners = vi.mocked(vscode.window.onDidChangeActiveTextEditor).mockClear();
+  const { asked } = await applied({}, false);
+  for (const [listener] of listeners.mock.calls) listener(undefined);
+  await vi.advanceTimersByTimeAsync(60_000);
   expect(asked).toHaveBeenCalledTimes(1);
 });
 
