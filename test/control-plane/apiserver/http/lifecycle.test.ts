@@ -10,7 +10,6 @@ import { openFakeDoor, testCertificates, version, world } from './harness.ts';
 
 const handles = (): number =>
   process.getActiveResourcesInfo().filter((name) => /TCP|TLS|Server|Pipe/.test(name)).length;
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 describe('start and stop', () => {
   it('leaves no port and no handle, fifty times', async () => {
@@ -28,8 +27,7 @@ describe('start and stop', () => {
       });
       await server.close();
     }
-    for (let count = 0; count < 10 && handles() > before; count++) await turn();
-    expect(handles()).toBe(before);
+    await expect.poll(handles).toBe(before); // Windows closes sockets asynchronously
   });
 
   it('ends every kind of connection without waiting for its client', async () => {
@@ -61,8 +59,8 @@ describe('start and stop', () => {
 
     await door.server.close();
     await Promise.all(ended);
-    expect(door.api.watcherCount()).toBe(0);
-    expect(door.kubelet.open).toBe(0);
+    await expect.poll(() => door.api.watcherCount()).toBe(0);
+    await expect.poll(() => door.kubelet.open).toBe(0);
   });
 
   it('says when the port is taken', async () => {
