@@ -39,7 +39,11 @@ it('ends a cluster with the program that forgot it', async () => {
     path.join(folder, 'forget.mjs'),
     "import { startCluster } from './library.js'; await startCluster({ nodes: 1 });",
   );
-  await run(['forget.mjs'], { ...process.env, TMPDIR: scratch, TEMP: scratch });
+  const env = { ...process.env, TMPDIR: scratch, TEMP: scratch };
+  await run(['forget.mjs'], env);
+  // Windows kills the cluster, so its files stay until the next one starts.
+  if (process.platform === 'win32')
+    await run(['-e', "require('./library.js').startCluster({ nodes: 1 }).then((next) => next.stop())"], env);
   await expect.poll(() => readdirSync(scratch)).toEqual([]);
 });
 

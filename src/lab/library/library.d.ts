@@ -18,6 +18,6 @@ export interface Cluster {
 /**
  * Starts a Kubernetes cluster in a process of its own, on a free port of 127.0.0.1. Resolves when all nodes are Ready
  * and the system's pods run, and rejects with the reason if it can't start. A cluster that is not stopped ends with
- * this process.
+ * this process. Windows kills it then, and the next cluster deletes its temporary files.
  */
 export declare function startCluster(options?: ClusterOptions): Promise<Cluster>;
