@@ -111,6 +111,12 @@ export interface ProcessCalls {
   }>;
 }
 
+/** A call, because on Windows a message may not leave before the program yields. */
+interface SignalCalls {
+  /** Says if the program handles a signal. */
+  handleSignal(name: string, isHandled: boolean): void;
+}
+
 /** The calls that only Python makes. */
 export interface PythonCalls {
   /** What saveBytecode has got under this key, from a container of the same image. */
@@ -127,7 +133,7 @@ export interface PythonCalls {
 }
 
 /** Everything that a program can ask for. */
-export type Calls = FileCalls & ProcessCalls & PythonCalls;
+export type Calls = FileCalls & ProcessCalls & SignalCalls & PythonCalls;
 
 /** The JSON of an answer. With `isBytes`, the result is the frame's bytes. */
 export interface FileAnswer {

@@ -46,6 +46,7 @@ const parameters: { readonly [Name in keyof Calls]: readonly ((value: unknown) =
   spawn: [text],
   kill: [Number.isSafeInteger, text],
   collect: [count, count, count, text],
+  handleSignal: [text, (value) => typeof value === 'boolean'],
   loadBytecode: [text],
   saveBytecode: [text],
   listProject: [text],

@@ -165,6 +165,10 @@ export class ChildRun {
       ...fileCalls,
       ...spec.calls(fileCalls),
       ...this.children.calls(fileCalls),
+      handleSignal: (name, isHandled) => {
+        if (isHandled) this.handledSignals.add(name);
+        else this.handledSignals.delete(name);
+      },
     });
     const hide = hideHostPaths(codeFolder, child.entryPath);
     const output = Promise.all([this.pump(child.stdout, 1, hide), this.pump(child.stderr, 2, hide)]);
@@ -275,10 +279,6 @@ export class ChildRun {
       case 'variable':
         if (!message.seesAll) this.process.system.spec.observer?.onUnseenReads();
         this.process.system.spec.observer?.onVariable(message.name, message.isSet);
-        return;
-      case 'handles':
-        if (message.isHandled) this.handledSignals.add(message.name);
-        else this.handledSignals.delete(message.name);
         return;
       case 'read':
       case 'write':

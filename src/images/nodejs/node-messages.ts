@@ -66,8 +66,6 @@ const fields = {
   variable: { name: 'string', isSet: 'boolean', seesAll: 'boolean' },
   /** How many processors were busy since the last report, and the program's memory. */
   usage: { cores: 'number', memoryBytes: 'number' },
-  /** Says if the program handles a signal. */
-  handles: { name: 'string', isHandled: 'boolean' },
   read: { id: 'number', descriptor: 'number' },
   write: { id: 'number', descriptor: 'number', data: 'string' },
   /** The program will write no more to a pipe. */

@@ -80,7 +80,7 @@ export function patchProcess(message: StartMessage): void {
  */
 function tellSignalHandlers(): void {
   const tellOf = (name: string | symbol, isHandled: boolean) => {
-    if (typeof name === 'string' && /^SIG[A-Z]/.test(name)) tell({ type: 'handles', name, isHandled });
+    if (typeof name === 'string' && /^SIG[A-Z]/.test(name)) call('handleSignal', name, isHandled);
   };
   process.on('newListener', (name: string | symbol) => tellOf(name, true));
   process.on('removeListener', (name: string | symbol) => tellOf(name, process.listenerCount(name) > 0));

@@ -19,6 +19,7 @@ const firstPart = Buffer.allocUnsafe(64 * 1024);
 /** The calls whose first argument is a string, but not a path. */
 const withoutPath = new Set<keyof Calls>([
   'symlink',
+  'handleSignal',
   'loadBytecode',
   'saveBytecode',
   'listProject',
