@@ -111,7 +111,7 @@ export interface ProcessCalls {
   }>;
 }
 
-/** A call, because on Windows a message may not leave before the program yields. */
+/** These are calls, because on Windows a message can stay in its buffer until the program yields. */
 interface SignalCalls {
   /** Says if the program handles a signal. */
   handleSignal(name: string, isHandled: boolean): void;

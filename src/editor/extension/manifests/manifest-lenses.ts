@@ -86,7 +86,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   disposables.add(
     vscode.workspace.onDidChangeTextDocument(({ document }) => said.has(document.uri.toString()) && edited.soon()),
   );
-  // The first request can get lost in the same way. There is only one try, because a diff editor never asks.
+  // An editor that loses the focus as it opens makes no first request. One event must do: a diff editor never asks.
   const isUnasked = ({ document }: vscode.TextEditor): boolean =>
     document.languageId === 'yaml' && !said.has(document.uri.toString());
   const switched = afterPause(askAgainMs, () => vscode.window.visibleTextEditors.some(isUnasked) && changed.fire());
