@@ -7,7 +7,13 @@ const suites = process.env['DRYDOCK_TEST_SUITES']?.split(',');
 const files = findTestFiles().filter((file) => suites?.includes(suiteOf(file)) ?? !file.startsWith('test/long/'));
 const sharing = files.filter((file) => !hasTag(file, 'isolated', 'mocks', 'mocks-vscode'));
 
-const setupFiles = ['test/compile-cache.ts', 'test/resolve-sources.ts', 'test/fixed-seed.ts', 'test/support/setup.ts'];
+const setupFiles = [
+  'test/compile-cache.ts',
+  'test/resolve-sources.ts',
+  'test/record-cpu-time.ts',
+  'test/fixed-seed.ts',
+  'test/support/setup.ts',
+];
 
 const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers

@@ -24,10 +24,12 @@ export default class TallyReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    const tally = { passed: 0, failures: [] as string[], skips: [] as string[] } satisfies Tally;
+    const cpuMs: Record<string, number> = {};
+    const tally = { passed: 0, failures: [] as string[], skips: [] as string[], cpuMs } satisfies Tally;
     const join = (...parts: readonly unknown[]) => parts.filter(Boolean).join(': ');
     for (const module of modules) {
       const fail = (...parts: readonly unknown[]) => tally.failures.push(join(module.relativeModuleId, ...parts));
+      cpuMs[module.relativeModuleId] = (module.meta() as { cpuMs?: number }).cpuMs ?? 0;
       if (module.state() === 'pending' || module.state() === 'queued') fail('did not run to its end');
       for (const { message } of module.errors()) fail(message);
       for (const suite of module.children.allSuites())

@@ -7,6 +7,8 @@ export interface Tally {
   readonly passed: number;
   readonly failures: readonly string[];
   readonly skips: readonly string[];
+  /** The CPU time of each test file, by its path. */
+  readonly cpuMs?: Readonly<Record<string, number>>;
 }
 
 /** How a program has ended: its exit code, or a signal. */

@@ -1,9 +1,10 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
-import { rm } from 'node:fs/promises';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { constants, getPriority, setPriority } from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { ensureCodeServer } from './code-server.ts';
+import { readCpuMs } from './cpu-time.ts';
 import { canRunDesktopCode, namedDesktopCode } from './desktop-code.ts';
 import { generateSchema } from './generate-schema.ts';
 import { packageVsix } from './package.ts';
@@ -47,8 +48,18 @@ for (const name of runnable) if (name !== 'panels') await testEditor(name);
 await panels;
 await background;
 
-console.log(`\nThis took ${Math.round(process.uptime())} s. ${describeLeftOut()}`);
+await saveCpuTimes();
+const [seconds, cpuSeconds] = [process.uptime(), readCpuMs() / 1000].map(Math.round);
+console.log(`\nThis took ${seconds} s, and ${cpuSeconds} s of CPU time. ${describeLeftOut()}`);
 exitWithTallies([...tallies, ...blocked]);
+
+/** Lists the test files by their CPU time in seconds, the costliest first. */
+async function saveCpuTimes(): Promise<void> {
+  const files = tallies.flatMap(({ cpuMs = {} }) => Object.entries(cpuMs)).sort(([, a], [, b]) => b - a);
+  const lines = files.map(([file, cpuMs]) => `${(cpuMs / 1000).toFixed(1)}\t${file}\n`);
+  await mkdir(results, { recursive: true });
+  await writeFile(path.join(results, 'cpu-time.tsv'), lines.join(''));
+}
 
 function describeLeftOut(): string {
   if (suites.includes('rest')) return 'Left out: kills, soaks, real tools and most browser tests (npm run test:long).';

@@ -27,6 +27,7 @@ it('names each way in which a test file can fail', async ({ onTestFinished }) =>
   expect(tallyOfVitest('vitest', file, status)).toEqual({
     passed: 1,
     skips: ['group > waits'],
+    cpuMs: { 'crash.test.js': 0, 'load.test.js': 0, 'mixed.test.js': 0 }, // this run lacks our setup files
     failures: expect.arrayContaining([
       'load.test.js: no module',
       'crash.test.js: did not run to its end',
