@@ -1,4 +1,5 @@
 export { type AdjustableClock, createAdjustableClock } from './adjustable-clock.ts';
+export { repeatAfterSleep, startDeadline } from './awake-time.ts';
 export * from './real/hashes.ts';
 export { createSteadyClock } from './steady-clock.ts';
 export { subDisk } from './sub-disk.ts';

@@ -1,4 +1,5 @@
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../base/index.ts';
+import { repeatAfterSleep } from '../../platform/index.ts';
 import { isApiDown } from './api-outage.ts';
 import { isEndless } from './command-line.ts';
 import { withTypedValues } from './infer-values.ts';
@@ -99,7 +100,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     dispatch({ type: 'sceneRequested' });
     try {
       await before?.();
-      const sceneId = await scene.set();
+      const sceneId = await repeatAfterSleep(options.clock, () => scene.set(), signal);
       const isDown = state.lesson.nodes !== undefined && (await isApiDown(options.client));
       if (disposables.isDisposed) return;
       await evaluator.follow(isDown);

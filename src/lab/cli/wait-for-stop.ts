@@ -1,5 +1,5 @@
-import { messageOf } from '../../base/index.ts';
-import type { Clock } from '../../platform/index.ts';
+import { createDeferred, messageOf } from '../../base/index.ts';
+import { type Clock, startDeadline } from '../../platform/index.ts';
 
 const noticeAfterMs = 2000;
 const stopMsMax = 15_000;
@@ -11,13 +11,11 @@ export async function waitForStop(
   log: (line: string) => void,
 ): Promise<string | undefined> {
   const notice = clock.schedule(noticeAfterMs, () => log('Waiting for the lab to stop and save its state ...'));
-  const limit = new AbortController();
-  const problem = await Promise.race([
-    stopped.then(() => undefined, messageOf),
-    clock.sleep(stopMsMax, limit.signal).then(() => `it was still busy after ${stopMsMax / 1000} s`),
-  ]);
+  const late = createDeferred<string>();
+  const deadline = startDeadline(clock, stopMsMax, () => late.resolve(`it was still busy after ${stopMsMax / 1000} s`));
+  const problem = await Promise.race([stopped.then(() => undefined, messageOf), late.promise]);
   notice.dispose();
-  limit.abort();
+  deadline.dispose();
   if (problem !== undefined) log(`The lab did not stop cleanly: ${problem}`);
   return problem;
 }

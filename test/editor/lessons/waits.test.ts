@@ -39,11 +39,16 @@ async function open(check: object, step = {}, progress = noProgress, reach = {})
   return openLesson(lesson, progress, reach);
 }
 
-async function openLesson(lesson: Lesson, progress = noProgress, reach = {}): Promise<LessonSession> {
+async function openLesson(
+  lesson: Lesson,
+  progress = noProgress,
+  reach = {},
+  set = async () => 'scene',
+): Promise<LessonSession> {
   const [{ client }, { clock }] = [lab, lab.world];
   const objects = store.add(createObjectStore(client, clock, () => undefined));
   const scene = {
-    set: async () => 'scene',
+    set,
     clear: async () => undefined,
     informerOf: () => objects.informer(resourceRefs.Pod),
   };
@@ -179,4 +184,17 @@ it('work on a step still counts after a look at the new reading before it', asyn
   session.next();
   await lab.passUntil(session.evaluated());
   expect(session.state.progress.doneSteps).toEqual(['idea', 'a']);
+});
+
+it('sets the scene again if a sleep of the computer has made it fail', async () => {
+  let attempts = 0;
+  const set = async (): Promise<string> => {
+    if (++attempts > 1) return 'scene';
+    lab.world.clock.jump(60 * minuteMs);
+    throw new Error('timed out');
+  };
+  const steps = [{ id: 'a', type: 'do', checks: [{ id: 'a', request: { command: 'kubectl get' } }] }];
+  const structure = JSON.stringify({ id: 'a', minutes: 5, namespace, steps });
+  const lesson = parseLesson(structure, '# A\n\nA.\n\n## a: A\n\nA.\n\n- check a: A\n');
+  expect((await openLesson(lesson, noProgress, {}, set)).state.scene).toBe('set');
 });

@@ -40,13 +40,15 @@ export function createHttp2Client({ server, token, ...certificates }: ClusterCre
           { endStream: body === undefined },
         );
         const cancel = () => stream.close(NGHTTP2_CANCEL);
-        if (timeoutMs > 0) stream.setTimeout(timeoutMs, cancel);
+        const noteActivity = cancelIfSilent(stream, timeoutMs);
         signal?.addEventListener('abort', cancel);
         stream.on('error', reject);
         stream.on('close', () => reject(cut()));
         stream.on('response', (answer) => {
           const status = answer[':status'] ?? 0;
-          resolve({ status, statusText: String(status), headers: answer as HttpAnswer['headers'], body: read(stream) });
+          const headers = answer as HttpAnswer['headers'];
+          noteActivity();
+          resolve({ status, statusText: String(status), headers, body: read(stream, noteActivity) });
         });
         if (body !== undefined) stream.end(body);
       }),
@@ -61,12 +63,32 @@ export function createHttp2Client({ server, token, ...certificates }: ClusterCre
   };
 }
 
+/**
+ * Cancels a stream after `silentMsMax` of silence, or never if that is 0. It counts two halves, because a timer is due at
+ * once when the computer wakes up. Returns a function to call when something has arrived.
+ */
+function cancelIfSilent(stream: http2.ClientHttp2Stream, silentMsMax: number): () => void {
+  let isSecondHalf = false;
+  stream.setTimeout(silentMsMax / 2);
+  stream.on('timeout', () => {
+    if (isSecondHalf) return stream.close(NGHTTP2_CANCEL);
+    isSecondHalf = true;
+    stream.setTimeout(silentMsMax / 2);
+  });
+  return () => {
+    isSecondHalf = false;
+  };
+}
+
 /** Not the stream's own iterator: that reports a whole answer as cut if it had arrived before the reading began. */
-function read(stream: http2.ClientHttp2Stream): AsyncIterable<Uint8Array> {
+function read(stream: http2.ClientHttp2Stream, onChunk: () => void): AsyncIterable<Uint8Array> {
   const chunks = on(stream, 'data', { close: ['close'], highWaterMark: unreadChunksMax });
   return (async function* () {
     try {
-      for await (const [chunk] of chunks) yield chunk as Uint8Array;
+      for await (const [chunk] of chunks) {
+        onChunk();
+        yield chunk as Uint8Array;
+      }
     } catch {
       throw cut();
     } finally {

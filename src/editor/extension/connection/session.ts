@@ -8,7 +8,7 @@ import {
 } from '../../../kubernetes/api/index.ts';
 import { type Disposable, message, MessageError, messageOf, unknownKindAdvice } from '../../../base/index.ts';
 import { type Client, createClient, type ObjectName } from '../../../kubernetes/client/index.ts';
-import type { Clock } from '../../../platform/index.ts';
+import { type Clock, startDeadline } from '../../../platform/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { isApiDown } from '../../lessons/index.ts';
 import type { BoundedWatches } from '../other-cluster/bounded-watches.ts';
@@ -191,16 +191,20 @@ export async function readVersion(transport: HttpsTransport): Promise<string> {
 }
 
 async function waitUntilReady(transport: HttpsTransport, waitMsMax: number): Promise<void> {
-  const startMs = Date.now();
-  for (;;) {
-    try {
-      await transport.get('/readyz');
-      return;
-    } catch (error) {
-      if ((await lacksQuorum(transport)) || (await isApiDown(createClient(transport)))) return;
-      if (Date.now() - startMs >= waitMsMax) throw error;
-      await realClock.sleep(50);
+  const deadline = startDeadline(realClock, waitMsMax);
+  try {
+    for (;;) {
+      try {
+        await transport.get('/readyz');
+        return;
+      } catch (error) {
+        if ((await lacksQuorum(transport)) || (await isApiDown(createClient(transport)))) return;
+        if (deadline.hasPassed) throw error;
+        await realClock.sleep(50);
+      }
     }
+  } finally {
+    deadline.dispose();
   }
 }
 

@@ -4,6 +4,8 @@ import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import { parseClusterHostMessage, stopRequest } from '../../../formats/messages/index.ts';
+import { startDeadline } from '../../../platform/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 
 /** The options for starting the cluster host. */
 export interface ClusterProcessOptions {
@@ -128,12 +130,11 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
         options.onLog(messageOf(error));
       }
     });
-    const timer = setTimeout(
-      () => reject(new Error(`the cluster host was not ready within ${readyMsMax / 1000} s`)),
-      readyMsMax,
+    const deadline = startDeadline(realClock, readyMsMax, () =>
+      reject(new Error(`the cluster host was not ready within ${readyMsMax / 1000} s`)),
     );
     void exited.then((how) => {
-      clearTimeout(timer);
+      deadline.dispose();
       reject(new Error(`the cluster host ended with ${how}`));
     });
   });
@@ -149,12 +150,12 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     async stop() {
       if (isOver) return;
       if (child.connected) child.send(stopRequest, () => undefined); // an error means that it is ending
-      const timer = setTimeout(() => {
+      const deadline = startDeadline(realClock, stopMsMax, () => {
         stopProblem ??= `it was still busy after ${stopMsMax / 1000} s`;
         child.kill('SIGKILL');
-      }, stopMsMax);
+      });
       await exited;
-      clearTimeout(timer);
+      deadline.dispose();
     },
   };
 }

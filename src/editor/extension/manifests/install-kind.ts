@@ -13,6 +13,7 @@ type Kind = Pick<ObjectRef, 'apiVersion' | 'kind'>;
 
 /** How long the lab may take to serve the new kind. */
 const installMsMax = 15_000;
+const installPeriodMs = 200;
 
 /** The add-on that would bring a kind which the lab lacks. Nothing is ever installed in another cluster. */
 export function missingAddOn({ other, discovery }: ClusterSession, { apiVersion, kind }: Kind) {
@@ -39,10 +40,10 @@ export async function installKind(session: ClusterSession, kind: Kind): Promise<
   const { group } = splitApiVersion(kind.apiVersion);
   const wanted = addOn === 'Gateway API' ? Object.values(gatewayResources) : [kind];
   const { clock } = session;
-  for (const startMs = clock.elapsedMs(); clock.elapsedMs() - startMs < installMsMax; ) {
+  for (let waitedMs = 0; waitedMs < installMsMax; waitedMs += installPeriodMs) {
     const discovery = await session.refreshDiscovery();
     if (wanted.every((each) => discovery.ofGroupKind(group, each.kind) !== undefined)) return;
-    await clock.sleep(200);
+    await clock.sleep(installPeriodMs);
   }
   await session.resourceOf(kind);
 }

@@ -35,6 +35,7 @@ import { hideErrorToasts, showError } from '../ui/notifications.ts';
 
 /** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
 const newKindMsMax = 5000;
+const newKindPeriodMs = 200;
 /** A dialog has room for so many objects. */
 const listedMax = 20;
 
@@ -255,13 +256,12 @@ async function resourceWithin(
   ref: { readonly apiVersion: string; readonly kind: string },
   waitMsMax: number,
 ): Promise<ServedResource> {
-  const startMs = Date.now();
-  for (;;) {
+  for (let waitedMs = 0; ; waitedMs += newKindPeriodMs) {
     try {
       return await session.resourceOf(ref);
     } catch (error) {
-      if (Date.now() - startMs >= waitMsMax || !(await isDefined(session, ref.kind))) throw error;
-      await realClock.sleep(200);
+      if (waitedMs >= waitMsMax || !(await isDefined(session, ref.kind))) throw error;
+      await realClock.sleep(newKindPeriodMs);
     }
   }
 }

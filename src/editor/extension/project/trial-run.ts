@@ -2,7 +2,7 @@ import { type Message, message } from '../../../base/index.ts';
 import { isPodReady, type Pod, podStatusText, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import type { Reason } from '../../../kubernetes/health/index.ts';
-import type { Clock } from '../../../platform/index.ts';
+import { type Clock, startDeadline } from '../../../platform/index.ts';
 import { byLesson, type TrialReport } from '../../lessons/index.ts';
 import type { LabSession } from '../connection/session.ts';
 import { createPodRunner } from '../lessons/lesson-reach.ts';
@@ -83,22 +83,27 @@ export class TrialRun {
     const { msMax = waitMsMax, suspects = [], isHopeless } = options;
     let polls = 0;
     let hopelessCount = 0;
-    for (const endMs = this.clock.elapsedMs() + msMax; ; await this.clock.sleep(pollMs)) {
-      this.report();
-      const isLast = this.clock.elapsedMs() > endMs;
-      const problem = await findProblem();
-      if (problem === undefined) return;
-      if (isHopeless !== undefined && ++polls % pollsPerDiagnosis === 0)
-        hopelessCount = isHopeless(await this.readReasons()) ? hopelessCount + 1 : 0;
-      if (hopelessCount === 2) throw new TrialFailure(problem, { suspects });
-      if (isLast)
-        throw new TrialTimeout(
-          message(
-            'No result after {0} seconds of waiting. If your computer is busy, run the trial again.',
-            msMax / 1000,
-          ),
-          { suspects, fallback: problem },
-        );
+    const deadline = startDeadline(this.clock, msMax);
+    try {
+      for (; ; await this.clock.sleep(pollMs)) {
+        this.report();
+        const isLast = deadline.hasPassed;
+        const problem = await findProblem();
+        if (problem === undefined) return;
+        if (isHopeless !== undefined && ++polls % pollsPerDiagnosis === 0)
+          hopelessCount = isHopeless(await this.readReasons()) ? hopelessCount + 1 : 0;
+        if (hopelessCount === 2) throw new TrialFailure(problem, { suspects });
+        if (isLast)
+          throw new TrialTimeout(
+            message(
+              'No result after {0} seconds of waiting. If your computer is busy, run the trial again.',
+              msMax / 1000,
+            ),
+            { suspects, fallback: problem },
+          );
+      }
+    } finally {
+      deadline.dispose();
     }
   }
 

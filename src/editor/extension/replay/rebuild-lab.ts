@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { repeatAfterSleep } from '../../../platform/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { type Lesson, type LessonProgress, playedStepsOf, withReplay } from '../../lessons/index.ts';
 import { connectSession } from '../connection/session.ts';
@@ -42,9 +43,14 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
       cluster.use(labId);
       await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
     }
-    await renewLab(tools, rebuild);
-    signal.throwIfAborted();
-    const played = await play(tools, rebuild, scripts);
+    let { onBackup } = rebuild;
+    const renewAndPlay = async (): Promise<LessonProgress> => {
+      await renewLab(tools, { ...rebuild, onBackup });
+      onBackup = () => undefined; // a later backup has only the player's files
+      signal.throwIfAborted();
+      return play(tools, rebuild, scripts);
+    };
+    const played = await repeatAfterSleep(realClock, renewAndPlay, signal);
     library.saveProgress(lesson.id, withReplay(lesson, library.progressOf(lesson.id), played, target));
     await removeReplayMarker(dataDir);
   } finally {

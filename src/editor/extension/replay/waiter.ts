@@ -1,4 +1,4 @@
-import type { Clock } from '../../../platform/index.ts';
+import { type Clock, startDeadline } from '../../../platform/index.ts';
 
 /** A wait fails after so long without progress. */
 const stallMsMax = 60_000;
@@ -7,7 +7,7 @@ export const waitMsMax = 300_000;
 
 /** How the player waits. */
 export interface Waiter {
-  /** Waits until something holds. Rejects with `what` after a minute without progress. */
+  /** Waits until something holds. Rejects with `what` after a minute without progress. Sleep does not count. */
   until(what: () => string, holds: () => boolean | Promise<boolean>, periodMs?: number): Promise<void>;
   sleep(delayMs: number): Promise<void>;
   /** A line counts as progress if it is new in more than its numbers, such as an age. */
@@ -25,13 +25,22 @@ export function createWaiter(clock: Clock, seenLines: () => Set<string> | undefi
     async until(what, holds, periodMs = 25) {
       signal?.throwIfAborted();
       const seen = seenLines();
-      const startMs = clock.elapsedMs();
-      let latest = { count: seen?.size, atMs: startMs };
-      while (!(await holds())) {
-        const nowMs = clock.elapsedMs();
-        if (seen?.size !== latest.count) latest = { count: seen?.size, atMs: nowMs };
-        if (nowMs - latest.atMs > stallMsMax || nowMs - startMs > waitMsMax) throw new Error(what());
-        await sleep(periodMs);
+      let seenCount = seen?.size;
+      const whole = startDeadline(clock, waitMsMax);
+      let stall = startDeadline(clock, stallMsMax);
+      try {
+        while (!(await holds())) {
+          if (seen?.size !== seenCount) {
+            seenCount = seen?.size;
+            stall.dispose();
+            stall = startDeadline(clock, stallMsMax);
+          }
+          if (stall.hasPassed || whole.hasPassed) throw new Error(what());
+          await sleep(periodMs);
+        }
+      } finally {
+        stall.dispose();
+        whole.dispose();
       }
     },
     noteProgress(text) {

@@ -9,6 +9,7 @@ describe("the lab's HTTP/2 client", () => {
   const server = createServer().on('stream', (stream, headers) => {
     stream.on('error', () => undefined).respond({ ':status': 200 });
     if (headers[':path'] === '/cut') stream.write('half', () => stream.destroy(new Error('gone')));
+    else if (headers[':path'] === '/silent') stream.write('half');
     else stream.end('x'.repeat(Number(headers[':path']?.slice(1))));
   });
   let client: HttpClient;
@@ -31,6 +32,17 @@ describe("the lab's HTTP/2 client", () => {
     const late = await bodyOf(`/${length}`);
     await lengthOf(await bodyOf('/1')); // by now, a short answer has come whole
     expect(await lengthOf(late)).toBe(length);
+  });
+
+  it('gives up on an answer that falls silent', async () => {
+    const answer = client.send({ method: 'GET', path: '/silent', headers: {}, timeoutMs: 50 });
+    await expect(answer.then(({ body }) => lengthOf(body))).rejects.toThrow('closed the connection');
+  });
+
+  it('gets its answer although the process has stood still for longer than the timeout', async () => {
+    const answer = client.send({ method: 'GET', path: '/5', headers: {}, timeoutMs: 1000 });
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1100);
+    expect(await lengthOf((await answer).body)).toBe(5);
   });
 
   it('rejects if an answer is cut', async () => {
