@@ -10,6 +10,7 @@ import {
   parseGlossary,
   readLesson,
   readSummary,
+  readTeachersLesson,
   type Term,
   withRecall,
 } from '../../src/editor/lessons/index.ts';
@@ -30,9 +31,11 @@ export const readCourse = (language: Language): Course => parseCourse(readCourse
 export const readGlossary = (language: Language): readonly Term[] =>
   parseGlossary(readCourseFile('glossary.md'), language);
 
-/** Reads a lesson of the course by its id, or any other by its absolute path. */
+/** Reads a lesson of the course by its id, or a teacher's by its absolute path. */
 export async function readLessonAt(folder: string, language: Language): Promise<Lesson> {
-  return readLesson(await openTextFolder(path.resolve(lessonsFolder, folder), decodeTextFile), language);
+  const source = path.resolve(lessonsFolder, folder);
+  const read = path.dirname(source) === lessonsFolder ? readLesson : readTeachersLesson;
+  return read(await openTextFolder(source, decodeTextFile), language);
 }
 
 /** Reads the summary of a lesson, if it has one. `folder` is as for readLessonAt. */

@@ -15,6 +15,7 @@ import {
   isBrokenCluster,
   keyOf,
   type Lesson,
+  lessonNameOf,
   type LessonProgress,
   type LessonSession,
   noProgress,
@@ -129,14 +130,14 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     console.log(`  warning: ${flaw}`);
   const [summary] = await Promise.all([readSummaryAt(source, 'en'), readSummaryAt(source, 'ko')]);
   if (summary !== undefined) assertNoDiagnostics(summary);
-  const scripts = parseLearnerScript(readLearnerScript(source), lesson).map((script) =>
+  const warn = (line: string): void => reportFindings(source, [line], console.log);
+  const scripts = parseLearnerScript(readLearnerScript(source), lesson, warn).map((script) =>
     options.records || (lesson.milestone && !options.withAllTrials) ? { ...script, wrong: [], also: [] } : script,
   );
   await (lesson.milestone
     ? copyProjectFiles(source, folder)
     : copyLessonFiles(source, folder, true, lesson.repository));
-  if (path.dirname(source) !== lessonsFolder)
-    for (const line of findOtherValues(lesson, scripts)) console.log(`  ⚠ ${lesson.id}: ${line}`);
+  if (lesson.byTeacher) for (const line of findOtherValues(lesson, scripts)) warn(line);
   const copy = { source, folder, lesson, korean };
   const doneSteps = options.onlyAdded
     ? lesson.steps.filter(({ added }) => added < (options.fromRevision ?? 1)).map(({ id }) => id)
@@ -262,7 +263,7 @@ export async function openDesk(
   const openTerminal = async () =>
     store.add(
       terminals?.enter(
-        { workspaceFolders: [], lesson: { id: lesson.id, folder }, workingFolder, kubeconfig },
+        { workspaceFolders: [], lesson: { id: lessonNameOf(lesson.id), folder }, workingFolder, kubeconfig },
         lesson.repository || !(isOfCourse || lesson.ownLab), // a replay's shell is not trusted, unless it needs git
         (event) => told.push(...desk.sessions.map((one) => reportCommand(one, event))),
       ) ?? createTerminal(folder, cliPath, kubeconfig, installed, lab.folder, workingFolder),
@@ -303,6 +304,7 @@ export async function openDesk(
     pauseMs: records ? typingMs : 0,
     source,
     folder,
+    ...(lesson.byTeacher && { writableFolder: lab.home }),
     typed: isOfCourse ? new Set() : undefined,
     unwritten: isOfCourse && terminals !== undefined ? new Map() : undefined,
     settled: () => Promise.all(told.splice(0)),

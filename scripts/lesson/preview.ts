@@ -26,7 +26,7 @@ export async function previewLessons(folders: readonly string[]): Promise<readon
       const page = await openLessonPage(browser, outputFiles[0]?.text ?? '', theme);
       for (const folder of folders) {
         const lesson = withTerms(await readLessonAt(folder, language), readGlossary(language));
-        problems.push(...flawsOfDiagrams(lesson, language).map((flaw) => `${lesson.id}/${flaw}`));
+        problems.push(...flawsOfDiagrams(lesson, language).map((flaw) => `${path.basename(folder)}/${flaw}`));
         const { init, views, moments } = await viewsOfLessons([lesson], language);
         problems.push(...(await findUnfitSteps(page, { init, views, moments })));
 
@@ -36,7 +36,7 @@ export async function previewLessons(folders: readonly string[]): Promise<readon
           step: { ...views[0]?.step, body: '', picture },
         }));
         const height = await page.evaluate<number>(`(${showSheet})(${JSON.stringify([readings, frames])})`);
-        const file = path.join(root, 'test', 'browser', 'screens', `preview-${lesson.id}-${language}.png`);
+        const file = path.join(root, 'test', 'browser', 'screens', `preview-${path.basename(folder)}-${language}.png`);
         await page.setViewportSize({ width: columnCount * laptopPage.width, height });
         await page.screenshot({ path: file });
         await page.evaluate(`document.querySelector('.sheet').remove()`);

@@ -74,7 +74,7 @@ export async function withLessonWindow<T>(
   await addRuntimesOfLesson(program, source);
 
   const parent = await mkdtemp(path.join(tmpdir(), 'drydock-window-'));
-  const folder = path.join(parent, lesson.id);
+  const folder = path.join(parent, path.basename(source));
   try {
     await copyLessonFiles(source, folder, false, lesson.repository);
     return await use({ source, folder, lesson, korean, scripts, program, time, isTrusted });

@@ -41,3 +41,9 @@ it('still needs the type of a step in a lesson without a chapter', () => {
     'lesson.yaml, line 3: type has to be a text',
   );
 });
+
+it('keeps in view a reading of 0.5 that begins with the heading of a note', () => {
+  const text = '### note: Pods\n\nThey end.';
+  const { steps } = parseLesson('id: old\nsteps: [{ id: read, type: read }]', `# Title\n\n## read: Read\n\n${text}\n`);
+  expect(steps).toMatchObject([{ body: text, notes: [] }]);
+});

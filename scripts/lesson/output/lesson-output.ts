@@ -30,7 +30,7 @@ export async function openLessonOutput(
   // A new recording replaces a damaged one, such as one with a merge conflict.
   const stored = await readRecording(folder).catch((error: unknown) => (records ? undefined : Promise.reject(error)));
   if (stored === undefined && !records) return undefined;
-  const names = { [copy]: `/lessons/${lesson.id}`, [path.dirname(copy)]: '/home/learner' };
+  const names = { [copy]: `/lessons/${folder.name}`, [path.dirname(copy)]: '/home/learner' };
   const folders = new Map(
     Object.entries(names).flatMap(([real, name]) => [
       [realpathSync(real), name],
@@ -55,7 +55,7 @@ export async function openLessonOutput(
     if (stale.length === 0 && !hasNewValue) return;
     await writeFile(file, formatRecording(recording));
     console.log(
-      [`  wrote ${lesson.id}/${recordingFile}`, ...(stored ? stale : [])].join('\n').replaceAll('\n', '\n      '),
+      [`  wrote ${folder.name}/${recordingFile}`, ...(stored ? stale : [])].join('\n').replaceAll('\n', '\n      '),
     );
   };
   const report = async (): Promise<void> => {

@@ -29,6 +29,7 @@ export { facts } from '../graph/index.ts';
 export { fieldsAt } from './lesson-fields.ts';
 export { parseGlossary, type Term, termsIn, withTerms } from './glossary.ts';
 export { readLesson, type LessonFolder } from './read-lesson.ts';
+export { readTeachersLesson } from './teachers-lesson.ts';
 export { parseLesson } from './parse-lesson.ts';
 export { LessonError, parsePlaces, type Place } from './place.ts';
 export {

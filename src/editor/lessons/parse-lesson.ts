@@ -199,9 +199,10 @@ function parseStep(
   place.onlyHas(fields.steps);
   const id = place.at('id').text();
   if (before.some((step) => step.id === id)) place.at('id').fail(`there are two steps "${id}"`);
-  const section = words.sections.get(id) ?? place.at('id').fail(`the texts have no step "${id}"`);
+  const written = words.sections.get(id) ?? place.at('id').fail(`the texts have no step "${id}"`);
   const type = isFirstForm && !place.has('type') ? 'do' : (place.at('type').text() as StepType);
   if (!stepTypes.includes(type)) place.at('type').fail(`"${type}" is not one of ${stepTypes.join(', ')}`);
+  const section = type === 'read' ? withOwnText(written) : written;
   if (type === 'read') checkReading(place, section);
   const used = new Set<string>();
   const textOf = (at: Place) => (name: string) => {
@@ -309,6 +310,13 @@ function hintsOf(
   const blocks = manifests.map((manifest) => `~~~~yaml\n${manifest.trimEnd()}\n~~~~`);
   const answer = blocks.concat(solution ?? commands.map(({ run }) => `\`${run}\``)).join('\n\n');
   return answer === '' ? hints : [...hints, answer];
+}
+
+/** A reading of 0.5 may begin with the heading of a note. It needs a text, so its notes stay in view. */
+function withOwnText(section: Section): Section {
+  if (section.body !== '') return section;
+  const body = section.notes.map((note) => `### note: ${note.title}\n\n${note.body}`).join('\n\n');
+  return { ...section, body, notes: [], ...(section.inBook && { inBook: withOwnText(section.inBook) }) };
 }
 
 function checkReading(place: Place, { line, body, hints, task, result, compare, solution }: Section): void {

@@ -54,6 +54,19 @@ it.each([
   expect(verdicts).toEqual([false, true]);
 });
 
+it.each([
+  [{ object: 'pods/web', equals: { 'spec.containers.0.image': 'nginx:latest' } }, [true, true, true, false]],
+  [{ of: 'pods/web', cel: "object.spec.containers[0].image == 'nginx:latest'" }, [true, false, false, false]],
+])('takes other spellings of an image in `equals`, and none in `cel`: %j', async (check, verdicts) => {
+  await loadCel();
+  const step = stepOf({ checks: [{ id: 'a', ...check }] }, 'check a');
+  const passes = (image: string) =>
+    evaluateStep(step, viewOf([{ metadata, spec: { containers: [{ image }] } }]), takeBaseline(step, viewOf([]))).get(
+      'a',
+    )?.passed;
+  expect(['nginx:latest', 'nginx', 'docker.io/library/nginx', 'nginx:1.27'].map(passes)).toEqual(verdicts);
+});
+
 describe('a step', () => {
   const exists = { id: 'a', object: 'pods/web' };
   const isReady = { id: 'b', condition: 'Ready', of: 'pods/web' };

@@ -12,7 +12,6 @@ import {
   lazyLoad,
 } from '../../../base/index.ts';
 import {
-  checkDiagrams,
   carryOver,
   type Course,
   type DocumentSection,
@@ -31,6 +30,7 @@ import {
   parseTopics,
   readLesson,
   readSummary,
+  readTeachersLesson,
   resolveLessonReference,
   teacherLessonId,
   type Term,
@@ -276,9 +276,9 @@ async function readLessonFolders(
         if (lessons.some((other) => other.id === id))
           throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
         const { language } = currentLanguage();
-        const lesson = await readLesson(await openTextFolder(folder, decodeTextFile), language);
-        if (parent !== builtIn) checkDiagrams(lesson, language); // tests check those of the course
-        lessons.push(withTerms({ ...lesson, id, ...(parent === builtIn && { ownLab: true }) }, await glossary()));
+        const read = parent === builtIn ? readLesson : readTeachersLesson;
+        const lesson = await read(await openTextFolder(folder, decodeTextFile), language);
+        lessons.push(withTerms({ ...lesson, ...(parent === builtIn && { ownLab: true }) }, await glossary()));
         sources.set(id, folder);
       } catch (error) {
         log.error(`lesson ${name}: ${messageOf(error)}`);

@@ -40,6 +40,7 @@ import { cleanUpNodes, readNodeMark, restoreNodes, setUpNodes } from './lesson-n
 import { listObjectItems, removeItems } from './outside-items.ts';
 import { SceneError, until } from './scene-error.ts';
 import { SceneInventory } from './scene-inventory.ts';
+import { isNamespaceOf, labelsOfLesson } from './scene-labels.ts';
 import { askBeforeOverwriting, restoreSettings, type SceneContext, type SceneOwnership } from './scene-overwrites.ts';
 import { createSecondCluster, type SecondClusterPlaces } from './second-cluster.ts';
 
@@ -76,6 +77,8 @@ export function createLessonScene(
         // A replay installs the lesson's kinds through a connection of its own.
         if ([...watchedKinds(lesson).values()].some((kind) => findResource(session.discovery, kind) === undefined))
           await session.refreshDiscovery().catch((error: unknown) => places.onLog(messageOf(error)));
+        if (lesson.byTeacher && lesson.namespace !== 'default')
+          await relabelNamespace(session, lesson).catch((error: unknown) => places.onLog(messageOf(error)));
         const mark = lesson.nodes && (await readNodeMark(session));
         if (mark?.lessonId === lesson.id) return mark.sceneId;
         if (lesson.emptyMachines) return setUpMachines(session, lesson);
@@ -155,7 +158,7 @@ async function healNodes(session: ClusterSession, id: string, namespace: string)
   await repairMembers(session.client);
   const mark = await readNodeMark(session).catch(() => undefined);
   const isBegun = async () =>
-    (await isApiDown(session.client)) || (await namespaceOf(session, namespace))?.metadata.labels?.[lessonLabel] === id;
+    (await isApiDown(session.client)) || isNamespaceOf(id, await namespaceOf(session, namespace));
   if (mark === undefined ? !(await isBegun()) : mark.lessonId !== id) return false;
   await restoreNodes(session);
   await until(session, async () => !(await isApiDown(session.client)), 'not ready', 'kube-apiserver');
@@ -181,6 +184,16 @@ async function hasLostFault({ client }: ClusterSession, { id, usesWholeCluster }
   return items.some(({ status }) => status?.phase === 'Ended');
 }
 
+/** Gives the namespace of a begun lesson the label that its checks expect. Another release may have set the other one. */
+async function relabelNamespace(session: ClusterSession, lesson: Lesson): Promise<void> {
+  const known = await namespaceOf(session, lesson.namespace);
+  const labels = labelsOfLesson(lesson);
+  if (!isNamespaceOf(lesson.id, known) || known?.metadata.labels?.[lessonLabel] === labels[lessonLabel]) return;
+  await clientWithCommand(session, `${byLesson}kubectl label namespace`)
+    .resource(resourceRefs.Namespace)
+    .patch({ name: lesson.namespace }, { metadata: { labels } }, { type: 'application/merge-patch+json' });
+}
+
 /** Brings the scene that an earlier revision of the lesson has set up to date. */
 async function convertScene(session: ClusterSession, { namespace, converts = [] }: Lesson): Promise<void> {
   const client = clientWithCommand(session, `${byLesson}kubectl replace`);
@@ -201,8 +214,7 @@ async function setScene(context: SceneContext): Promise<void> {
       .catch((error: unknown) => (error instanceof StatusError ? undefined : Promise.reject(error)));
   const known = await namespaceOf(session, namespace);
   if (known?.metadata.deletionTimestamp !== undefined) throw new SceneError('not gone', `Namespace ${namespace}`);
-  if (known !== undefined && known.metadata.labels?.[lessonLabel] !== lesson.id)
-    throw new SceneError('in use', namespace);
+  if (known !== undefined && !isNamespaceOf(lesson.id, known)) throw new SceneError('in use', namespace);
   if (!context.isOwnLab) {
     if (known === undefined) await askBeforeOverwriting(context);
     await inventory.open(known !== undefined);
@@ -234,7 +246,7 @@ async function setScene(context: SceneContext): Promise<void> {
         { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace, labels } },
         { type: 'application/apply-patch+yaml', fieldManager: editorManager, force: true },
       );
-  const labels: Record<string, string> = { [lessonLabel]: lesson.id };
+  const labels: Record<string, string> = { ...labelsOfLesson(lesson) };
   if (lesson.repository) labels[argoCdLabel] = 'on';
   if (lesson.usesWholeCluster) labels[wholeClusterLabel] = lesson.id;
   if (lesson.controlPlanes !== undefined)
@@ -294,7 +306,7 @@ async function clearScene(context: SceneContext): Promise<void> {
   const hadNodes = nodeLines !== undefined && (await healNodes(session, id, namespace));
   if (usesWholeCluster) await healControlPlanes(session);
   const room = await namespaceOf(session, namespace);
-  const isOurs = room?.metadata.labels?.[lessonLabel] === id;
+  const isOurs = room !== undefined && isNamespaceOf(id, room);
   const before = await inventory.read();
   // First, because only a cluster that works can delete a namespace.
   if (usesWholeCluster && isOurs) {

@@ -134,7 +134,7 @@ export class LabShell {
 
   private edit(file: string, id: number | undefined, { edit }: Command): void {
     try {
-      if (edit !== undefined) writeFileSync(file, applyEdit(readFileSync(file, 'utf8'), edit, file));
+      if (edit !== undefined) writeFileSync(file, applyEdit(readFileSync(file, 'utf8'), edit));
     } catch (error) {
       this.crash = messageOf(error);
     }

@@ -2,12 +2,28 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../../formats/index.ts';
-import { type Lesson, parsePlaces, parseTrialName, type Place, type TrialName } from '../../lessons/index.ts';
+import {
+  type Lesson,
+  LessonError,
+  parsePlaces,
+  parseTrialName,
+  type Place,
+  type TrialName,
+} from '../../lessons/index.ts';
+
+/** The fields that name an action. Of several in one entry, the first here counts. */
+const actionKinds = ['passed', 'speed', 'trial', 'kill', 'file', 'run'];
+const actionFields = ['from', 'text', 'replace', 'with', 'until', 'keepsRunning', 'copies', 'prompts', 'fails'];
+
+/** Reports a mistake with its line. It throws LessonError in the course, and returns in a teacher's lesson. */
+type Report = (place: Place, problem: string) => void;
 
 /** Every `replace` in a text becomes `with`. */
 export interface Edit {
   readonly replace: string;
   readonly with: string;
+  /** Is called if the text lacks `replace`. It throws, except in a teacher's lesson. */
+  onNoMatch(): void;
 }
 
 /** A command. edit: what is changed in the editor that it opens. until: it is repeated until it prints this. */
@@ -65,9 +81,19 @@ export interface StepScript {
   readonly also: readonly { readonly actions: readonly Action[]; readonly undo: readonly Action[] | undefined }[];
 }
 
-/** The script of each step of a lesson, in order. Throws LessonError. */
-export function parseLearnerScript(source: string, { steps }: Lesson): readonly StepScript[] {
+/**
+ * The script of each step of a lesson, in order. Throws LessonError. In a teacher's lesson, a mistake that 0.5 accepted
+ * goes to `warn` instead, now or when its action is played.
+ */
+export function parseLearnerScript(
+  source: string,
+  { steps, byTeacher }: Lesson,
+  warn?: (line: string) => void,
+): readonly StepScript[] {
   const script = parsePlaces(source, 'learner.yaml');
+  const report: Report = (place, problem) =>
+    byTeacher ? warn?.(new LessonError('learner.yaml', place.line(), problem).message) : place.fail(problem);
+  const actionsAt = (list: Place): readonly Action[] => list.items().flatMap((item) => parseAction(item, report) ?? []);
   if (script.value !== null) script.onlyHas(steps.map(({ id }) => id));
   return steps.map(({ id, asks }) => {
     const step = script.at(id);
@@ -122,20 +148,71 @@ export function readLearnerScript(source: string): string {
 export function textAfter({ file, text, from, edit }: FileAction, source: string, folder: string): string {
   const origin = from === undefined ? path.join(folder, file) : path.join(source, from);
   const before = text ?? decodeTextFile(readFileSync(origin), origin);
-  return edit === undefined ? before : applyEdit(before, edit, file);
+  return edit === undefined ? before : applyEdit(before, edit);
 }
 
-/** Throws if the text lacks what the edit replaces. Line ends don't count. */
-export function applyEdit(text: string, edit: Edit, file: string): string {
+/** The text after an edit. Line ends don't count. */
+export function applyEdit(text: string, edit: Edit): string {
   const lines = text.replaceAll('\r\n', '\n');
-  if (!lines.includes(edit.replace)) throw new Error(`${file} has no "${edit.replace}" to replace`);
-  return lines.replaceAll(edit.replace, edit.with);
+  const replaced = edit.replace.replaceAll('\r\n', '\n');
+  if (lines.includes(replaced)) return lines.replaceAll(replaced, edit.with);
+  edit.onNoMatch();
+  return text;
 }
 
-function pathInLesson(place: Place): string {
+/** Undefined for an entry that does nothing. */
+function parseAction(action: Place, report: Report): Action | undefined {
+  if (typeof action.value === 'string') return { run: action.value };
+  action.onlyHas([...actionKinds, ...actionFields]);
+  const kinds = actionKinds.filter((kind) => action.has(kind));
+  if (kinds.length > 1) report(action, `write ${kinds.join(' and ')} as separate actions. Only ${kinds[0]} is played`);
+  const edit = parseEdit(action, report);
+
+  if (action.has('passed')) return { passed: action.at('passed').text() };
+  if (action.has('speed')) return { speed: speedAt(action.at('speed'), report) };
+  if (action.has('trial'))
+    return { trial: parseTrialName(action.at('trial')), fails: action.at('fails').optionalText() };
+  if (action.has('kill')) {
+    const { value } = action.at('kill');
+    if (value !== true) report(action, 'write kill: true, or leave it out');
+    return value === false ? undefined : { kill: true };
+  }
+  if (action.has('file'))
+    return {
+      file: pathInLesson(action.at('file'), report),
+      text: action.has('text') ? textAt(action.at('text')) : undefined,
+      from: action.at('from').optionalText(),
+      edit,
+    };
+  return {
+    run: action.at('run').text(),
+    edit,
+    until: action.at('until').optionalText(),
+    keepsRunning: action.at('keepsRunning').flag(),
+    prompts: action.at('prompts').map((prompt) => {
+      prompt.onlyHas(['at', 'type']);
+      return [prompt.at('at').text(), prompt.at('type').text()] as const;
+    }),
+    copies: oneOrMoreTextsAt(action.at('copies')),
+  };
+}
+
+function parseEdit(action: Place, report: Report): Edit | undefined {
+  if (!action.has('replace')) {
+    if (action.has('with')) report(action, '"with" has no effect without "replace"');
+    return undefined;
+  }
+  const replace = action.at('replace').text();
+  const subject = action.has('file') ? String(action.at('file').value) : 'the edited object';
+  const onNoMatch = (): void => report(action, `${subject} has no "${replace}" to replace`);
+  return { replace, with: textAt(action.at('with')), onNoMatch };
+}
+
+function pathInLesson(place: Place, report: Report): string {
   const file = place.text();
   const isOutside = path.win32.normalize(`./${file}`).split('\\')[0] === '..';
-  return isOutside ? place.fail(`"${file}" is outside the lesson's folder`) : file;
+  if (isOutside) report(place, `"${file}" is outside the lesson's folder, so a replay does not write it`);
+  return file;
 }
 
 const textAt = (place: Place): string => (place.value === '' ? '' : place.text());
@@ -143,66 +220,11 @@ const textAt = (place: Place): string => (place.value === '' ? '' : place.text()
 const oneOrMoreTextsAt = (place: Place): readonly string[] =>
   typeof place.value === 'string' ? [place.text()] : place.texts();
 
-function requireOneAction(action: Place): void {
-  const kinds = ['run', 'file', 'passed', 'speed', 'trial', 'kill'].filter((kind) => action.has(kind));
-  if (kinds.length > 1) action.fail(`write ${kinds.join(' and ')} as separate actions`);
-}
-
-function speedAt(place: Place): number {
+function speedAt(place: Place, report: Report): number {
   const speed = Number(place.value);
-  return speed >= 0 ? speed : place.fail('speed has to be a number, such as 10');
-}
-
-function actionsAt(list: Place): readonly Action[] {
-  return list.items().map((action) => {
-    if (typeof action.value === 'string') return { run: action.value };
-    action.onlyHas([
-      'run',
-      'file',
-      'from',
-      'text',
-      'replace',
-      'with',
-      'until',
-      'keepsRunning',
-      'copies',
-      'prompts',
-      'passed',
-      'speed',
-      'kill',
-      'trial',
-      'fails',
-    ]);
-    requireOneAction(action);
-    const edit =
-      action.has('replace') || action.has('with')
-        ? { replace: action.at('replace').text(), with: textAt(action.at('with')) }
-        : undefined;
-    if (action.has('passed')) return { passed: action.at('passed').text() };
-    if (action.has('speed')) return { speed: speedAt(action.at('speed')) };
-    if (action.has('trial'))
-      return { trial: parseTrialName(action.at('trial')), fails: action.at('fails').optionalText() };
-    if (action.has('kill'))
-      return action.at('kill').flag() ? { kill: true } : action.fail('write kill: true, or leave it out');
-    if (action.has('file'))
-      return {
-        file: pathInLesson(action.at('file')),
-        text: action.has('text') ? textAt(action.at('text')) : undefined,
-        from: action.at('from').optionalText(),
-        edit,
-      };
-    return {
-      run: action.at('run').text(),
-      edit,
-      until: action.at('until').optionalText(),
-      keepsRunning: action.at('keepsRunning').flag(),
-      prompts: action.at('prompts').map((prompt) => {
-        prompt.onlyHas(['at', 'type']);
-        return [prompt.at('at').text(), prompt.at('type').text()] as const;
-      }),
-      copies: oneOrMoreTextsAt(action.at('copies')),
-    };
-  });
+  if (speed >= 0) return speed;
+  report(place, 'speed has to be a number, such as 10');
+  return 1;
 }
 
 /** The scripts of some of a lesson's steps. `scripts` has one for each step. */

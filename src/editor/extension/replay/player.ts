@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { lstat, readFile, realpath, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { inEnglish, say } from '../../../base/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
@@ -57,6 +57,8 @@ export interface Desk {
   /** The lesson's own folder, and the learner's copy. */
   readonly source: string;
   readonly folder: string;
+  /** The script writes no file outside of it. Default: `folder`. */
+  readonly writableFolder?: string;
   /** The indexes of the open step's commands that were typed. Undefined: the script may leave out commands that a step shows. */
   readonly typed: Set<number> | undefined;
   /** The values that the learner uses without entering them. Undefined: every input box is filled in. */
@@ -158,12 +160,22 @@ export async function act(desk: Desk, actions: readonly Action[], expected: read
   }
 }
 
-async function writeTo({ source, folder, typeFile, onEdit }: Desk, action: FileAction): Promise<void> {
-  const text = textAfter(action, source, folder);
+async function writeTo(desk: Desk, action: FileAction): Promise<void> {
+  const { source, folder, writableFolder = folder, typeFile, onEdit } = desk;
   const file = path.join(folder, action.file);
+  if (!(await leadsInto(writableFolder, file))) return;
+  const text = textAfter(action, source, folder);
   onEdit?.(action.file, await readFile(file, 'utf8').catch(() => ''), text);
   const isSolution = action.from !== undefined && action.edit === undefined;
   await (isSolution && typeFile ? typeFile(action.file, text) : writeFile(file, text));
+}
+
+/** True if a write to a normalized path stays in `folder`, also after following links. */
+async function leadsInto(folder: string, file: string): Promise<boolean> {
+  if (!file.startsWith(path.join(folder, path.sep))) return false;
+  const isNew = (await lstat(file).catch(() => undefined)) === undefined;
+  const target = isNew ? await realpath(path.dirname(file)) : await realpath(file).catch(() => undefined);
+  return target !== undefined && path.join(target, path.sep).startsWith(path.join(await realpath(folder), path.sep));
 }
 
 async function runTrial({ scene }: Desk, { trial, fails }: Extract<Action, { trial: string }>): Promise<void> {
