@@ -1,6 +1,6 @@
 import type { Translate } from '../../base/index.ts';
 import type { ShellHttpRequest, ShellSettings, WindowAction, WindowOutcome } from '../../formats/messages/index.ts';
-import type { Process } from '../../linux/kernel/index.ts';
+import type { OpenFile, Process } from '../../linux/kernel/index.ts';
 
 /** What the terminal can ask of VS Code. Paths are the computer's own. */
 export interface TerminalWindow {
@@ -28,6 +28,8 @@ export interface TerminalContext {
   readonly hiddenNamespaces: readonly string[];
   /** False for `drydock shell` with a script or with -c. */
   readonly isInteractive: boolean;
+  /** The shell's standard error before any redirection. */
+  readonly standardError: OpenFile | undefined;
   /** Undefined in `drydock shell`. */
   readonly window: TerminalWindow | undefined;
   readonly unsavedFiles: { beforeReadingFolder(process: Process): Promise<void> };

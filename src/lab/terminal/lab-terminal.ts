@@ -69,6 +69,7 @@ export class LabTerminal implements TerminalContext {
   readonly unsavedFiles: UnsavedFiles;
   isTrusted: boolean;
   hiddenNamespaces: readonly string[] = [];
+  standardError: OpenFile | undefined;
   private readonly system: System;
   private readonly tools: ToolPool;
   private readonly guard: TerminalGuard;
@@ -278,6 +279,7 @@ export class LabTerminal implements TerminalContext {
   private start(program: Program, args: readonly string[], files: readonly OpenFile[]): Promise<number> {
     const workingFolder = this.folders?.workingFolder ?? learner.home;
     const environment = new Map(this.variables);
+    this.standardError = files[2];
     this.main = this.system.createProcess({ args: ['bash', ...args], environment, workingFolder, files });
     this.main.umask = computerUmask();
     this.terminal.foregroundGroup = this.main.group;
