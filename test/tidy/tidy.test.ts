@@ -154,6 +154,18 @@ describe('the code keeps to its own rules', () => {
     expect(wrong.map((source) => source.path)).toEqual([]);
   });
 
+  it('deletes and renames only through retrying-fs.ts, which outlasts a virus scanner', () => {
+    const names = '(?:rm|rmdir|unlink|rename|cp)(?:Sync)?';
+    const imported = new RegExp(`\\b${names}\\b[^{}]*\\} from 'node:fs`);
+    const member = new RegExp(`\\b(?:fs|promises)\\.(?:${names}|delete)\\b`);
+    // These see a container's files, and not the computer's.
+    const inContainers = /^src\/images\/(nodejs\/preload|npm|postgres\/server|python\/child)\//;
+    const users = sources
+      .filter((source) => !inContainers.test(source.path) && (imported.test(source.text) || member.test(source.code)))
+      .map((source) => source.path);
+    expect(users).toEqual(['src/platform/real/systems/retrying-fs.ts']);
+  });
+
   it('lets lessons wait only on the clock that they are given', () => {
     const layer =
       /^src\/editor\/(lessons|practice|extension\/(lessons|project|connection\/object-store|manifests\/install-kind|terminal\/(edit-file|prepare-lab)))\b/;

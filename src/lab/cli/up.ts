@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readlinkSync, readFileSync, statSync } from 'node:fs';
 import { chmod, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -21,7 +21,13 @@ import {
   lockHolder,
   realClock,
 } from '../../platform/real/index.ts';
-import { cacheFolder, platform, retryWhileBusy, retryWhileBusySync } from '../../platform/real/systems/index.ts';
+import {
+  cacheFolder,
+  platform,
+  removeSync,
+  retryWhileBusy,
+  retryWhileBusySync,
+} from '../../platform/real/systems/index.ts';
 import { saveLabEntries } from '../../tools/shared/index.ts';
 import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
@@ -228,7 +234,7 @@ function makeScratchFolder(): string {
 /** Deletes a folder. If a program still uses it, or it belongs to another user, the next start tries again. */
 function removeScratch(folder: string): void {
   try {
-    rmSync(folder, { recursive: true, force: true });
+    removeSync(folder);
   } catch {
     // the next start tries again
   }

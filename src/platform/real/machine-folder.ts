@@ -1,8 +1,9 @@
 import type { Stats } from 'node:fs';
-import { lstat, mkdir, readdir, readFile, realpath, rm, rmdir, unlink, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { MachineFile, MachineFolder } from '../world.ts';
 import { system } from './systems/index.ts';
+import { rm, rmdir, unlink } from './systems/retrying-fs.ts';
 
 /** Every look at the folder asks for each of its files. */
 const filesMax = 10_000;
@@ -55,7 +56,7 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
     },
     remove: (relative, known) =>
       placeOf(relative, known)
-        .then(({ file }) => unlink(file).catch(() => rmdir(file)))
+        .then(async ({ file }) => ((await lstat(file)).isDirectory() ? rmdir(file) : unlink(file)))
         .catch(() => undefined),
   };
 }

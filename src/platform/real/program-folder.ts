@@ -20,7 +20,7 @@ export async function makeProgramFolder(system: System, parent: string): Promise
     path: folder,
     socketPrefix: system.socketPrefix === undefined ? undefined : `${system.socketPrefix}${path.basename(folder)}-`,
     fill: (files) => fill(system, folder, files),
-    remove: () => rm(folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 }).catch(() => undefined), // if this fails, the next start deletes it
+    remove: () => rm(folder, { recursive: true, force: true }).catch(() => undefined), // if this fails, the next start deletes it
   };
 }
 

@@ -1,10 +1,10 @@
-import { createWriteStream, existsSync, mkdirSync, readdirSync, rmSync, statSync, type WriteStream } from 'node:fs';
+import { createWriteStream, existsSync, mkdirSync, readdirSync, statSync, type WriteStream } from 'node:fs';
 import path from 'node:path';
 import { finished } from 'node:stream/promises';
 import { formatMicroTime } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { system } from '../../../platform/real/systems/index.ts';
+import { removeSync, system } from '../../../platform/real/systems/index.ts';
 import type { AuditSink } from '../audit/index.ts';
 
 /** When the log is larger than this, a new file starts. Kubernetes: --audit-log-maxsize. */
@@ -86,5 +86,5 @@ function dropOldBackups(file: string): void {
   const backups = readdirSync(dir)
     .filter((each) => each.startsWith(`${name}-`) && each.endsWith(ext))
     .sort();
-  for (const old of backups.slice(0, -backupsMax)) rmSync(path.join(dir, old), { force: true });
+  for (const old of backups.slice(0, -backupsMax)) removeSync(path.join(dir, old));
 }

@@ -1,5 +1,5 @@
-import { rm, writeFile } from 'node:fs/promises';
-import { existsSync, rmSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import {
   type Disposable,
@@ -11,6 +11,7 @@ import {
 } from '../../../base/index.ts';
 import type { ClusterState } from '../../protocol/index.ts';
 import { isAlive, realClock } from '../../../platform/real/index.ts';
+import { removeSync, rm } from '../../../platform/real/systems/index.ts';
 import { createBackoff } from '../connection/backoff.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
@@ -112,7 +113,7 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
 
   /** Uses the cluster host that this window has started. */
   const run = (lab: OpenLab, process: ClusterProcess): LabSession => {
-    rmSync(places().stopMark, { force: true }); // now other windows can use it too
+    removeSync(places().stopMark); // now other windows can use it too
     const own = new DisposableStore();
     const startMs = Date.now();
     own.add(lab.session);
@@ -218,7 +219,7 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
     },
     async reset() {
       await stop();
-      await rm(places().dataDir, { recursive: true, force: true, maxRetries: 5 });
+      await rm(places().dataDir, { recursive: true, force: true });
       return start();
     },
     whenReady: () =>

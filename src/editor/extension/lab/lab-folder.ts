@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { openPortsFile } from '../../../base/index.ts';
 import { DiskError } from '../../../platform/index.ts';
 import { isAlive, lockFolder, lockHolder } from '../../../platform/real/index.ts';
-import { system } from '../../../platform/real/systems/index.ts';
+import { rm, system } from '../../../platform/real/systems/index.ts';
 
 /** True if a process has locked the folder. It tries the lock, because a crash leaves a process id behind. */
 export async function isLocked(folder: string): Promise<boolean> {
@@ -22,9 +22,10 @@ export async function isLocked(folder: string): Promise<boolean> {
 export async function deleteIdleLab(dataDir: string): Promise<boolean> {
   if (await isLocked(dataDir)) return false;
   const trash = `${dataDir}.deleted`;
-  const emptyTrash = (): Promise<void> => rm(trash, { recursive: true, force: true, maxRetries: 5 });
+  const emptyTrash = (): Promise<void> => rm(trash, { recursive: true, force: true });
   await emptyTrash();
-  if (existsSync(dataDir)) await system.replaceFile(dataDir, trash).then(emptyTrash);
+  if (existsSync(dataDir)) await system.replaceFile(dataDir, trash);
+  await emptyTrash().catch(() => undefined); // the lab is gone, and the next deletion tries again
   return true;
 }
 

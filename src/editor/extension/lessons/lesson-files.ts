@@ -1,7 +1,7 @@
-import { cp, lstat, mkdir, readdir, readFile, rm, rmdir } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { system } from '../../../platform/real/systems/index.ts';
+import { cp, rm, rmdir, system } from '../../../platform/real/systems/index.ts';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
 import type { Lesson } from '../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
@@ -16,7 +16,8 @@ const generated = /^(?:\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
  * true: then they go to `backupFolder`. The lesson's own folders always stay, because a terminal may be open in one: it
- * would lose its folder, and Windows refuses to delete it. Resolves with the new backup, if there is one.
+ * would lose its folder, and Windows refuses to delete it. Resolves with the new backup, if there is one. If it rejects,
+ * as when another program holds a file, the learner's files are still in their places.
  */
 export async function copyLessonFiles(
   lesson: string,
@@ -26,10 +27,17 @@ export async function copyLessonFiles(
 ): Promise<string | undefined> {
   await mkdir(folder, { recursive: true });
   const files = path.join(lesson, 'files');
-  const changes = fresh ? await listChanges(lesson, folder, [backupFolder]) : [];
-  const backup = await backUp(folder, changes, path.join(folder, backupFolder));
-  if (fresh) await empty(folder, lesson, backupFolder);
-  if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: fresh });
+  let backup: string | undefined;
+  try {
+    if (fresh) {
+      const changes = await listChanges(lesson, folder, [backupFolder]);
+      await empty(folder, lesson, new Set([backupFolder, ...changes]));
+      backup = await backUp(folder, changes, path.join(folder, backupFolder));
+      await empty(folder, lesson, new Set([backupFolder])); // the folders that held the changes
+    }
+  } finally {
+    if (existsSync(files)) await cp(files, path.join(folder, 'files'), { recursive: true, force: false });
+  }
   if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
   return backup;
 }
@@ -68,16 +76,24 @@ export async function discardLessonFiles(lesson: string, folder: string, backups
   await rm(folder, { recursive: true, force: true });
 }
 
-/** Moves files into a new numbered folder, and resolves with its path. Without files, it makes none. */
+/** Moves files into a new numbered folder, either all or none, and resolves with its path. Without files, it makes none. */
 async function backUp(folder: string, names: readonly string[], backups: string): Promise<string | undefined> {
   if (names.length === 0) return undefined;
   await mkdir(backups, { recursive: true });
   const numbers = (await readdir(backups)).filter((name) => /^\d{1,9}$/.test(name)).map(Number);
   const backup = path.join(backups, String(Math.max(0, ...numbers) + 1));
   await mkdir(backup); // fails if another window has just taken the number
-  for (const name of names) {
-    await mkdir(path.dirname(path.join(backup, name)), { recursive: true });
-    await system.replaceFile(path.join(folder, name), path.join(backup, name));
+  const moved: string[] = [];
+  try {
+    for (const name of names) {
+      await mkdir(path.dirname(path.join(backup, name)), { recursive: true });
+      await system.replaceFile(path.join(folder, name), path.join(backup, name));
+      moved.push(name);
+    }
+  } catch (error) {
+    for (const name of moved) await system.replaceFile(path.join(backup, name), path.join(folder, name));
+    await rm(backup, { recursive: true });
+    throw error;
   }
   return backup;
 }
@@ -108,17 +124,17 @@ async function hasOwnContent(file: string, original: string): Promise<boolean> {
   return (await readFile(file).catch(() => undefined))?.equals(shipped) !== true;
 }
 
-/** Deletes everything in a folder except `spared` and the folders that `model` also has. */
-async function empty(folder: string, model: string, spared?: string): Promise<void> {
-  const kept = new Set(await readdir(model).catch(() => [])); // the lesson lacks a folder that the learner made
-  for (const entry of await readdir(folder, { withFileTypes: true })) {
-    if (entry.name === spared) continue;
-    const place = path.join(folder, entry.name);
-    if (!entry.isDirectory()) await rm(place, { force: true });
+/** Deletes everything in a folder except the paths in `spared` and the folders that `model` also has. */
+async function empty(folder: string, model: string, spared: ReadonlySet<string>, below = ''): Promise<void> {
+  for (const entry of await readdir(path.join(folder, below), { withFileTypes: true })) {
+    const name = path.join(below, entry.name);
+    if (spared.has(name)) continue;
+    if (!entry.isDirectory()) await rm(path.join(folder, name), { force: true });
     else {
-      await empty(place, path.join(model, entry.name));
-      // Fails if a terminal is open in this folder.
-      if (!kept.has(entry.name)) await rmdir(place).catch(() => undefined);
+      await empty(folder, model, spared, name);
+      const original = await lstat(path.join(model, name)).catch(() => undefined);
+      // Fails if it has a spared file, or if a terminal is open in it.
+      if (!original?.isDirectory()) await rmdir(path.join(folder, name)).catch(() => undefined);
     }
   }
 }

@@ -1,5 +1,6 @@
-import { rm, stat } from 'node:fs/promises';
+import { stat } from 'node:fs/promises';
 import { messageOf } from '../../../base/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
 import { isLookingBack, type Lesson } from '../../lessons/index.ts';
 import { isReplayable, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
@@ -53,7 +54,7 @@ export async function leaveUsersLab({ cluster, library }: Workplace, lesson: Les
 export const deleteSecondCluster = ({ library }: Workplace, lesson: Lesson): Promise<void> =>
   lesson.secondCluster === undefined
     ? Promise.resolve()
-    : rm(secondLabFolder(library.folderPathOf(lesson)), { recursive: true, force: true, maxRetries: 3 });
+    : rm(secondLabFolder(library.folderPathOf(lesson)), { recursive: true, force: true });
 
 /** Deletes the labs of finished lessons, except the latest ones and those that run. */
 export async function pruneLessonLabs(tools: Workplace): Promise<void> {

@@ -4,10 +4,11 @@
  * course's lesson gives way: Applications and bind mounts hold the folder's path, and a lesson may have stopped etcd.
  */
 import { existsSync } from 'node:fs';
-import { cp, lstat, mkdir, rename, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import { jsonEqual, messageOf } from '../../../base/index.ts';
+import { cp, system } from '../../../platform/real/systems/index.ts';
 import {
   assignProgress,
   formerOwnerOf,
@@ -128,7 +129,7 @@ export class LessonStorage {
     // Empty machines came with 0.5, where no teacher's lesson could have a name of the course.
     const machines = path.join(this.root, 'machines');
     if (formerOwnerOf(name) === 'teacher' && existsSync(path.join(machines, name)))
-      await rename(path.join(machines, name), path.join(machines, id));
+      await system.replaceFile(path.join(machines, name), path.join(machines, id));
     await mkdir(path.dirname(this.claimFile(name, claim)), { recursive: true });
     await writeFile(this.claimFile(name, claim), '');
   }

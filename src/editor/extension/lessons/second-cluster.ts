@@ -1,5 +1,5 @@
-import { rm } from 'node:fs/promises';
 import path from 'node:path';
+import { rm } from '../../../platform/real/systems/index.ts';
 import { saveLabEntries } from '../../../tools/shared/index.ts';
 import { withName } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
@@ -50,7 +50,7 @@ export function createSecondCluster(name: string, { cliPath, folder, onLog }: Se
     },
     async remove() {
       await this.stop();
-      await rm(dataDir, { recursive: true, force: true, maxRetries: 3 });
+      await rm(dataDir, { recursive: true, force: true });
     },
   };
 }

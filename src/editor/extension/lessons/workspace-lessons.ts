@@ -1,9 +1,10 @@
 /** The lessons that a teacher keeps in the workspace. They can run commands, so they count only in trusted folders. */
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../base/index.ts';
+import { cp } from '../../../platform/real/systems/index.ts';
 import { afterPause } from '../ui/after-pause.ts';
 import { askText } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';

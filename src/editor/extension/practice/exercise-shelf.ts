@@ -1,8 +1,9 @@
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { createMutexByKey, lazyLoad } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import { openTextFolder } from '../../../platform/real/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import { type Catalog, type Exercise, makeExercise, readCatalog, recipeOfLesson } from '../../practice/index.ts';
 import { currentLanguage } from '../ui/l10n.ts';
 

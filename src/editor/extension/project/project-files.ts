@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { appendFile, cp, readdir, readFile, stat, truncate } from 'node:fs/promises';
+import { appendFile, readdir, readFile, stat, truncate } from 'node:fs/promises';
 import path from 'node:path';
+import { cp } from '../../../platform/real/systems/index.ts';
 import { milestoneId } from '../../lessons/index.ts';
 
 const suppliedMark = '# Supplied by Drydock · Drydock이 제공한 예시 답안\n';

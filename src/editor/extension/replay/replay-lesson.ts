@@ -1,8 +1,9 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DisposableStore, type Language } from '../../../base/index.ts';
 import { controlPlaneName, resourceRefs } from '../../../kubernetes/api/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import {
   type Lesson,
   type LessonProgress,
@@ -82,7 +83,7 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
   } finally {
     store.dispose();
     await terminals.stop();
-    await rm(home, { recursive: true, force: true, maxRetries: 3 });
+    await rm(home, { recursive: true, force: true }).catch(() => undefined); // the replay has not failed
   }
 }
 

@@ -1,8 +1,9 @@
 /** A file beside a lab says that a replay has begun and not ended. A lock says that its window is still at work. */
 import { readFileSync } from 'node:fs';
-import { rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type { Disposable } from '../../../base/index.ts';
 import { lockFolder, realClock } from '../../../platform/real/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import type { ReplayTarget } from '../../lessons/index.ts';
 import { isLocked } from '../lab/lab-folder.ts';
 import { t } from '../ui/l10n.ts';

@@ -1,11 +1,11 @@
 import { randomUUID } from 'node:crypto';
-import { readFile, rm } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, messageOf, withoutControls } from '../../../base/index.ts';
 import { readEtcdEndpoints, realClock } from '../../../platform/real/index.ts';
-import { platform } from '../../../platform/real/systems/index.ts';
+import { platform, rm } from '../../../platform/real/systems/index.ts';
 import {
   contextCluster,
   isLabServer,

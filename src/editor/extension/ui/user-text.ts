@@ -2,6 +2,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { decodeExactText, decodeText, messageOf } from '../../../base/index.ts';
 import { cleanText, decodeTextFile, TextEncodingError } from '../../../formats/index.ts';
+import { isBusyError } from '../../../platform/real/systems/index.ts';
 import { openDocumentOf } from './documents.ts';
 import { t } from './l10n.ts';
 import { showWarning } from './notifications.ts';
@@ -69,6 +70,12 @@ export async function saveUnlessMisread(document: vscode.TextDocument): Promise<
 
 /** The message of an error. That of a TextEncodingError is translated. */
 export function sayReadError(error: unknown): string {
+  if (isBusyError(error) && error.path !== undefined)
+    return t(
+      '{0} is in use or protected ({1}). Close the program that has it open, or wait until your virus scanner is done, and try again.',
+      error.path,
+      error.code ?? '',
+    );
   if (!(error instanceof TextEncodingError)) return messageOf(error);
   const { file: name, encoding, line } = error;
   if (encoding === 'CP949')

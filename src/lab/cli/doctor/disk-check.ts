@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, rm, statfs } from 'node:fs/promises';
+import { mkdtemp, statfs } from 'node:fs/promises';
 import path from 'node:path';
 import { decodeText, encodeText, message } from '../../../base/index.ts';
 import type { RootDisk } from '../../../platform/index.ts';
 import { createRealWorld } from '../../../platform/real/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import type { Check } from './finding.ts';
 
 /** Every write to the cluster waits for a flush. Above this time, users notice it. */
@@ -28,7 +29,7 @@ export const diskCheck: Check = {
         detail: message('{0}. The setting drydock.dataDir moves the lab to another disk', figures),
       };
     } finally {
-      await rm(folder, { recursive: true, force: true, maxRetries: 5 });
+      await rm(folder, { recursive: true, force: true });
     }
   },
 };

@@ -1,8 +1,9 @@
 /** `drydock doctor`: tries what can differ between computers, and prints a report. The exit code is 1 if a check fails. */
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { codeOf } from '../../../base/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import { parseDoctorOptions, usage, UsageError } from '../options.ts';
 import { diskCheck } from './disk-check.ts';
 import { portsCheck, tlsCheck } from './network-checks.ts';
@@ -35,7 +36,7 @@ async function runDoctor(args: readonly string[]): Promise<void> {
   const cliPath = path.join(__dirname, 'cli.js');
   const report = await runChecks(checks, { dataFolder, scratchFolder, cliPath }, language);
   // On Windows, the folder of a check that hangs can't be removed. The report matters more.
-  await rm(scratchFolder, { recursive: true, force: true, maxRetries: 3 }).catch(() => undefined);
+  await rm(scratchFolder, { recursive: true, force: true }).catch(() => undefined);
   exit(report.hasFailed ? 1 : 0, process.stdout, report.text);
 }
 

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { chmod, mkdir, rm } from 'node:fs/promises';
+import { chmod, mkdir } from 'node:fs/promises';
 import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
@@ -7,7 +7,7 @@ import path from 'node:path';
 import type { TLSSocket } from 'node:tls';
 import { type Disposable, messageOf, serverText } from '../../../base/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
-import { retryWhileBusy, system } from '../../../platform/real/systems/index.ts';
+import { retryWhileBusy, rm, system } from '../../../platform/real/systems/index.ts';
 import type { Engine } from '../engine.ts';
 import { ApiCall } from './api-call.ts';
 

@@ -4,10 +4,9 @@
  */
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { rm } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';
 import { type Disposable, toDisposable } from '../../../base/index.ts';
-import { system } from '../../../platform/real/systems/index.ts';
+import { rm, system } from '../../../platform/real/systems/index.ts';
 
 /** The caller must hold this port of 127.0.0.1. Never rejects: the proxy then counts as another cluster. */
 export async function registerLabProxy(port: number, authority: string): Promise<Disposable> {

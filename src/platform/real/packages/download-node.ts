@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import { homedir } from 'node:os';
 import path from 'node:path';
@@ -15,6 +15,7 @@ import { openDownload } from '../outbound/download.ts';
 import { lowerCaseFirst } from '../outbound/find-proxy.ts';
 import { platform } from '../systems/index.ts';
 import { askNpmForRegistry } from './machine-npm.ts';
+import { rm } from '../systems/retrying-fs.ts';
 
 /** A machine without a network waits no longer than this. */
 const listSilenceMsMax = 8_000;

@@ -1,7 +1,7 @@
 import { createMutex, serverText } from '../../../base/index.ts';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, mkdtemp, readFile, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, readdir, realpath, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
@@ -10,6 +10,7 @@ import { parseProxy } from '../outbound/find-proxy.ts';
 import { trustedAuthorities } from '../outbound/system-certificates.ts';
 import { platform } from '../systems/index.ts';
 import type { PackageOptions } from './package-options.ts';
+import { rm } from '../systems/retrying-fs.ts';
 
 /** npm prints each request, but nothing while it unpacks. */
 const silenceMsMax = 10 * 60_000;
@@ -69,7 +70,7 @@ async function run(job: NpmJob, options: PackageOptions): Promise<number | undef
     if (code === 0) await readTree(folder, job);
     return code;
   } finally {
-    void rm(parent, { recursive: true, force: true, maxRetries: 5 }).catch(() => undefined);
+    void rm(parent, { recursive: true, force: true }).catch(() => undefined);
   }
 }
 

@@ -1,7 +1,8 @@
-import { mkdir, mkdtemp, readFile, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, readdir, stat, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { DownloadProgress, NodeBinary, Packages } from '../../packages.ts';
 import { system } from '../systems/index.ts';
+import { rm } from '../systems/retrying-fs.ts';
 
 /** How long a caller waits. The download goes on after that. */
 const waitMsMax = 60_000;

@@ -2,12 +2,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { codeOf, decodeEscaped, hasEscapedBytes } from '../../../base/index.ts';
 import type { DirectFolder } from '../../direct-folder.ts';
+import { windowsBusyCodes } from './busy-files.ts';
 import { entryAt, fail, isOpen, openDirectFile, rawPath } from './direct-file.ts';
+import { removeEntrySync, renameSync } from './retrying-fs.ts';
 
 /** On Windows these names are errors, devices, streams, ways out of the folder, or second spellings of another name. */
 const unsafeOnWindows = /[\\:*?"<>|]|[. ]$|^(?:con|prn|aux|nul|conin\$|conout\$|com[\d¹²³]|lpt[\d¹²³]) *(?:\.|$)/i;
-/** On Windows, an antivirus program or an indexer may have opened a file for a moment. */
-const busy = { codes: ['EPERM', 'EACCES', 'EBUSY'], triesMax: 10, waitMs: 20 };
 
 /**
  * Opens a folder of the computer. `additions` are files and folders elsewhere, by the names that they have in this
@@ -53,11 +53,11 @@ export function openDirectFolder(
     },
     linkTarget: (file, mountPath) => targetOf(at(file), at(''), mountPath),
     uniqueName,
-    remove: (file) => (isWindows ? removeOnWindows : remove)(own(file)),
+    remove: (file) => (isWindows ? removeOnWindows(own(file)) : removeEntrySync(rawPath(own(file)))),
     rename(from, to, toFolder) {
       const target = toFolder === this ? own(to) : toFolder.renameTarget(to);
       if (isWindows) renameOnWindows(own(from), target);
-      else fs.renameSync(rawPath(own(from)), rawPath(target));
+      else renameSync(rawPath(own(from)), rawPath(target));
     },
     renameTarget: (file) => (additions.has(file) ? fail('EXDEV') : own(file)),
     setMode: (file, mode) => fs.chmodSync(rawPath(notLink(file)), mode),
@@ -90,16 +90,10 @@ function create(file: string, mode: number, make: (raw: fs.PathLike) => void): v
   }
 }
 
-function remove(file: string): void {
-  const raw = rawPath(file);
-  if (fs.lstatSync(raw).isDirectory()) fs.rmdirSync(raw);
-  else fs.unlinkSync(raw);
-}
-
 function removeOnWindows(file: string): void {
   const isHeld = isOpen(entryAt(file, true)?.identity ?? '');
   const removed = isHeld ? moveAside(file) : file; // the name may stay in use until the file is closed
-  retryWhileBusy(() => remove(removed));
+  removeEntrySync(removed, windowsBusyCodes);
 }
 
 /** Windows can't rename over an open or a read-only file, but it can rename that file. */
@@ -111,17 +105,17 @@ function renameOnWindows(from: string, to: string): void {
     (isOpen(old.identity) || (old.mode & 0o200) === 0);
   const aside = isInTheWay ? moveAside(to) : undefined;
   try {
-    retryWhileBusy(() => fs.renameSync(from, to));
+    renameSync(from, to, windowsBusyCodes);
   } catch (error) {
-    if (aside !== undefined) fs.renameSync(aside, to);
+    if (aside !== undefined) renameSync(aside, to, windowsBusyCodes);
     throw error;
   }
-  if (aside !== undefined) retryWhileBusy(() => remove(aside));
+  if (aside !== undefined) removeEntrySync(aside, windowsBusyCodes);
 }
 
 function moveAside(file: string): string {
   const aside = path.join(path.dirname(file), `.drydock-${uniqueName()}.old`);
-  retryWhileBusy(() => fs.renameSync(file, aside));
+  renameSync(file, aside, windowsBusyCodes);
   return aside;
 }
 
@@ -172,15 +166,4 @@ function targetOf(link: string, root: string, mountPath: string): string {
   return isInside(root, real)
     ? path.posix.join(mountPath, withSlashes(path.relative(root, real)))
     : withSlashes(target);
-}
-
-function retryWhileBusy(work: () => void): void {
-  for (let tries = 1; ; tries++) {
-    try {
-      return work();
-    } catch (error) {
-      if (tries === busy.triesMax || !busy.codes.includes(codeOf(error))) throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, busy.waitMs);
-    }
-  }
 }

@@ -16,4 +16,5 @@ export const { platform } = process;
 export const system: System =
   platform === 'win32' ? windows : platform === 'linux' || platform === 'android' ? linux : macos;
 
-export { retryWhileBusy, retryWhileBusySync } from './busy-files.ts';
+export { isBusyError, retryWhileBusy, retryWhileBusySync } from './busy-files.ts';
+export { cp, removeSync, renameSync, rm, rmdir } from './retrying-fs.ts';

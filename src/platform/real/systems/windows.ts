@@ -1,9 +1,10 @@
 import { constants } from 'node:fs';
-import { copyFile, cp, rename, symlink } from 'node:fs/promises';
+import { copyFile, symlink } from 'node:fs/promises';
 import { realClock } from '../clock.ts';
-import { retryWhileBusy, windowsBusyCodes } from './busy-files.ts';
+import { windowsBusyCodes } from './busy-files.ts';
 import type { System } from './operating-system.ts';
 import { tryLockFile } from './locked-file.ts';
+import { cp, rename } from './retrying-fs.ts';
 
 /** UV_FS_O_EXLOCK of libuv: no other process can open the file. */
 const exclusive = 0x10000000;
@@ -21,7 +22,7 @@ export const windows: System = {
       await realClock.sleep(tryAgainMs);
     }
   },
-  replaceFile: (from, to) => retryWhileBusy(() => rename(from, to), windowsBusyCodes),
+  replaceFile: (from, to) => rename(from, to, windowsBusyCodes),
   /** Windows can't open folders, and does not need this call. */
   async syncFolder() {},
   hasSignals: false,

@@ -6,12 +6,12 @@ import {
   readFileSync,
   readlinkSync,
   realpathSync,
-  rmSync,
   statSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { writeUserFile } from '../../../platform/real/index.ts';
+import { removeSync } from '../../../platform/real/systems/index.ts';
 import type { Files } from '../machine.ts';
 
 const goTexts: Readonly<Record<string, string>> = {
@@ -53,7 +53,7 @@ export function createNodeFiles(workingFolder: string): Files {
       await told('mkdir', folder, () => mkdirSync(at(folder), { recursive: true }));
     },
     makeTemporaryFolder: async (prefix) => mkdtempSync(path.join(tmpdir(), prefix)),
-    remove: (file) => told('remove', file, () => rmSync(at(file), { recursive: true, force: true })),
+    remove: (file) => told('remove', file, () => removeSync(at(file))),
     join: path.join,
     isAbsolute: path.isAbsolute,
     resolve: at,

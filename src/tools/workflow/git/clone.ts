@@ -1,8 +1,9 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { messageOf, type TarEntry, workflowText } from '../../../base/index.ts';
 import { type Git, gitText } from '../../../platform/real/index.ts';
+import { rm } from '../../../platform/real/systems/index.ts';
 import { folderEntry, type JobContainer } from '../container/job-container.ts';
 import { pathInside } from '../container/paths.ts';
 import type { Repository } from './repository.ts';
@@ -121,7 +122,7 @@ export class Clone {
   }
 
   dispose(): Promise<void> {
-    return rm(this.temporary, { recursive: true, force: true, maxRetries: 3 });
+    return rm(this.temporary, { recursive: true, force: true });
   }
 
   /** Where the copy of a path of the container is. Undefined if it has none. */
