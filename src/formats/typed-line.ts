@@ -1,3 +1,5 @@
+import { plainToolName } from './tool-name.ts';
+
 /** One command of a typed line. */
 export interface TypedCommand {
   /** The program and its arguments, without quotes. */
@@ -19,6 +21,7 @@ const tokenPattern =
 /**
  * Splits a line for sh, PowerShell or cmd into its commands. It never fails, and expands nothing. Unlike in the lab's
  * shell, parentheses are ordinary characters, and a backslash only continues a line, so that `.\a.yaml` stays a path.
+ * A program such as `kubectl.exe` gets its plain name.
  */
 export function readTypedLine(line: string): readonly Readonly<TypedCommand>[] {
   const source = line.replaceAll('\r\n', '\n').replaceAll('\\\n', ' ');
@@ -29,8 +32,10 @@ export function readTypedLine(line: string): readonly Readonly<TypedCommand>[] {
   let lastRedirection: string | undefined;
 
   for (let match = tokens.exec(source); match !== null; match = tokens.exec(source)) {
-    const [token, redirection, operator, word] = match;
-    if (word ?? redirection) command.text += command.text === '' ? token : ` ${token}`;
+    const [, redirection, operator, typedWord] = match;
+    const word = typedWord !== undefined && command.text === '' ? plainToolName(typedWord) : typedWord;
+    const token = word ?? redirection;
+    if (token !== undefined) command.text += command.text === '' ? token : ` ${token}`;
     if (word !== undefined) {
       const value = word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2');
       if (lastRedirection === undefined) command.words.push(value);

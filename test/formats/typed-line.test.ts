@@ -7,6 +7,13 @@ it.each([
   ["a b#c # it's; d\ne", [['a', 'b#c'], ['e']]],
   ['a \\\n  b 2>&1 c &>log', [['a', 'b', 'c']]],
   ['& kubectl apply -f .\\a.yaml -f "C:\\내 앱\\"', [['kubectl', 'apply', '-f', '.\\a.yaml', '-f', 'C:\\내 앱\\']]],
+  [
+    'Kubectl.EXE logs curl.exe | tar.exe x',
+    [
+      ['kubectl', 'logs', 'curl.exe'],
+      ['tar.exe', 'x'],
+    ],
+  ],
   ['a "b', [['a', 'b']]],
   ['a <<EOF\nb', [['a']]],
   [' ; ', []],

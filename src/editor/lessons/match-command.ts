@@ -1,4 +1,4 @@
-import { readTypedLine } from '../../formats/index.ts';
+import { plainToolName, readTypedLine } from '../../formats/index.ts';
 
 /** Stands for the unknown value in a template. */
 export const slot = '\0';
@@ -114,7 +114,10 @@ const textAt = (words: readonly Word[], index: number): string => words[index]?.
 
 const isFlag = (word: string): boolean => word.startsWith('-');
 
-const normalize = (word: string): string => (longNames.get(word) ?? word).replace(/s?(?:\.apps|:latest)?$/, '');
+function normalize(word: string): string {
+  const plain = plainToolName(word);
+  return (longNames.get(plain) ?? plain).replace(/s?(?:\.apps|:latest)?$/, '');
+}
 
 /** A short flag of the template also stands for a long one with its letter, as `-t` does for `--tag`. */
 const isSameFlag = (typed: string, wanted: string): boolean =>

@@ -1,4 +1,5 @@
 import { type Disposable, type Message, message } from '../../base/index.ts';
+import { withPlainToolName } from '../../formats/index.ts';
 import { controlPlaneName, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
 import { checkKindOf, type LessonCheck } from './check-table.ts';
 import type { ClusterView } from './cluster-view.ts';
@@ -61,7 +62,7 @@ export class Resumption implements Disposable {
   }
 
   commandEnded(command: string): void {
-    if (isResuming(this.store.state())) this.endedCommands.add(command.trim());
+    if (isResuming(this.store.state())) this.endedCommands.add(withPlainToolName(command.trim()));
   }
 
   skipWait(): void {
@@ -97,7 +98,9 @@ export class Resumption implements Disposable {
 
   private waitForCommands({ afterRestart }: LessonStep, signal: AbortSignal): Promise<void> {
     return this.waitFor(signal, async () => {
-      const open = afterRestart.find(({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(run.trim()));
+      const open = afterRestart.find(
+        ({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(withPlainToolName(run.trim())),
+      );
       return open && message('Waiting for the result of: {0}', open.run);
     });
   }

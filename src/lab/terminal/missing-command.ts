@@ -7,7 +7,6 @@ const sameJob: ReadonlyMap<string, string> = new Map([
   ['dir', 'ls'],
   ['del', 'rm'],
   ['copy', 'cp'],
-  ['curl.exe', 'curl'],
 ]);
 
 /** Says what a learner has probably meant by a command that does not exist. Undefined if nothing fits. */
@@ -30,6 +29,8 @@ export function missingCommandHint(
   if (['nano', 'notepad', 'gedit'].includes(name))
     return t('hint: try this instead: {0}', commands.includes('code') ? 'code' : 'vi');
   if (name === 'etcdutl') return t('hint: try this instead: {0}', `ssh node-1 ${name}`);
+  const withoutExe = name.toLowerCase().replace(/\.exe$/, '');
+  if (withoutExe !== name && commands.includes(withoutExe)) return t('hint: try this instead: {0}', withoutExe);
   // Short names are all alike, and may be programs that are not installed.
   const meant = sameJob.get(name) ?? (name.length < 5 ? undefined : closest(name, commands));
   return meant === undefined ? undefined : t('hint: try this instead: {0}', meant);

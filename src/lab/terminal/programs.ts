@@ -1,4 +1,11 @@
-import { isNodeHost, isNodePath, parseScpOperand, parseSshCommand, showInvisible } from '../../formats/index.ts';
+import {
+  isNodeHost,
+  isNodePath,
+  parseScpOperand,
+  parseSshCommand,
+  plainToolName,
+  showInvisible,
+} from '../../formats/index.ts';
 import { baseName, computerPathAt, type Process, type Program, unlessFileError } from '../../linux/kernel/index.ts';
 import { defineCommand, execCommand, lazyProgram, wrapProgram } from '../../linux/lib/index.ts';
 import { type Layer, programs as labPrograms } from '../../images/index.ts';
@@ -141,7 +148,8 @@ async function help({ t }: TerminalContext, process: Process): Promise<number> {
 
 /** Tutorials put sudo before docker and others. Our own commands need no more rights. */
 function sudo(context: TerminalContext, process: Process, own: ReadonlyMap<string, Program>): ReturnType<Program> {
-  const args = process.args.slice(process.args[1] === '-E' ? 2 : 1);
+  const typed = process.args.slice(process.args[1] === '-E' ? 2 : 1);
+  const args = typed.map((arg, at) => (at === 0 ? plainToolName(arg) : arg));
   const isOwn = args[0] === 'ssh' || args[0] === 'scp' ? isForNode({ args }) : own.has(args[0] ?? '');
   if (!isOwn || findInstalled(process, args[0] ?? '') !== undefined) return refuseAdministration(context, process);
   const isMissingNodeFile = (arg: string): boolean =>

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { availableParallelism, totalmem } from 'node:os';
 import { decodeText } from '../../base/index.ts';
+import { plainToolName } from '../../formats/index.ts';
 import { buildImage, type Layer } from '../../images/index.ts';
 import {
   deviceMount,
@@ -22,7 +23,9 @@ import { unmaskProxyPassword, withProxyPassword } from '../../tools/shared/index
 import { computerFolder, nativeProgram } from './computer/computer-programs.ts';
 import { createComputerNetwork } from './computer/network.ts';
 import { findNamedProxy, findTerminalProxy } from './computer/proxy.ts';
+import { checkCmdVariables } from './cmd-variables.ts';
 import type { TerminalContext } from './context.ts';
+import { DrivePathHints } from './drive-paths.ts';
 import { learner, mapComputerPath } from './folders.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { mapLessonFile } from './lesson-file-names.ts';
@@ -62,7 +65,11 @@ export function createSystem(
   const files = new FileSystem(new Volume(imageRoot, { namesLimits: true }), mounts, () => clock.nowMs());
   const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
   files.user = user;
-  files.mapPath = (file) => mapComputerPath(mounts, file);
+  const lineHints = new DrivePathHints(context.t, files);
+  files.mapPath = (file) => {
+    lineHints.noteLookup(file);
+    return mapComputerPath(mounts, file);
+  };
   const readHosts = () => decodeText(unlessFileError(() => files.readFile('/etc/hosts')) ?? new Uint8Array());
   const bootedAtMs = clock.nowMs();
   const used = { cpuMs: 0, memoryBytes: 0 };
@@ -92,8 +99,12 @@ export function createSystem(
       mapReadPath: (file) => mapLessonFile(mounts, commandLine(), file),
       translateHint: context.translateServerTexts,
       missingCommandHint: (name, isTyped) => missingCommandHint(context.t, name, files.list('/usr/bin'), isTyped),
-      checkTypedPath(word, workingFolder) {
-        const verdict = checkTypedPath(context.t, files, word, workingFolder);
+      mapCommandName: plainToolName,
+      lineHints,
+      checkTypedPath(word, workingFolder, command) {
+        const verdict =
+          checkCmdVariables(context.t, word, command) ??
+          (['echo', 'printf'].includes(command) ? undefined : checkTypedPath(context.t, files, word, workingFolder));
         // After -c, nobody is there to correct the line.
         return context.isInteractive || verdict?.kind === 'replace' ? verdict : undefined;
       },

@@ -5,7 +5,7 @@ import { type FileSystem, type TypedPathVerdict, type TypedWord, unlessFileError
 import { terminalPath } from './folders.ts';
 
 /** Nobody types a longer line, so it is not corrected. */
-const lineLengthMax = 2000;
+export const lineLengthMax = 2000;
 /** A path with what may stand around it, as in `--file="PATH"` and `PATH:/data`. */
 const pathInWord =
   /^((?:[\w.-]+=){0,2}@?)(['"]?)((?:[a-z]:(?=[\\/]))?[^'":*?`\n]+)(?:\2(:\/[\w/:.,-]*)?|(:\/[\w/:.,-]*)\2)$/i;
@@ -26,12 +26,8 @@ export function checkTypedPath(
   const word = script.slice(start, end);
   const [, option = '', quote, file = '', afterQuote, inQuote] = pathInWord.exec(word) ?? [];
   if (startsWithDrive.test(file) && (quote === "'" || !file.includes('$'))) {
-    const folders = [...files.mounts].flatMap(([at, { source }]) =>
-      startsWithDrive.test(source) ? [[at, source] as const] : [],
-    );
-    const inside = terminalPath(folders, file.replaceAll('\\ ', ' '), win32);
-    const rest = (/[\\/]$/.test(file) ? '/' : '') + (afterQuote ?? inQuote ?? '');
-    if (inside !== undefined) return { kind: 'replace', text: option + inside + rest };
+    const inside = pathFromWindows(files, file);
+    if (inside !== undefined) return { kind: 'replace', text: option + inside + (afterQuote ?? inQuote ?? '') };
     return quote === '' && /^.:\\[^\\]/.test(file)
       ? {
           kind: 'warn',
@@ -41,26 +37,49 @@ export function checkTypedPath(
   }
   const isMistyped = (other: string) => hasWrongSeparators(files, workingFolder, other);
   if (!isMistyped(word)) return undefined;
-  const correct = (text: string) =>
-    text.replace(/(?:[^\s|&;<>'"]|'[^']*'|"[^"]*")+/g, (other) => (isMistyped(other) ? withSlashes(other) : other));
-  const before =
-    script
-      .slice(Math.max(0, start - lineLengthMax), start)
-      .split(/(?<!\\)\n/)
-      .at(-1) ?? '';
-  const after = script.slice(end, end + lineLengthMax).split(/(?<!\\)\n/)[0] ?? '';
-  const line = correct(before) + withSlashes(word) + correct(after);
+  const line = correctLine({ script, start, end }, (other) => (isMistyped(other) ? withSlashes(other) : other));
   // In quotes it may be meant: as a pattern, or for a program of Windows.
   return {
     kind: quote === '' ? 'refuse' : 'warn',
-    hint: t(
-      'hint: this shell separates folders with /, not with \\. Try this instead: {0}',
-      showInvisible(line.length < lineLengthMax ? line.replaceAll('\\\n', '').trim() : withSlashes(word)),
-    ),
+    hint: t('hint: this shell separates folders with /, not with \\. Try this instead: {0}', line),
   };
 }
 
-const withSlashes = (text: string): string => text.replace(/\\(?! )/g, '/');
+/** The terminal's path for a full path of Windows. Undefined if it is in no mounted folder. */
+export function pathFromWindows(files: FileSystem, file: string): string | undefined {
+  const inside = terminalPath(foldersOnDrives(files), file.replaceAll('\\ ', ' '), win32);
+  return inside && inside + (/[\\/]$/.test(file) ? '/' : '');
+}
+
+/** The letters of the drives that have a mounted folder, in upper case. */
+export const mountedDrives = (files: FileSystem): readonly string[] =>
+  foldersOnDrives(files).map(([, source]) => source.charAt(0).toUpperCase());
+
+const foldersOnDrives = ({ mounts }: FileSystem): readonly (readonly [string, string])[] =>
+  [...mounts].flatMap(([at, { source }]) => (startsWithDrive.test(source) ? [[at, source] as const] : []));
+
+/** The part of a word's line that stands before it. */
+export const lineBefore = ({ script, start }: TypedWord): string =>
+  script
+    .slice(Math.max(0, start - lineLengthMax), start)
+    .split(/(?<!\\)\n/)
+    .at(-1) ?? '';
+
+/** A word's line for a hint, with each word corrected. Of a very long line, only that word. */
+export function correctLine(typed: TypedWord, correct: (word: string) => string): string {
+  const { script, start, end } = typed;
+  const word = correct(script.slice(start, end));
+  const after = script.slice(end, end + lineLengthMax).split(/(?<!\\)\n/)[0] ?? '';
+  const line = mapWords(lineBefore(typed), correct) + word + mapWords(after, correct);
+  return showInvisible(line.length < lineLengthMax ? line.replaceAll('\\\n', '').trim() : word);
+}
+
+/** Changes each word of a line. The words keep their quotes, and what stands between them stays. */
+export const mapWords = (line: string, change: (word: string) => string): string =>
+  line.replace(/(?:\\ |[^\s|&;<>'"]|'[^']*'|"[^"]*")+/g, change);
+
+/** Replaces the backslashes that don't escape a space. */
+export const withSlashes = (text: string): string => text.replace(/\\(?! )/g, '/');
 
 /** True if a word would name a file with slashes. A new file counts too, if the backslash escapes nothing. */
 function hasWrongSeparators(files: FileSystem, workingFolder: string, word: string): boolean {

@@ -47,8 +47,7 @@ export async function expandWords(shell: Shell, words: readonly Word[]): Promise
 
 /** In the lab's terminal, the text that stands for a path of Windows. Throws ExpansionError if the line must not run. */
 async function readTypedPath({ process }: Shell, command: Word, typed: TypedWord): Promise<string | undefined> {
-  if (['echo', 'printf'].includes(plainText(command) ?? '')) return undefined;
-  const verdict = process.system.spec.checkTypedPath?.(typed, process.workingFolder);
+  const verdict = process.system.spec.checkTypedPath?.(typed, process.workingFolder, plainText(command) ?? '');
   if (verdict === undefined || verdict.kind === 'replace') return verdict?.text;
   if (verdict.kind === 'refuse')
     throw new ExpansionError(`${typed.script.slice(typed.start, typed.end)}: invalid path\n${verdict.hint}`, 1);

@@ -191,6 +191,7 @@ export class InteractiveShell {
     let command = text.replace(/\n{1,2}$/, '');
     if (!/^[ \t]*[^#\s]/m.test(command)) return this.history.add(command); // only comments, or nothing
     shell.clearInterrupt();
+    const hints = this.isTyped ? shell.process.system.spec.lineHints : undefined;
     let hasStarted = false;
     let exitCode = 137;
     try {
@@ -201,9 +202,12 @@ export class InteractiveShell {
       this.history.add(command);
       hasStarted = true;
       listener?.onStart(command);
+      hints?.startLine(command);
       await shell.runText(script, { isTyped: this.isTyped });
       shell.throwIfInterrupted();
       exitCode = shell.status;
+      const hint = hints?.endLine(exitCode);
+      if (hint !== undefined) await shell.process.write(2, `${hint}\n`);
     } catch (error) {
       if (error instanceof ShellExit) exitCode = error.status;
       await this.recover(error);

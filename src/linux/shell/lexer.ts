@@ -50,8 +50,8 @@ const partsMax = 10_000;
 /** Characters without a special meaning: in a word, and between double quotes. */
 const plainInWord = /[\w.,=@%+-]+/y;
 const plainInQuotes = /[^"\\$`\n]+/y;
-/** A backslash or a drive near the start of a word. */
-const windowsPathSign = /^.{0,260}?(?:\\|\b[a-z]:\/)/i;
+/** A backslash, a drive or a variable of cmd near the start of a word. */
+const windowsPathSign = /^.{0,260}?(?:\\|\b[a-z]:\/|%\w+%)/i;
 
 /** Splits a script into tokens. Words contain their quotes and substitutions as parts. */
 export class Lexer {

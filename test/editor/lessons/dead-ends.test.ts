@@ -164,6 +164,8 @@ describe('the value of an input box', () => {
     ['kubectl describe pod ?', 'kubectl describe pod | less', undefined],
     ['kubectl describe pod ?', 'clear; kubectl describe pod/web | less', 'web'],
     ['kubectl logs ?', 'kubectl logs deploy/web', undefined],
+    ['kubectl logs ?', 'Kubectl.exe logs web', 'web'],
+    ['docker build -t ? .', 'sudo DOCKER.EXE build -t app .', 'app'],
     ['kubectl delete pod ?', 'kubectl delete pod -l app=web', undefined],
     ['kubectl create ns ?', 'kubectl create ns foo -h', undefined],
     ['kubectl create ns ?', 'kubectl create ns shop # mine', 'shop'],

@@ -40,6 +40,13 @@ afterAll(() => Promise.all([...opened.map((terminal) => terminal.close()), clust
 
 const terminal = await open();
 
+/** Enters a line key by key, as a person does. A button's line gets no hints about Windows. */
+async function type(line: string): Promise<string> {
+  terminal.type(`${line}\r`);
+  await terminal.next('ended');
+  return terminal.output();
+}
+
 describe("The lab's terminal", () => {
   it('starts in the workspace, and writes its real files', async () => {
     expect(await terminal.run('pwd; echo 안녕 > a.txt; echo more >> a.txt')).toBe('/workspaces/내-project\n');
@@ -48,11 +55,6 @@ describe("The lab's terminal", () => {
   });
 
   it('corrects a typed line whose paths have backslashes, and does not run it', async () => {
-    const type = async (line: string) => {
-      terminal.type(`${line}\r`);
-      await terminal.next('ended');
-      return terminal.output();
-    };
     await terminal.run('mkdir -p k8s; echo b > k8s/b.yaml');
     const hint = 'hint: this shell separates folders with /, not with \\. Try this instead:';
     for (const line of ['cat k8s\\b.yaml | cat > .\\copy', 'cp .\\k8s\\b.yaml k8s\\c.yaml', "cat 'k8s\\b.yaml'"])
@@ -63,7 +65,44 @@ describe("The lab's terminal", () => {
     await terminal.run('rm -r k8s');
   });
 
+  it('runs its own tools under their names on Windows, also if the computer has such a program', async () => {
+    install('kubectl.exe', 'console.log("the computer’s")');
+    for (const name of ['kubectl.exe', 'Kubectl', 'sudo KUBECTL.EXE', 'env k.exe'])
+      expect(await terminal.run(`${name} get ns default -o name`)).toBe('namespace/default\n');
+    expect(await terminal.run('which Docker.exe helm.exe curl.exe')).toBe(
+      '/usr/bin/docker\n/usr/bin/helm\n/usr/bin/curl\n',
+    );
+    if (onPosix) expect(await terminal.run('/computer/kubectl.exe')).toBe('the computer’s\n');
+  });
+
   it.each([
+    [
+      'kubectl apply -f /d/k8s/a.yaml',
+      'no drives such as /d, and sees only your workspace. Use a path in: /workspaces/내-project',
+    ],
+    ['docker run -v /mnt/d/app:/app nginx', 'no drives such as /mnt/d,'],
+    ['cd "/c/Users/김 철수"', 'no drives such as /c,'],
+    ['cat < /e/a.yaml', 'no drives such as /e,'],
+    ['docker run -v %cd%:/app nginx', 'Try this instead: docker run -v $PWD:/app nginx'],
+    ['echo %CD% %POD%', 'Try this instead: echo $PWD $POD'],
+  ])('says once what to type for %s', async (line, hint) => {
+    expect((await type(line)).match(/hint: .*/g)).toEqual([expect.stringContaining(hint)]);
+  });
+
+  it.each([
+    'date +%d%m%Y',
+    'sed /d/d none',
+    'grep /d/ a.txt',
+    'test -d /c/Users',
+    'etcdctl get /d/key; false',
+    'kubectl exec none -- ls /d/k8s',
+    'mkdir -p /x/y && rm -r /x',
+  ])('gives no hint about Windows for %s', async (line) => {
+    expect(await type(line)).not.toContain('hint: this shell');
+  });
+
+  it.each([
+    ['JQ.exe .', 'instead: jq'],
     ['$ kubectl get pods', '"$" is only the prompt'],
     ['kubectl\u00a0get pods', 'special character from a web page'],
     ['ㅣㄴ', 'keyboard is set to Korean'],

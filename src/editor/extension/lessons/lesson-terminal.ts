@@ -8,6 +8,7 @@ import {
   type LessonState,
   viewAt,
 } from '../../lessons/index.ts';
+import { withPlainToolName } from '../../../formats/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
 import { t } from '../ui/l10n.ts';
 import { isDoneWithFile, saveLessonFiles, showsUnsavedFile, terminalPlaceOf } from './lesson-workplace.ts';
@@ -20,7 +21,8 @@ const dockerChange =
   /^\s*docker[ -](?:(?:image|container|volume|network|buildx|compose(?: -\S+ \S+)*) )?(?:build|run|create|start|restart|stop|kill|rmi?|prune|tag|commit|push|pull|(?:dis)?connect|up|down)\b/;
 
 /** True if the graph has more to show than the editor, once this command has succeeded. */
-export function hasResultInGraph({ lesson, step }: Pick<LessonState, 'lesson' | 'step'>, command: string): boolean {
+export function hasResultInGraph({ lesson, step }: Pick<LessonState, 'lesson' | 'step'>, line: string): boolean {
+  const command = withPlainToolName(line);
   if (dockerChange.test(command)) return viewAt(lesson, step) === 'docker' && !showsUnsavedFile();
   return showsInGraph(lesson, command);
 }

@@ -131,8 +131,12 @@ export interface SystemSpec {
   readonly translateHint?: (text: string) => string;
   /** A line for a person at the prompt who has typed a command that does not exist. */
   readonly missingCommandHint?: (name: string, isTyped: boolean) => string | undefined;
-  /** Looks at a word that may be a path of Windows, before the shell expands it. */
-  readonly checkTypedPath?: (word: TypedWord, workingFolder: string) => TypedPathVerdict | undefined;
+  /** Gives some commands further names. It applies before the search in PATH. */
+  readonly mapCommandName?: (name: string) => string;
+  /** Looks at a word of a command that may be a path or a variable of Windows, before the shell expands it. */
+  readonly checkTypedPath?: (word: TypedWord, workingFolder: string, command: string) => TypedPathVerdict | undefined;
+  /** Follows the lines that a person types at the prompt. The shell prints what `endLine` returns. */
+  readonly lineHints?: { startLine(line: string): void; endLine(exitCode: number): string | undefined };
   /** What runs an executable file without `#!`, if it is a program for the computer. */
   readonly nativeProgram?: (path: string, firstLine: string) => Program | undefined;
 }
@@ -401,6 +405,8 @@ export class System {
   /** Finds a command like execvp: in PATH, or by its path if it contains a slash. */
   findExecutable(args: readonly string[], searchPath: string | undefined, workingFolder: string): FindResult {
     const name = args[0] ?? '';
+    const mapped = this.spec.mapCommandName?.(name) ?? name;
+    if (mapped !== name) return this.findExecutable(args.with(0, mapped), searchPath, workingFolder);
     if (name.includes('/'))
       return this.loadExecutable(name.startsWith('/') ? name : joinPath(workingFolder, name), args, 0);
     if (name === '') return { error: 'not found' };
@@ -430,7 +436,7 @@ export class System {
 
   /** Returns the path of a command, like which(1). It hides the lab's gaps, so that scripts use their fallbacks. */
   findInPath(name: string, searchPath: string | undefined, workingFolder: string): string | undefined {
-    const candidates = candidatesOf(name, searchPath, workingFolder);
+    const candidates = candidatesOf(this.spec.mapCommandName?.(name) ?? name, searchPath, workingFolder);
     const file = candidates.find((path) => {
       const node = this.tryFind(path);
       return node?.kind === 'file' && (node.mode & 0o111) !== 0;

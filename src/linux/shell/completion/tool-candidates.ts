@@ -22,7 +22,8 @@ export async function toolCandidates(
   prefix: string,
   signal: AbortSignal,
 ): Promise<readonly string[] | undefined> {
-  const [name = '', ...rest] = expandAliases(shell, words).map((word) => expandTypedWord(shell, word));
+  const [typed = '', ...rest] = expandAliases(shell, words).map((word) => expandTypedWord(shell, word));
+  const name = shell.process.system.spec.mapCommandName?.(typed) ?? typed;
   if (!completingTools.has(name.slice(name.lastIndexOf('/') + 1))) return declaredCandidates(shell, name, rest, prefix);
   try {
     const lines = (await runQuietly(shell, [name, '__complete', ...rest, prefix], signal)).split(/\r?\n/);
