@@ -2,6 +2,7 @@ import { createMutex, type Disposable, messageOf } from '../../../base/index.ts'
 import type { Clock, Disk } from '../../../platform/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
+import { removeStoreFiles } from '../remove-files.ts';
 import { type RangeRequest, type RangeResult, StoreError } from '../store.ts';
 import { storeFiles } from '../wal/file-names.ts';
 import { countToRemove, firstRevision, type PlacedFile, readSegment, segmentOf } from './segment.ts';
@@ -146,7 +147,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
     }
     if (read.bytes !== undefined && read.file.disk === disk) {
       onProblem(`${read.file.name} is damaged, so the past before revision ${end ?? revision} is gone`);
-      for (const name of await disk.list(aside)) await disk.remove(`${aside}/${name}`);
+      await removeStoreFiles(disk, aside);
       await disk.writeAtomic(`${aside}/${read.file.name}`, read.bytes);
       await forget((end ?? revision) - 1);
       await findEarliest();

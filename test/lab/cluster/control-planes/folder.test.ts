@@ -49,6 +49,29 @@ function failing(disk: SimulatedDisk) {
 }
 
 describe("the lab's folder", () => {
+  it('keeps the files that the user has in it, while the number of members changes', async () => {
+    const lab = createLab();
+    const files = [
+      'etcd/notes.md',
+      'etcd/log-rotation.md',
+      'etcd/past/2026.txt',
+      'etcd/mine/snapshot',
+      'raft/paper.pdf',
+    ];
+    for (const file of files) await lab.disk.writeAtomic(file, encodeText('mine'));
+    const { put, resize, read } = await lab.open(lab.disk, false);
+    await put('value');
+    await lab.finish(resize(3));
+    await lab.disk.writeAtomic('raft/etcd-3/notes.md', encodeText('mine'));
+    for (const count of [1, 3, 1]) await lab.finish(resize(count));
+    expect(await read()).toBe('value');
+    for (const file of files) expect(await lab.disk.read(file), file).toEqual(encodeText('mine'));
+    expect([await lab.disk.list('raft'), await lab.disk.list('raft/etcd-3')]).toEqual([
+      ['etcd-3', 'paper.pdf'],
+      ['notes.md'],
+    ]);
+  });
+
   it.each([
     [1, 3],
     [3, 1],
