@@ -12,12 +12,13 @@ import {
   type Service,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { encodeText, isOfLabNginx, serverText } from '../../../base/index.ts';
+import { encodeText, ingressAddon, isOfLabNginx, serverText } from '../../../base/index.ts';
 import { type InformerFactory, unlessGone } from '../../../kubernetes/client/index.ts';
 import { crc32 } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { newControllerReference } from '../shared/owners.ts';
+import { isAppliedOver, restoreSelector, selectPods } from './addon-service.ts';
 import { nginxConfig, type OutsidePort } from './nginx-config.ts';
 import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.ts';
 
@@ -34,6 +35,9 @@ export interface NginxName {
   readonly namespace: string;
   readonly name: string;
 }
+
+const isAddonName = ({ namespace, name }: NginxName): boolean =>
+  namespace === ingressAddon.namespace && name === ingressAddon.name;
 
 /** Where an nginx serves. */
 export interface Served {
@@ -67,14 +71,20 @@ export async function applyNginx(
   const ports = listeners
     .flatMap((listener) => listener.ports)
     .map(({ port, hasTls }) => ({ name: `${hasTls ? 'https' : 'http'}-${port}`, port }));
-  const served = servedAt(await apply(services, 'v1', { spec: { type, selector: labels, ports } }));
+  const isAddon = isAddonName({ namespace, name });
+  const service = informers.informer(services).lister.get(namespace, name);
+  const served = servedAt(
+    isAddon && service !== undefined && isOfLabNginx(service)
+      ? await selectPods(client, service, labels)
+      : await apply(services, 'v1', { spec: { type, selector: labels, ports } }),
+  );
   if (served === undefined) return undefined;
   const config = nginxConfig(listeners, served.ports);
   await apply(secrets, 'v1', { data: Object.fromEntries(files) });
   await apply(configMaps, 'v1', { data: { 'nginx.conf': config } });
   // The default certificate is random, and would make the pod's name so.
   const contents = [...files].filter(([file]) => !file.startsWith('default.'));
-  const template = podTemplate(name, labels, String(crc32(encodeText(config + contents.join()))));
+  const template = podTemplate(name, labels, String(crc32(encodeText(config + contents.join()))), isAddon);
   const spec = { replicas: 1, revisionHistoryLimit: 0, selector: { matchLabels: labels }, template };
   const deployment = await apply(deployments, 'apps/v1', { spec });
   const { observedGeneration, replicas, updatedReplicas, availableReplicas } = deployment.status ?? {};
@@ -95,7 +105,7 @@ function belongingTo(gateway: Gateway) {
 
 function servedAt({ spec, status }: Service): Served | undefined {
   const { ip, ports = [] } =
-    spec.type === 'NodePort' ? { ip: spec.clusterIP } : (status?.loadBalancer?.ingress?.[0] ?? {});
+    spec.type === 'LoadBalancer' ? (status?.loadBalancer?.ingress?.[0] ?? {}) : { ip: spec.clusterIP };
   const isOpen = (port: number) => ports.every((each) => each.port !== port || each.error === undefined);
   const outside = (spec.ports ?? []).map(({ port, nodePort = port }) => ({ port, nodePort, isOpen: isOpen(port) }));
   const waitsForTrust = ports.some(({ error }) => error?.endsWith('/WaitingForTrust'));
@@ -119,6 +129,11 @@ export async function deleteNginx(
   for (const ref of kinds) {
     const existing = informers.informer(ref).lister.get(name.namespace, name.name);
     if (existing === undefined || !isOfLabNginx(existing) || (ref === configMaps && hasUsersKeys(existing))) continue;
+    if (isAddonName(name) && ref === services && isAppliedOver(existing as Service, applyOptions.fieldManager)) {
+      const selectsAddon = isOfLabNginx({ metadata: { labels: (existing as Service).spec.selector ?? {} } });
+      if (selectsAddon) await restoreSelector(client, existing as Service);
+      continue;
+    }
     // The cache may be behind, and the user's object may have the name by now.
     await unlessGone(client.resource(ref).delete(name, { preconditions: { uid: existing.metadata.uid } }));
   }
@@ -161,7 +176,12 @@ export async function onRoutingChange(
   await Promise.all(watched);
 }
 
-function podTemplate(name: string, labels: Readonly<Record<string, string>>, checksum: string) {
+function podTemplate(name: string, labels: Readonly<Record<string, string>>, checksum: string, isAddon: boolean) {
+  // ingress-nginx's own Service names these ports.
+  const ports = [
+    { name: 'http', containerPort: 80 },
+    { name: 'https', containerPort: 443 },
+  ];
   const volumeMounts = [
     { name: 'config', mountPath: '/etc/nginx/nginx.conf', subPath: 'nginx.conf' },
     { name: 'secrets', mountPath: filesFolder },
@@ -170,7 +190,7 @@ function podTemplate(name: string, labels: Readonly<Record<string, string>>, che
     metadata: { labels, annotations: { 'lab.drydock.dev/config-checksum': checksum } },
     spec: {
       automountServiceAccountToken: false,
-      containers: [{ name: 'nginx', image: 'nginx:1.27', volumeMounts }],
+      containers: [{ name: 'nginx', image: 'nginx:1.27', volumeMounts, ...(isAddon && { ports }) }],
       volumes: [
         { name: 'config', configMap: { name } },
         { name: 'secrets', secret: { secretName: name } },
