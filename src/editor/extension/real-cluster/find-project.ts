@@ -96,15 +96,27 @@ function manifestsAround(root: string, files: readonly ProjectFile[], own: Proje
 
 /** The kustomizations that list a file, and their overlays. */
 function kustomizationsUsing(kustomizations: readonly ProjectFile[], file: string): readonly ProjectFile[] {
-  const fields = ['resources', 'bases', 'components', 'patches', 'patchesStrategicMerge'];
-  const lists = (each: ProjectFile, place: string) => {
-    const content = parseProjectFile(each);
-    const listed = fields.flatMap((field) => listAt(content, field)).map((entry) => valueAt(entry, 'path') ?? entry);
-    return listed.some((entry) => path.relative(path.resolve(each.folder, String(entry)), place) === '');
-  };
-  const users = new Set(kustomizations.filter((each) => lists(each, file)));
+  const places = new Map(kustomizations.map((each) => [each, placesNamedBy(each)]));
+  const lists = (each: ProjectFile, place: string): boolean =>
+    places.get(each)?.some((named) => path.relative(named, place) === '') === true;
+  const mayList = (each: ProjectFile): boolean => each.text === '' && isIn(each.folder, file); // it can't be read
+  const users = new Set(kustomizations.filter((each) => lists(each, file) || mayList(each)));
   for (const { folder } of users) for (const each of kustomizations) if (lists(each, folder)) users.add(each);
   return [...users];
+}
+
+/**
+ * The files and folders that a kustomization lists, or was meant to. One with a tab or a misspelled field must count
+ * too: kustomize then reports the mistake, while its raw manifests would go to the wrong namespace.
+ */
+function placesNamedBy(kustomization: ProjectFile): readonly string[] {
+  const fields = ['resources', 'bases', 'components', 'patches', 'patchesStrategicMerge'];
+  const content = parseProjectFile(kustomization);
+  const listed = fields.flatMap((field) => listAt(content, field)).map((entry) => valueAt(entry, 'path') ?? entry);
+  const words = kustomization.text.replace(/(?<=^|\s)#.*/g, '').split(/[\s:,'"[\]{}]+/);
+  // Beside a list, a bare word such as `dev` is more likely a namespace than a folder.
+  const meant = words.filter((word) => /[./]\w/.test(word) || (listed.length === 0 && word !== ''));
+  return [...listed, ...meant].map((entry) => path.resolve(kustomization.folder, String(entry)));
 }
 
 /** With --file, Compose no longer adds the override file by itself. */

@@ -44,10 +44,10 @@ export function editorText(document: vscode.TextDocument): string {
  */
 export async function readSmallFile(uri: vscode.Uri, bytesMax: number): Promise<string | undefined> {
   try {
-    const bytes = await vscode.workspace.fs.readFile(uri);
     // With CRLF and in UTF-16, a text has up to four times as many bytes.
-    const text = bytes.length > 4 * bytesMax ? undefined : decodeLossily(bytes);
-    return text === undefined || Buffer.byteLength(text) > bytesMax ? undefined : text;
+    if ((await vscode.workspace.fs.stat(uri)).size > Math.min(4 * bytesMax, fileBytesMax)) return undefined;
+    const text = decodeLossily(await vscode.workspace.fs.readFile(uri));
+    return Buffer.byteLength(text) > bytesMax ? undefined : text;
   } catch {
     return undefined; // it was deleted in the meantime
   }

@@ -310,6 +310,34 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
       expect(asked[0]).toMatch(': Deployment prod-web\n');
     });
 
+    it.each([
+      ['kustomization.yaml', 'namespace: staging\nresources:\n\t- base/app.yaml', 'line 3'],
+      ['base/kustomization.yaml', 'namespace: staging\nresource:\n- app.yaml', 'unknown field "resource"'],
+      ['base/kustomization.yaml', 'namespace: staging\nresources: app.yaml', 'resources'],
+      ['dev/kustomization.yaml', 'namespace: staging\nresources: [../base/app.yaml', 'yaml: '],
+    ])('names the mistake in %s, and offers no raw manifest: %j', async (file, text, cause) => {
+      await buildParts(['kubectl'], path.join(home.folder, 'dist'));
+      const { runAt, asked } = await openProject({ [file]: text, 'base/app.yaml': web });
+      await expect(runAt('base/app.yaml')).rejects.toThrow(new RegExp(`^${file}: .*${cause}`));
+      expect(asked).toEqual([]);
+    });
+
+    it('offers a manifest that a kustomization names only in a comment, and reads no large data file', async () => {
+      const { runAt, asked, root } = await openProject({
+        'kustomization.yaml': 'resources:\n- other.yaml # not app.yaml',
+        'app.yaml': web,
+        'train.json': '{}',
+      });
+      const isData = ({ fsPath }: Uri) => fsPath === path.join(root, 'train.json');
+      const stat = vi.spyOn(workspace.fs, 'stat');
+      stat.mockImplementation(async (uri?: Uri) => ({ size: uri && isData(uri) ? 51 * 2 ** 20 : 0 }));
+      const readFile = vi.spyOn(workspace.fs, 'readFile');
+      onTestFinished(() => void [stat, readFile].map((spy) => spy.mockRestore()));
+      await runAt('app.yaml');
+      expect(asked[0]).toMatch(': Deployment web\n');
+      expect(readFile.mock.calls.filter(([uri]) => isData(uri))).toEqual([]);
+    });
+
     it('ends the download of a remote base when the user cancels', async () => {
       await buildParts(['kubectl'], path.join(home.folder, 'dist'));
       const silent = createServer().listen(0, '127.0.0.1');
