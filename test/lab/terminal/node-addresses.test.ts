@@ -20,7 +20,9 @@ const bin = path.join(folder, 'bin');
 for (const made of [workspace, bin]) fs.mkdirSync(made);
 const install = (name: string, line: string) =>
   fs.writeFileSync(path.join(bin, name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
-for (const name of 'scp ssh sftp rsync ping psql dig git ansible kubectl systemctl'.split(' '))
+for (const name of 'scp ssh sftp rsync ping psql dig git ansible kubectl systemctl python3 make ssh-keygen cilium stern'.split(
+  ' ',
+))
   install(name, 'echo ran');
 
 const cluster = await spawnLab(program, folder, ['--data-dir', labFolder]);
@@ -128,10 +130,46 @@ describe.skipIf(process.platform === 'win32')('A program of the computer (the st
     'dig @10.96.0.10 web',
     'git clone root@node-1:repo',
     'ansible -i example.test,172.18.0.3, all',
+    'psql host=10.96.0.7',
+    'stern --server=https://172.18.0.2:6443 web',
+    'git -C . push root@node-1:repo',
+    'ansible -e dns=10.96.0.10 -i 172.18.0.3, all',
+  ])('is not sent to the lab: %s', async (line) => {
+    expect(await run(line)).toMatch(/^(\w+): not run, because .* only inside the lab.* \/computer\/\1\.\n\[126\]$/s);
+  });
+
+  it.each([
     '/computer/kubectl --kubeconfig admin.conf get nodes',
     '/computer/kubectl get nodes --kubeconfig=admin.conf',
-  ])('is not sent to the lab: %s', async (line) => {
-    expect(await run(line)).toMatch(/^\w+: not run, because .* only inside the lab.*\[126\]$/s);
+  ])("is not sent to a node's API server: %s", async (line) => {
+    expect(await run(line)).toMatch(/^kubectl: not run, because .* leave out --kubeconfig.*\[126\]$/s);
+  });
+
+  it.each([
+    'python3 report.py 10.96.0.1',
+    'python3 report.py --kubeconfig admin.conf',
+    'make DNS=10.96.0.10',
+    'ssh-keygen -R 172.18.0.2',
+    'cilium install --set k8sServiceHost=172.18.0.2',
+    'git remote add lab root@node-1:repo',
+    'ansible -e dns=10.96.0.10 all',
+  ])('runs with a note, unless its job is to connect there: %s', async (line) => {
+    expect(await run(line)).toMatch(/^note: \S+ exists only inside the lab\. .*\nran\n$/);
+  });
+
+  it.each(['make IP=10.96.0.1 2>&1 | cat', 'echo $(make IP=10.96.0.1 2>&1)', 'make IP=10.96.0.1 &>log; cat log'])(
+    'keeps the note out of the data: %s',
+    async (line) => expect(await run(line)).toBe('ran\n'),
+  );
+
+  it('writes the note of `drydock shell` to its standard error', () => {
+    const args = [...execArgv, program.cliPath, 'shell', '-c', 'make IP=10.96.0.1; make IP=10.96.0.2 2>&1'];
+    const options = { cwd: workspace, env: { ...env, DRYDOCK_LAB: labFolder }, encoding: 'utf8' } as const;
+    expect(spawnSync(process.execPath, args, options)).toMatchObject({
+      status: 0,
+      stdout: 'ran\nran\n',
+      stderr: expect.stringMatching(/^note: 10\.96\.0\.1 .*\n$/),
+    });
   });
 
   it.each([

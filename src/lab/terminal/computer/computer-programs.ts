@@ -16,7 +16,7 @@ import { findOnPath } from '../../../platform/real/systems/index.ts';
 import type { TerminalContext } from '../context.ts';
 import { learner } from '../folders.ts';
 import { isInScript } from '../in-script.ts';
-import { findLabDestination, findServerInKubeconfig } from './lab-destination.ts';
+import { findLabDestination, findServerInKubeconfig, type LabDestination } from './lab-destination.ts';
 import { runOnPipes } from './run-on-pipes.ts';
 
 /** The name in the first line of each file of the computer's folder. It is no command itself. */
@@ -114,16 +114,8 @@ function sendToConsole(context: TerminalContext, process: Process): Promise<numb
   // Programs such as tmux and ssh run their arguments, and editors save them.
   if (args.some((arg) => isNodePath(arg) || arg.split(/[\s;&|]/).some(becomesRoot)))
     return refuseAdministration(context, process);
-  const host = findLabDestination(context.settings.labFolder, process);
-  if (host !== undefined)
-    return process.complain(
-      t(
-        "{0}: not run, because {1} exists only inside the lab, and this program of your computer would look for it on the real network.\nhint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, use your system's terminal.",
-        shownName(name),
-        shownName(host),
-      ),
-      126,
-    );
+  const destination = findLabDestination(context.settings.labFolder, process);
+  if (destination?.isDialled) return refuseDestination(context, process, destination);
   window?.showConsole([name, ...args.map((arg) => computerArgument(process, arg))], computerWorkingFolder(process));
   return process.complain(
     window === undefined
@@ -147,16 +139,8 @@ async function runFile(context: TerminalContext, process: Process, command: stri
       126,
     );
   if (command === undefined) return process.complain(`${name}: command not found`, 127);
-  const host = findLabDestination(context.settings.labFolder, process);
-  if (host !== undefined)
-    return process.complain(
-      context.t(
-        "{0}: not run, because {1} exists only inside the lab, and this program of your computer would look for it on the real network.\nhint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, use your system's terminal.",
-        shownName(baseName(name)),
-        shownName(host),
-      ),
-      126,
-    );
+  const destination = findLabDestination(context.settings.labFolder, process);
+  if (destination?.isDialled) return refuseDestination(context, process, destination);
   const folder = computerPathAt(process.system.files, process.workingFolder);
   if (folder === undefined)
     return process.complain(
@@ -167,6 +151,7 @@ async function runFile(context: TerminalContext, process: Process, command: stri
       ),
       126,
     );
+  if (destination !== undefined) await noteDestination(context, process, destination);
   // Most programs never read KUBECONFIG, so they run without it instead of being refused.
   const server = findServerInKubeconfig(process, kubeconfigOf(process));
   const withheld = server !== undefined && { KUBECONFIG: missingKubeconfig(context) };
@@ -184,6 +169,40 @@ async function runFile(context: TerminalContext, process: Process, command: stri
       shownName(server),
     ),
     exitCode,
+  );
+}
+
+function refuseDestination(
+  { t }: TerminalContext,
+  process: Process,
+  { host, source }: LabDestination,
+): Promise<number> {
+  const name = shownName(baseName(process.args[0] ?? ''));
+  const refusal = t(
+    '{0}: not run, because {1} exists only inside the lab, and this program of your computer would look for it on the real network.',
+    name,
+    shownName(host),
+  );
+  const hint =
+    source === 'kubeconfig'
+      ? t("hint: leave out --kubeconfig. The program then gets the lab's own kubeconfig.")
+      : t(
+          "hint: this terminal's ssh, scp, curl, kubectl and helm reach the nodes. For a real host, begin the command with {0}.",
+          `/computer/${name}`,
+        );
+  return process.complain(`${refusal}\n${hint}`, 126);
+}
+
+/** Writes only to the screen, or to the standard error of `drydock shell`. After `2>&1`, it would become data. */
+async function noteDestination(context: TerminalContext, process: Process, { host }: LabDestination): Promise<void> {
+  const errors = process.file(2);
+  if (errors?.terminal === undefined && errors !== context.standardError) return;
+  await process.complain(
+    context.t(
+      "note: {1} exists only inside the lab. {0} runs on your computer, so it can't connect to the lab at this address.",
+      shownName(baseName(process.args[0] ?? '')),
+      shownName(host),
+    ),
   );
 }
 
