@@ -10,10 +10,10 @@ create:
     - { do: [kubectl create -f files/pod.yaml], meets: unnamed }
   first: [{ file: files/pod.yaml, replace: change-me, with: mine }]
   more:
-    - 'curl localhost:8001/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
+    - 'curl localhost:{{port}}/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
   sees: [AlreadyExists]
 watch:
   wrong:
-    - { do: ["curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/nobody"], meets: deleted }
+    - { do: ["curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/nobody"], meets: deleted }
     - { do: [kubectl delete pod change-me], meets: kubectl }
   sees: [DELETED]

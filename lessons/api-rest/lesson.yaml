@@ -16,12 +16,13 @@ steps:
     checks:
       - { id: asked, request: { command: kubectl get, resource: pods, namespace: api-rest } }
   - id: read
-    ports: [8001]
+    ports:
+      - { id: port, default: 8001, kubectl: proxy }
     type: do
     rows: 70
     commands:
-      - { run: kubectl proxy, keepsRunning: true }
-      - curl localhost:8001/api/v1/namespaces/api-rest/pods/web
+      - { run: "kubectl proxy --port={{port}}", keepsRunning: true }
+      - curl localhost:{{port}}/api/v1/namespaces/api-rest/pods/web
     checks:
       - { id: read, request: { command: "", user: kubernetes-admin, verb: get, resource: pods, namespace: api-rest, code: 200 } }
       - { id: ip, answer: pods/web, path: status.podIP }
@@ -29,7 +30,7 @@ steps:
     type: do
     rows: 15
     afterRestart:
-      - { run: kubectl proxy, keepsRunning: true }
+      - { run: "kubectl proxy --port={{port}}", keepsRunning: true }
     view: inside
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     guess: guess
@@ -37,7 +38,7 @@ steps:
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?", except: change-me }
     commands:
-      - 'curl localhost:8001/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
+      - 'curl localhost:{{port}}/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
     objects:
       - { id: mine, object: "pods/{{name}}" }
     options: [exists, failure]
@@ -54,11 +55,11 @@ steps:
   - id: change
     type: do
     afterRestart:
-      - { run: kubectl proxy, keepsRunning: true }
+      - { run: "kubectl proxy --port={{port}}", keepsRunning: true }
     view: request
     files: [files/label.json]
     commands:
-      - run: 'curl -X PATCH localhost:8001/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
+      - run: 'curl -X PATCH localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
         hasButton: true
       - { run: kubectl get pods --show-labels, shown: kubectl get pods ___ }
     checks:
@@ -67,12 +68,12 @@ steps:
   - id: watch
     type: do
     afterRestart:
-      - { run: kubectl proxy, keepsRunning: true }
+      - { run: "kubectl proxy --port={{port}}", keepsRunning: true }
     view: inside
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
-      - { run: 'curl -N "localhost:8001/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"', keepsRunning: true, hasButton: true }
-      - { run: "curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/{{name}}", shown: "curl -X DELETE ___" }
+      - { run: 'curl -N "localhost:{{port}}/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"', keepsRunning: true, hasButton: true }
+      - { run: "curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}", shown: "curl -X DELETE ___" }
     options: [again, told]
     right: told
     checks:

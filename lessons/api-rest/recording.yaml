@@ -13,10 +13,10 @@ steps:
         | NAME   READY   STATUS    RESTARTS   AGE
         | web    1/1     Running   0          3s
   read:
-    - run: kubectl proxy
+    - run: kubectl proxy --port={{port}}
       output: |
         | Starting to serve on 127.0.0.1:8001
-    - run: curl localhost:8001/api/v1/namespaces/api-rest/pods/web
+    - run: curl localhost:{{port}}/api/v1/namespaces/api-rest/pods/web
       rule: b117ab
       output: |
         | {
@@ -32,7 +32,7 @@ steps:
         >     "podIP": "10.244.1.2",
         ~
   create:
-    - run: 'curl localhost:8001/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
+    - run: 'curl localhost:{{port}}/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
       rule: 9a90e9
       output: |
         | {
@@ -49,7 +49,7 @@ steps:
         |   "code": 409
         | }
   change:
-    - run: 'curl -X PATCH localhost:8001/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
+    - run: 'curl -X PATCH localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
       rule: ac0783
       output: |
         | {
@@ -70,14 +70,14 @@ steps:
         > mine   1/1     Running   0          10s   via=http
         | web    1/1     Running   0          29s   run=web
   watch:
-    - run: 'curl -N "localhost:8001/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"'
+    - run: 'curl -N "localhost:{{port}}/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"'
       rule: 91fcf4
       output: |
         | {"type":"ADDED","object":{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"166"},"columnDefinitions":[{"name":"Name","type":"string","format":"name","description":"Name of the object, unique among its kind in a namespace.","priority":0},{"name":"Ready","type":"string","format":"","description":"How many of the pod's containers are ready.","priority":0},{"name":"Status","type":"string","format":"","description":"What the pod's containers are doing.","priority":0},{"name":"Restarts","type":"string","format":"","description":"How often containers were restarted, and whe …
         | {"type":"MODIFIED","object":{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"173"},"columnDefinitions":null,"rows":[{"cells":["mine","1/1","Terminating","0","17s","10.244.2.2","node-3","<none>","<none>"],"object":null}]}}
         | {"type":"MODIFIED","object":{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"174"},"columnDefinitions":null,"rows":[{"cells":["mine","0/1","Completed","0","17s","10.244.2.2","node-3","<none>","<none>"],"conditions":[{"type":"Completed","status":"True","reason":"Succeeded","message":"The pod has completed successfully."}],"object":null}]}}
         > {"type":"DELETED","object":{"kind":"Table","apiVersion":"meta.k8s.io/v1","metadata":{"resourceVersion":"175"},"columnDefinitions":null,"rows":[{"cells":["mine","0/1","Completed","0","17s","10.244.2.2","node-3","<none>","<none>"],"conditions":[{"type":"Completed","status":"True","reason":"Succeeded","message":"The pod has completed successfully."}],"object":null}]}}
-    - run: curl -X DELETE localhost:8001/api/v1/namespaces/api-rest/pods/{{name}}
+    - run: curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}
       rule: fd0bd4
       output: |
         | {

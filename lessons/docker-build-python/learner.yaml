@@ -14,8 +14,8 @@ build:
         - docker rmi hello
 run:
   instead:
-    - docker run --name hello-container -p 4300:8080 -d hello
-    - { run: "curl http://localhost:4300", until: Ahoy }
+    - docker run --name hello-container -p {{port}}:8080 -d hello
+    - { run: "curl http://localhost:{{port}}", until: Ahoy }
   wrong:
     - { do: [docker run --name hello-container -d hello], meets: port, undo: [docker rm -f hello-container] }
 change:
@@ -30,5 +30,5 @@ typo:
     - { file: files/typo/Dockerfile, replace: '"ap.py', with: '"app.py' }
     - docker rm -f oops
     - docker build -t oops files/typo
-    - docker run --name oops -p 4400:8080 -d oops
+    - docker run --name oops -p {{second}}:8080 -d oops
   sees: ["can't open file"]

@@ -30,16 +30,18 @@ steps:
     type: do
     about: dockercontainers.lab.drydock.dev/hello-container
     guess: guess
+    ports:
+      - { id: port, default: 4300, of: dockercontainers.lab.drydock.dev/hello-container, to: 8080 }
     commands:
-      - docker run --name hello-container -p 4300:8080 -d hello
-      - curl http://localhost:4300
+      - docker run --name hello-container -p {{port}}:8080 -d hello
+      - curl http://localhost:{{port}}
     # The checks send requests of their own, so only the question waits for the learner's curl.
     options: [name, id, host]
     right: id
     hasNoRiddle: true
     checks:
-      - { id: port, object: dockercontainers.lab.drydock.dev/hello-container, equals: { status.state: running, status.ports.0: "4300:8080" } }
-      - { id: answers, after: port, http: "http://localhost:4300", contains: "{{greeting}}" }
+      - { id: port, object: dockercontainers.lab.drydock.dev/hello-container, equals: { status.state: running, status.ports.0: "{{port}}:8080" } }
+      - { id: answers, after: port, http: "http://localhost:{{port}}", contains: "{{greeting}}" }
     covers: [run, docker-run-name]
   - id: ports
     type: read
@@ -48,7 +50,7 @@ steps:
     about: dockercontainers.lab.drydock.dev/hello-container
     files: [files/app.py]
     commands:
-      - curl http://localhost:4300
+      - curl http://localhost:{{port}}
     options: [new, none, old]
     right: old
     checks:
@@ -59,20 +61,22 @@ steps:
     commands:
       - { run: docker build -t hello files, shown: docker build ___ }
       - docker rm -f hello-container
-      - { run: "docker run --name hello-container -p 4300:8080 -d hello", shown: docker run --name hello-container ___ }
+      - { run: "docker run --name hello-container -p {{port}}:8080 -d hello", shown: docker run --name hello-container ___ }
     checks:
-      - { id: answers, http: "http://localhost:4300", contains: v2 }
+      - { id: answers, http: "http://localhost:{{port}}", contains: v2 }
   - id: typo
     type: repair
     about: dockercontainers.lab.drydock.dev/oops
     files: [files/typo/Dockerfile]
+    ports:
+      - { id: second, default: 4400, of: dockercontainers.lab.drydock.dev/oops, to: 8080 }
     commands:
       - docker build -t oops files/typo
-      - docker run --name oops -p 4400:8080 -d oops
+      - docker run --name oops -p {{second}}:8080 -d oops
       - docker logs oops
     checks:
       - { id: runs, object: dockercontainers.lab.drydock.dev/oops, equals: { status.image: oops, status.state: running } }
-      - { id: answers, after: runs, http: "http://localhost:4400" }
+      - { id: answers, after: runs, http: "http://localhost:{{second}}" }
   - id: recap
     type: recap
     questions:

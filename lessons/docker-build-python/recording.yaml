@@ -21,14 +21,14 @@ steps:
         | Successfully built e2fff2403ad5
         | Successfully tagged hello:latest
   run:
-    - run: docker run --name hello-container -p 4300:8080 -d hello
+    - run: docker run --name hello-container -p {{port}}:8080 -d hello
       output: |
         | 956a40ca7c518794b7c2cf3b0020ff7eb0d9b8e10cbcf60a051ee15a57089005
-    - run: curl http://localhost:4300
+    - run: curl http://localhost:{{port}}
       output: |
         | Ahoy 956a40ca7c51
   change:
-    - run: curl http://localhost:4300
+    - run: curl http://localhost:{{port}}
       output: |
         | Ahoy 956a40ca7c51
   again:
@@ -47,7 +47,7 @@ steps:
     - run: docker rm -f hello-container
       output: |
         | hello-container
-    - run: docker run --name hello-container -p 4300:8080 -d hello
+    - run: docker run --name hello-container -p {{port}}:8080 -d hello
       output: |
         | e1b9c609bf2dc119ec8641a79445b7de3f814bf921d451273bfdc103e7fd69c5
   typo:
@@ -59,7 +59,7 @@ steps:
         |  ---> fd0b37dac2f6
         | Successfully built fd0b37dac2f6
         | Successfully tagged oops:latest
-    - run: docker run --name oops -p 4400:8080 -d oops
+    - run: docker run --name oops -p {{second}}:8080 -d oops
       output: |
         | 32363d8b6bf5194b71e4b8a0668b83c001c72d041768e8e52e0791c3fa5e1c1e
     - run: docker logs oops

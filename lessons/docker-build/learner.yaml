@@ -25,4 +25,4 @@ typo:
     - { file: files/typo/Dockerfile, replace: '"ap.js', with: '"app.js' }
     - docker rm -f typo
     - docker build -t typo files/typo
-    - docker run --name typo -p 4200:8080 -d typo
+    - docker run --name typo -p {{second}}:8080 -d typo

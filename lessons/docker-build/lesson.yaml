@@ -31,16 +31,18 @@ steps:
     type: do
     about: dockercontainers.lab.drydock.dev/kubia-container
     guess: guess
+    ports:
+      - { id: port, default: 4100, of: dockercontainers.lab.drydock.dev/kubia-container, to: 8080 }
     commands:
-      - docker run --name kubia-container -p 4100:8080 -d kubia
-      - curl http://localhost:4100
+      - docker run --name kubia-container -p {{port}}:8080 -d kubia
+      - curl http://localhost:{{port}}
     # The checks send requests of their own, so only the question waits for the learner's curl.
     options: [name, id, host]
     right: id
     hasNoRiddle: true
     checks:
-      - { id: port, object: dockercontainers.lab.drydock.dev/kubia-container, equals: { status.state: running, status.ports.0: "4100:8080" } }
-      - { id: answers, after: port, http: "http://localhost:4100", contains: "{{greeting}}" }
+      - { id: port, object: dockercontainers.lab.drydock.dev/kubia-container, equals: { status.state: running, status.ports.0: "{{port}}:8080" } }
+      - { id: answers, after: port, http: "http://localhost:{{port}}", contains: "{{greeting}}" }
     covers: [run, docker-run-name]
   - id: ports
     type: read
@@ -49,7 +51,7 @@ steps:
     about: dockercontainers.lab.drydock.dev/kubia-container
     files: [files/app.js]
     commands:
-      - curl http://localhost:4100
+      - curl http://localhost:{{port}}
     options: [new, none, old]
     right: old
     checks:
@@ -60,21 +62,23 @@ steps:
     commands:
       - { run: docker build -t kubia files, shown: docker build ___ }
       - docker rm -f kubia-container
-      - { run: "docker run --name kubia-container -p 4100:8080 -d kubia", shown: docker run --name kubia-container ___ }
+      - { run: "docker run --name kubia-container -p {{port}}:8080 -d kubia", shown: docker run --name kubia-container ___ }
     checks:
-      - { id: answers, http: "http://localhost:4100", contains: v2 }
+      - { id: answers, http: "http://localhost:{{port}}", contains: v2 }
   - id: typo
     type: repair
     about: dockercontainers.lab.drydock.dev/typo
     rows: 18
     files: [files/typo/Dockerfile]
+    ports:
+      - { id: second, default: 4200, of: dockercontainers.lab.drydock.dev/typo, to: 8080 }
     commands:
       - docker build -t typo files/typo
-      - docker run --name typo -p 4200:8080 -d typo
+      - docker run --name typo -p {{second}}:8080 -d typo
       - docker logs typo
     checks:
       - { id: runs, object: dockercontainers.lab.drydock.dev/typo, equals: { status.image: typo, status.state: running } }
-      - { id: answers, after: runs, http: "http://localhost:4200" }
+      - { id: answers, after: runs, http: "http://localhost:{{second}}" }
   - id: recap
     type: recap
     questions:

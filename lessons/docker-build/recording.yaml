@@ -23,14 +23,14 @@ steps:
         | Successfully built 2dc67ed699f7
         | Successfully tagged kubia:latest
   run:
-    - run: docker run --name kubia-container -p 4100:8080 -d kubia
+    - run: docker run --name kubia-container -p {{port}}:8080 -d kubia
       output: |
         | 4d6424076569963b32e74db0fc0b4943c22a2a5f7b1260cbe689774fa0fbcd1d
-    - run: curl http://localhost:4100
+    - run: curl http://localhost:{{port}}
       output: |
         | Ahoy 4d6424076569
   change:
-    - run: curl http://localhost:4100
+    - run: curl http://localhost:{{port}}
       output: |
         | Ahoy 4d6424076569
   again:
@@ -49,7 +49,7 @@ steps:
     - run: docker rm -f kubia-container
       output: |
         | kubia-container
-    - run: docker run --name kubia-container -p 4100:8080 -d kubia
+    - run: docker run --name kubia-container -p {{port}}:8080 -d kubia
       output: |
         | ee5040e400bee803e0c5b7ee98162df157dbd2ddfe9385bec6902d3363cb725d
   typo:
@@ -61,7 +61,7 @@ steps:
         |  ---> ac2c16b83111
         | Successfully built ac2c16b83111
         | Successfully tagged typo:latest
-    - run: docker run --name typo -p 4200:8080 -d typo
+    - run: docker run --name typo -p {{second}}:8080 -d typo
       output: |
         | 716add3926ff804f3b1afb39993dd83d8eb9924f4708ea16a91f037bb3afda0a
     - run: docker logs typo

@@ -10,16 +10,16 @@ volume:
 bind:
   wrong:
     - do:
-        - docker run --name live -d -p 4600:80 -v ./files/page:/usr/share/nginx/html:ro nginx
+        - docker run --name live -d -p {{port}}:80 -v ./files/page:/usr/share/nginx/html:ro nginx
         - { file: files/page/index.html, text: "Open<h1>Closed</h1>\n" }
-        - { run: "curl http://localhost:4600", until: Open }
+        - { run: "curl http://localhost:{{port}}", until: Open }
       meets: edited
       undo:
         - docker rm -f live
         - { file: files/page/index.html, from: files/page/index.html }
   more:
     - { file: files/page/index.html, replace: Closed, with: Open }
-    - { run: "curl http://localhost:4600", until: Open }
+    - { run: "curl http://localhost:{{port}}", until: Open }
 refused:
   more:
     - { run: docker compose -f files/tally.yaml logs visit, until: Connection refused }
@@ -32,25 +32,25 @@ own:
         - docker compose -f files/compose.yaml up -d
         - docker compose -f files/compose.yaml down
         - docker compose -f files/compose.yaml up -d
-        - { run: "curl http://localhost:4700", until: "data: new" }
+        - { run: "curl http://localhost:{{diary}}", until: "data: new" }
       meets: kept
       undo: [docker compose -f files/compose.yaml down -v]
     - do:
         - { file: files/compose.yaml, from: solutions/compose.yaml, replace: "OWNER", with: "USER" }
         - docker compose -f files/compose.yaml up -d
-        - { run: "curl http://localhost:4700", until: "diary of []" }
+        - { run: "curl http://localhost:{{diary}}", until: "diary of []" }
       meets: owner
       undo: [docker compose -f files/compose.yaml down -v]
     - do:
         - { file: files/compose.yaml, from: solutions/compose.yaml, replace: "/etc/nginx/conf.d", with: "/conf" }
         - docker compose -f files/compose.yaml up -d
-        - { run: "curl http://localhost:4700", until: "Welcome to nginx" }
+        - { run: "curl http://localhost:{{diary}}", until: "Welcome to nginx" }
       meets: page
       undo: [docker compose -f files/compose.yaml down -v]
     - do:
-        - { file: files/compose.yaml, from: solutions/compose.yaml, replace: "build: ./app", with: "build: ./app\n    ports: ['4701:80']" }
+        - { file: files/compose.yaml, from: solutions/compose.yaml, replace: "build: ./app", with: "build: ./app\n    ports: ['80']" }
         - docker compose -f files/compose.yaml up -d
-        - { run: "curl http://localhost:4700", until: "diary of" }
+        - { run: "curl http://localhost:{{diary}}", until: "diary of" }
       meets: private
       undo: [docker compose -f files/compose.yaml down -v]
   also:
@@ -63,7 +63,7 @@ own:
             services:
               web:
                 image: nginx:alpine
-                ports: ["127.0.0.1:4700:80"]
+                ports: ["127.0.0.1:{{diary}}:80"]
                 volumes: ["./nginx/default.conf:/etc/nginx/conf.d/default.conf"]
                 networks: [inner]
                 depends_on: [app]

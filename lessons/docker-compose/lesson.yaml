@@ -79,12 +79,14 @@ steps:
     type: do
     about: dockercontainers.lab.drydock.dev/live
     files: [files/page/index.html]
+    ports:
+      - { id: port, default: 4600, of: dockercontainers.lab.drydock.dev/live, to: 80 }
     commands:
-      - docker run --name live -d -p 4600:80 -v ./files/page:/usr/share/nginx/html:ro nginx
-      - { run: "curl http://localhost:4600", shown: "curl http://localhost:___" }
+      - docker run --name live -d -p {{port}}:80 -v ./files/page:/usr/share/nginx/html:ro nginx
+      - { run: "curl http://localhost:{{port}}", shown: "curl http://localhost:___" }
     checks:
       - { id: edited, file: files/page/index.html, contains: Open, lacks: Closed }
-      - { id: changed, after: edited, http: "http://localhost:4600", contains: Open }
+      - { id: changed, after: edited, http: "http://localhost:{{port}}", contains: Open }
   - id: compose-file
     type: read
   - id: refused
@@ -107,6 +109,11 @@ steps:
     about: dockercontainers.lab.drydock.dev/diary-app-1
     files: [files/compose.yaml, files/app/Dockerfile, files/app/diary.sh, files/nginx/default.conf]
     solution: [solutions/compose.yaml]
+    ports:
+      - id: diary
+        default: 4700
+        of: dockercontainers.lab.drydock.dev -l com.docker.compose.project=diary,com.docker.compose.service=web
+        to: 80
     commands:
       - docker compose -f files/compose.yaml up -d
       - docker compose -f files/compose.yaml down
@@ -114,9 +121,9 @@ steps:
       - id: app
         object: dockercontainers.lab.drydock.dev -l com.docker.compose.project=diary,com.docker.compose.service=app
         equals: { status.state: running }
-      - { id: page, after: app, http: "http://localhost:4700", contains: diary of }
-      - { id: owner, after: page, http: "http://localhost:4700", contains: "[Mina]" }
-      - { id: kept, after: page, http: "http://localhost:4700", contains: "data: kept" }
+      - { id: page, after: app, http: "http://localhost:{{diary}}", contains: diary of }
+      - { id: owner, after: page, http: "http://localhost:{{diary}}", contains: "[Mina]" }
+      - { id: kept, after: page, http: "http://localhost:{{diary}}", contains: "data: kept" }
     keeps:
       - id: private
         cel: objects.all(c, size(c.status.ports) == 0)

@@ -34,14 +34,14 @@ steps:
       output: |
         | /data/kept
   bind:
-    - run: docker run --name live -d -p 4600:80 -v ./files/page:/usr/share/nginx/html:ro nginx
+    - run: docker run --name live -d -p {{port}}:80 -v ./files/page:/usr/share/nginx/html:ro nginx
       rule: b431ec
       output: |
         | Unable to find image 'nginx:latest' locally
         ~
         | Status: Downloaded newer image for nginx:latest
         | c97e9657deb211b436ba0b5a7f5d49f81d138141e93e90cbd2b3abb9bf060714
-    - run: curl http://localhost:4600
+    - run: curl http://localhost:{{port}}
       output: |
         | <h1>Closed</h1>
   refused:

@@ -36,42 +36,42 @@ own:
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: production, with: prod }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
-        - { run: "curl http://localhost:4500", until: "mode: [prod]" }
+        - docker run --name minisite -p {{port}}:8080 -d minisite
+        - { run: "curl http://localhost:{{port}}", until: "mode: [prod]" }
       meets: mode
       undo: [docker rm -f minisite]
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: 'USER 1000', with: '' }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
-        - { run: "curl http://localhost:4500", until: "user: [0]" }
+        - docker run --name minisite -p {{port}}:8080 -d minisite
+        - { run: "curl http://localhost:{{port}}", until: "user: [0]" }
       meets: user
       undo: [docker rm -f minisite]
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: 'ENV', with: 'ARG' }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
-        - { run: "curl http://localhost:4500", until: "mode: []" }
+        - docker run --name minisite -p {{port}}:8080 -d minisite
+        - { run: "curl http://localhost:{{port}}", until: "mode: []" }
       meets: mode
       undo: [docker rm -f minisite]
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: 'COPY serve.sh', with: 'COPY .' }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
-        - { run: "curl http://localhost:4500", until: "/app/make.sh" }
+        - docker run --name minisite -p {{port}}:8080 -d minisite
+        - { run: "curl http://localhost:{{port}}", until: "/app/make.sh" }
       meets: lean
       undo: [docker rm -f minisite]
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: '/app', with: '/srv' }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
-        - { run: "curl http://localhost:4500", until: "page: missing" }
+        - docker run --name minisite -p {{port}}:8080 -d minisite
+        - { run: "curl http://localhost:{{port}}", until: "page: missing" }
       meets: page
       undo: [docker rm -f minisite]
     - do:
         - { file: files/site/Dockerfile, from: solutions/Dockerfile, replace: 'CMD', with: '# CMD' }
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
+        - docker run --name minisite -p {{port}}:8080 -d minisite
       meets: exited
       undo: [docker rm -f minisite]
   also:
@@ -89,7 +89,7 @@ own:
             ENV MODE="production"
             ENTRYPOINT sh /serve.sh
         - docker build -t minisite files/site
-        - docker run --name minisite -p 4500:8080 -d minisite
+        - docker run --name minisite -p {{port}}:8080 -d minisite
       undo: [docker rm -f minisite]
   first:
     - { file: files/site/Dockerfile, from: solutions/Dockerfile }

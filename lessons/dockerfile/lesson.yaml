@@ -86,14 +86,16 @@ steps:
     about: dockercontainers.lab.drydock.dev/minisite
     files: [files/site/Dockerfile, files/site/make.sh, files/site/serve.sh]
     solution: [solutions/Dockerfile]
+    ports:
+      - { id: port, default: 4500, of: dockercontainers.lab.drydock.dev/minisite, to: 8080 }
     commands:
       - { run: docker build -t minisite files/site, hasButton: true }
-      - { run: "docker run --name minisite -p 4500:8080 -d minisite", shown: "docker run --name minisite -p 4500:8080 -d ___" }
+      - { run: "docker run --name minisite -p {{port}}:8080 -d minisite", shown: "docker run --name minisite -p {{port}}:8080 -d ___" }
     checks:
-      - { id: page, http: "http://localhost:4500", contains: "page: built" }
-      - { id: lean, after: page, http: "http://localhost:4500", contains: "build tools: none" }
-      - { id: mode, after: page, http: "http://localhost:4500", contains: "mode: [production]" }
-      - { id: user, after: page, http: "http://localhost:4500", contains: "user: [1000]" }
+      - { id: page, http: "http://localhost:{{port}}", contains: "page: built" }
+      - { id: lean, after: page, http: "http://localhost:{{port}}", contains: "build tools: none" }
+      - { id: mode, after: page, http: "http://localhost:{{port}}", contains: "mode: [production]" }
+      - { id: user, after: page, http: "http://localhost:{{port}}", contains: "user: [1000]" }
     mistakes:
       - { id: exited, object: dockercontainers.lab.drydock.dev/minisite, equals: { status.state: exited } }
   - id: recap

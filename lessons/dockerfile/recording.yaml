@@ -94,6 +94,6 @@ steps:
         ~
         | Successfully built 0eb395d8c59f
         | Successfully tagged minisite:latest
-    - run: docker run --name minisite -p 4500:8080 -d minisite
+    - run: docker run --name minisite -p {{port}}:8080 -d minisite
       output: |
         | cb2f366e9bb2eaf0e6e515214ff9150d42f2e46ea00571ab96bceea67b56edff

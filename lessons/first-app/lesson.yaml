@@ -42,12 +42,13 @@ steps:
   - id: pod-address
     type: read
   - id: port-forward
-    ports: [8888]
+    ports:
+      - { id: port, default: 8888, kubectl: port-forward, to: 8080 }
     type: do
     about: pod
     commands:
-      - { run: "kubectl port-forward pod/kubia 8888:8080", keepsRunning: true }
-      - curl http://localhost:8888
+      - { run: "kubectl port-forward pod/kubia {{port}}:8080", keepsRunning: true }
+      - curl http://localhost:{{port}}
     checks:
       - { id: tunnel, request: { command: kubectl port-forward, resource: pods, name: kubia } }
       - { id: asked, logs: run=kubia, contains: Received request, grows: true }

@@ -22,13 +22,13 @@ steps:
       output: |
         | You've hit kubia
   port-forward:
-    - run: kubectl port-forward pod/kubia 8888:8080
+    - run: kubectl port-forward pod/kubia {{port}}:8080
       rule: 92c4ef
       output: |
         > Forwarding from 127.0.0.1:8888 -> 8080
         | Forwarding from [::1]:8888 -> 8080
         | Handling connection for 8888
-    - run: curl http://localhost:8888
+    - run: curl http://localhost:{{port}}
       output: |
         | You've hit kubia
   old-command:

@@ -43,14 +43,15 @@ steps:
     mistakes:
       - { id: service, packet: "from=client,to=web,port=80,sent=true" }
   - id: load-balancer
-    ports: [8090]
+    ports:
+      - { id: port, default: 8090, of: services/shop }
     type: observe
     view: objects
     about: services/shop
     commands:
-      - kubectl expose deployment web --name=shop --type=LoadBalancer --port=8090 --target-port=8080
+      - kubectl expose deployment web --name=shop --type=LoadBalancer --port={{port}} --target-port=8080
       - { run: kubectl get services, shown: "" }
-      - { run: "curl http://127.0.0.1:8090", shown: "curl http://___:8090" }
+      - { run: "curl http://127.0.0.1:{{port}}", shown: "curl http://___:{{port}}" }
     options: [dns, scheduler, cloud]
     right: cloud
     checks:
@@ -114,7 +115,6 @@ steps:
     view: objects
     about: services/kiosk
     files: [files/kiosk.yaml]
-    ports: [30071]
     solution: [solutions/kiosk.yaml]
     commands:
       - { run: kubectl apply -f files/menu.yaml, hasButton: true }

@@ -32,7 +32,7 @@ steps:
       output: |
         | You've hit web-787f6448b4-g5zqc
   load-balancer:
-    - run: kubectl expose deployment web --name=shop --type=LoadBalancer --port=8090 --target-port=8080
+    - run: kubectl expose deployment web --name=shop --type=LoadBalancer --port={{port}} --target-port=8080
       output: |
         | service/shop exposed
     - run: kubectl get services
@@ -41,7 +41,7 @@ steps:
         | NAME   TYPE           CLUSTER-IP       EXTERNAL-IP   PORT(S)          AGE
         > shop   LoadBalancer   10.104.36.246    127.0.0.1     8090:31188/TCP   3s
         | web    NodePort       10.108.160.215   <none>        80:32310/TCP     19s
-    - run: curl http://127.0.0.1:8090
+    - run: curl http://127.0.0.1:{{port}}
       output: |
         | You've hit web-787f6448b4-g5zqc
   external-name:

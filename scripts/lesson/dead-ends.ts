@@ -83,7 +83,11 @@ const brokenLinks: Rule = (step, lesson, read) =>
   });
 
 const unknownValues: Rule = (step, lesson) => {
-  const known = [...prerequisitesOf(lesson, step.id), step].flatMap(({ asks, objects }) => [...asks, ...objects]);
+  const known = [...prerequisitesOf(lesson, step.id), step].flatMap(({ asks, objects, hostPorts = [] }) => [
+    ...asks,
+    ...objects,
+    ...hostPorts,
+  ]);
   return [...step.commands, ...step.afterRestart].flatMap(({ run }) => {
     const names = [...run.matchAll(placeholder)].map(([, name = '']) => name.split('.')[0]);
     const isKnown = names.every((name) => known.some(({ id }) => id === name));

@@ -67,6 +67,8 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly withAllTrials?: boolean;
   /** Plays without wrong turns and at a person's pace, and saves the output for the book. */
   readonly records?: boolean;
+  /** See Desk. */
+  readonly ownPorts?: Desk['ownPorts'];
   /** Tries other things when a step is open. It has to leave the lab as it was. */
   beforeStep?(desk: OpenDesk, script: StepScript, lab: Lab): Promise<void>;
 }
@@ -250,7 +252,7 @@ export async function storedProgress(desk: Desk): Promise<readonly LessonProgres
 export async function openDesk(
   { source, folder, lesson, korean }: LessonCopy,
   { lab, terminals, isOwnLab = false }: Computer,
-  { program: { cliPath }, records, ...installed }: PlayOptions,
+  { program: { cliPath }, records, ownPorts, ...installed }: PlayOptions,
   stored: readonly LessonProgress[],
 ): Promise<OpenDesk> {
   const { session: cluster, killAndRestart } = lab;
@@ -307,6 +309,7 @@ export async function openDesk(
     ...(lesson.byTeacher && { writableFolder: lab.home }),
     typed: isOfCourse ? new Set() : undefined,
     unwritten: isOfCourse && terminals !== undefined ? new Map() : undefined,
+    ownPorts,
     settled: () => Promise.all(told.splice(0)),
     killAndRestart,
   };

@@ -4,7 +4,7 @@ grid: |
   a     b
 boxes:
   curl: { icon: terminal, name: curl }
-  p: { icon: network, name: "localhost:4300" }
+  p: { icon: network, name: "localhost:{{port}}" }
   q: { icon: network, name: "localhost:9000" }
   a: { icon: container, name: hello-container, note: { en: port 8080, ko: 8080번 포트 } }
   b: { icon: container, name: { en: Another container, ko: 다른 컨테이너 }, note: { en: port 8080, ko: 8080번 포트 } }
@@ -12,5 +12,5 @@ boxes:
 arrows:
   - { from: curl, to: p }
   - { from: curl, to: q }
-  - { from: p, to: a, label: "-p 4300:8080" }
+  - { from: p, to: a, label: "-p {{port}}:8080" }
   - { from: q, to: b, label: "-p 9000:8080" }

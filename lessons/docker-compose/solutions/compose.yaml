@@ -9,7 +9,7 @@ services:
   web:
     image: nginx
     ports:
-      - "4700:80"
+      - "{{diary}}:80"
     volumes:
       - ./nginx:/etc/nginx/conf.d:ro
     depends_on: [app]

@@ -3,11 +3,11 @@ grid: |
   .       one       two
   client  service   service
 boxes:
-  balancer: { icon: cloud, name: { en: "Load balancer", ko: "로드 밸런서" }, note: { en: "external IP:8090", ko: "외부 IP:8090" } }
+  balancer: { icon: cloud, name: { en: "Load balancer", ko: "로드 밸런서" }, note: { en: "external IP:{{port}}", ko: "외부 IP:{{port}}" } }
   one: { kind: Node, name: node-2, note: ":31234" }
   two: { kind: Node, name: node-3, note: ":31234" }
   client: { kind: Pod, name: client }
-  service: { kind: Service, name: shop, note: { en: "cluster IP:8090", ko: "클러스터 IP:8090" }, state: active }
+  service: { kind: Service, name: shop, note: { en: "cluster IP:{{port}}", ko: "클러스터 IP:{{port}}" }, state: active }
 arrows:
   - { from: client, to: service }
   - { from: one, to: service }

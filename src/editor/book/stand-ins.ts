@@ -1,6 +1,6 @@
 /** A reader has no objects and has chosen no values. So `{{pod.status.podIP}}` becomes its recorded value, or `‹pod IP›`. */
 import { ownValue, withParticles } from '../../base/index.ts';
-import { type Lesson, type LessonObject, placeholder } from '../lessons/index.ts';
+import { hostPortsOf, type Lesson, type LessonObject, placeholder } from '../lessons/index.ts';
 
 /** In English and Korean, by a resource, the last field of a path, or the id of a value. Others stay as they are. */
 const nouns: Readonly<Record<string, readonly [string, string]>> = {
@@ -48,6 +48,7 @@ export function standInsFor(lesson: Lesson, recorded?: ReadonlyMap<string, strin
   const objects = lesson.steps.flatMap((step) => step.objects);
   const standIns = new Map(lesson.steps.flatMap(({ asks }) => asks).map(({ id }) => [id, `‹${nounOf(id) ?? id}›`]));
   const ofAsks = new Set(standIns.values());
+  for (const { id, defaultPort } of hostPortsOf(lesson)) standIns.set(id, String(defaultPort));
   const fill = (text: string) =>
     text.replace(placeholder, (whole, name: string) => recorded?.get(name) ?? standIns.get(name) ?? whole);
 

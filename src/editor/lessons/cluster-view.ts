@@ -29,6 +29,8 @@ export interface ClusterView {
   /** The saved text of a file of the lesson. See LessonReach. */
   fileText?(path: string): string | undefined;
   readonly project?: Pick<Project, 'state'> | undefined;
+  /** True if a container or Service of this lab has a port of the computer. Undefined unless it is a HostPort's. */
+  isOwnPort?(port: number): boolean | undefined;
   /** What the learner has written for a check. */
   written(checkId: string): string | undefined;
 }
@@ -42,8 +44,10 @@ export interface LessonReach {
    * that follows a save would seem to have come first.
    */
   readFile?(path: string): string | undefined;
-  /** Reads a page from this machine. Rejects if nothing answers. */
-  readPage(url: string): Promise<string>;
+  /** Reads a page from this machine. Rejects if nothing answers. isOwn: the lab is known to have its port. */
+  readPage(url: string, isOwn?: boolean): Promise<string>;
+  /** True if a program could listen on this port of the computer now. Never rejects. */
+  isPortFree(port: number): Promise<boolean>;
   /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
   countSeries(namespace: string, query: string): Promise<number>;
   /** Runs a command in a pod. Resolves with its output. Rejects if it fails. */

@@ -8,6 +8,11 @@ export function fillIn<T>(value: T, values: Readonly<Record<string, string>>): T
   return replaceIn(value, values) as T; // texts stay texts, so the form of the value is the same
 }
 
+/** Replaces only these names. For a file, whose other braces may belong to a template of its own. */
+export function fillInKnown(text: string, values: Readonly<Record<string, string>>): string {
+  return text.replace(placeholder, (whole, name: string) => ownValue(values, name) ?? whole);
+}
+
 /** True if fillIn would put a `…` into a text. */
 export function hasUnknownName(text: string, values: Readonly<Record<string, string>>): boolean {
   return [...text.matchAll(placeholder)].some(([, name = '']) => (ownValue(values, name) ?? '…') === '…');

@@ -15,13 +15,13 @@ export { isInferable } from './infer-values.ts';
 export {
   commandsAfterReplay,
   playedStepsOf,
-  portOfUrl,
   portsOf,
   type ReplayTarget,
   withReplay,
 } from './replayed-progress.ts';
 export { type FoundObject, wordsOfFound } from './found-object.ts';
 export { checkKindOf, type CheckOf, type LessonCheck, targetOf } from './check-table.ts';
+export { portOfUrl } from './checks/http.ts';
 export { rightAnswersOf } from './checks/answer.ts';
 export * from './lesson.ts';
 export type * from './lesson-check.ts';
@@ -58,7 +58,7 @@ export { type LessonSummary, readSummary } from './summary.ts';
 export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
 export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './optional-steps.ts';
 export { recalledQuestionId, withRecall } from './recap.ts';
-export { fillIn, placeholder } from './fill-in.ts';
+export { fillIn, fillInKnown, placeholder } from './fill-in.ts';
 export { isCoreLesson, lessonsToContinue } from './next-lesson.ts';
 export { type LessonSession, startLessonSession } from './lesson-session.ts';
 export type { LessonScene, LessonSessionOptions } from './session-options.ts';
@@ -73,6 +73,7 @@ export {
   keyOf,
   mayOpen,
   type StepGap,
+  wordsOfPorts,
 } from './step-goals.ts';
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { findMark } from './file-mark.ts';

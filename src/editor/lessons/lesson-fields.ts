@@ -63,6 +63,7 @@ export const fields = {
   cleanUp: ['ssh', 'run', 'until'],
   questions: ['id', 'options', 'right'],
   ask: ['id', 'pattern', 'except'],
+  ports: ['id', 'default', 'of', 'kubectl', 'to'],
   afterRestart: ['run', 'keepsRunning'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
   objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer'],

@@ -7,6 +7,7 @@ import { withChoice, withCompared, withNextHint, withText } from './learner-inpu
 import { isAtFinish, newStepsOf } from './new-steps.ts';
 import { isSkippedStep, needsEarlierLab, withStepSkipped } from './optional-steps.ts';
 import { untracedCommandsOf } from './own-commands.ts';
+import { PortFollower } from './port-follower.ts';
 import { keepsRunningIn } from './program-input.ts';
 import { type LessonProgress, noProgress } from './progress.ts';
 import { Resumption } from './resumption.ts';
@@ -66,9 +67,15 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
   const store: SessionStore = { state: () => state, dispatch };
   const disposables = new DisposableStore();
   const changed = disposables.add(new Emitter<LessonState>());
-  const evaluator = disposables.add(new StepEvaluator(options, store));
+  const evaluator = disposables.add(new StepEvaluator(options, store, () => ports.follow()));
+  const ports: PortFollower = disposables.add(new PortFollower(options, store, evaluator.view));
   const resumption = disposables.add(new Resumption(options, store, evaluator));
-  const shownState = (): LessonState => ({ ...state, scene: shownSceneOf(state), project: scene.project?.state });
+  const shownState = (): LessonState => ({
+    ...state,
+    scene: shownSceneOf(state),
+    project: scene.project?.state,
+    isChoosingPorts: ports.isChoosing,
+  });
 
   function dispatch(event: SessionEvent): void {
     const before = state.progress;
@@ -78,6 +85,7 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     // Logs were searched for the old values.
     if (beginsStep || state.progress.values !== before.values) evaluator.poller.reset();
     if (beginsStep || event.type === 'commandsAccepted' || event.type === 'sceneRequested') resumption.followStep();
+    if (beginsStep) void ports.review();
     if (event.type !== 'evaluated' || state.progress !== before) evaluator.evaluateSoon();
     changed.fire(shownState());
   }
@@ -129,10 +137,11 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
       evaluator.exitCodes.start(command, isEndless(command) || keepsRunningIn(lesson, command));
       if (!isAtFinish(lesson, progress)) void evaluator.noteCommands(untracedCommandsOf(command));
       if (!options.keepsValues) save(withTypedValues(options.lesson, progress, results, command));
+      ports.commandStarted(command);
     },
     async commandEnded(command, exitCode) {
       resumption.commandEnded(command);
-      await evaluator.exitCodes.end(command, exitCode);
+      await Promise.all([evaluator.exitCodes.end(command, exitCode), ports.commandEnded(command, exitCode)]);
       evaluator.evaluateSoon();
     },
     evaluated: () => evaluator.evaluated(),

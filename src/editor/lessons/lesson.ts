@@ -1,5 +1,6 @@
 import type { Fact } from '../graph/index.ts';
 import type { LessonCheck } from './check-table.ts';
+import type { HostPort } from './host-ports.ts';
 import type { LessonResource } from './lesson-check.ts';
 
 /** A lesson: its structure is from lesson.yaml, its texts are from the file of one language. */
@@ -98,8 +99,10 @@ export interface LessonStep {
   readonly commands: readonly LessonCommand[];
   /** They bring back what the step needs of earlier steps, and what a restart of the lab ends. */
   readonly afterRestart: readonly LessonCommand[];
-  /** The computer's ports that its commands open. See portsOf. */
+  /** The fixed ports of the computer that its commands open. See portsOf. */
   readonly ports?: readonly number[];
+  /** The ports of the computer that it opens, and that may be any free ones. */
+  readonly hostPorts?: readonly HostPort[];
   /** Paths below the lesson's folder. */
   readonly files: readonly string[];
   readonly checks: readonly LessonCheck[];
@@ -240,6 +243,10 @@ export interface LessonCommand {
 export function allChecksOf({ checks, invariants, mistakes }: LessonStep): readonly LessonCheck[] {
   return [...checks, ...invariants, ...mistakes];
 }
+
+/** The ports of the computer that these steps declare with an id. */
+export const hostPortsOf = ({ steps }: Pick<Lesson, 'steps'>): readonly HostPort[] =>
+  steps.flatMap(({ hostPorts = [] }) => hostPorts);
 
 /** True for a broken cluster: only a symptom is told, and the learner finds the way. */
 export function isBrokenCluster({ steps }: Lesson): boolean {

@@ -2,10 +2,12 @@ import { compileRegex, messageOf } from '../../base/index.ts';
 import { resourceAt } from './check-fields.ts';
 import { placeholder } from './fill-in.ts';
 import { checkLessonFormat } from './format-version.ts';
+import { parseHostPort, parsePortNumber } from './host-ports.ts';
 import type { LessonResource } from './lesson-check.ts';
 import { fields } from './lesson-fields.ts';
 import {
   allChecksOf,
+  hostPortsOf,
   type Lesson,
   type LessonAsk,
   type LessonCommand,
@@ -78,6 +80,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
   for (const section of words.sections.values())
     if (!steps.some((step) => step.id === section.id))
       throw wrong(section.line, `lesson.yaml has no step "${section.id}"`);
+  checkPortIds(structure.at('steps'), steps);
   checkNames(wordsText, steps);
   const minutes = structure.at('minutes').value ?? estimateMinutes(steps, files);
   return {
@@ -115,10 +118,23 @@ function parseOwnResource(place: Place): LessonResource {
   return resource;
 }
 
-function parsePort(place: Place): number {
-  const { value } = place;
-  const isPort = typeof value === 'number' && Number.isInteger(value) && value >= 1 && value <= 65_535;
-  return isPort ? value : place.fail('a port has to be a number from 1 to 65535');
+/** An item of `ports` is a fixed number, or a mapping with an id. */
+function parsePorts(place: Place): Pick<LessonStep, 'ports' | 'hostPorts'> {
+  const isMapping = ({ value }: Place): boolean => typeof value === 'object' && value !== null;
+  const fixed = place.items().filter((item) => !isMapping(item));
+  const hostPorts = place.items().filter(isMapping).map(parseHostPort);
+  return { ports: fixed.map(parsePortNumber), ...(hostPorts.length > 0 && { hostPorts }) };
+}
+
+/** `{{id}}` can mean only one thing. */
+function checkPortIds(place: Place, steps: readonly LessonStep[]): void {
+  const ids = steps
+    .flatMap(({ asks, objects, hostPorts = [] }) => [...asks, ...objects, ...hostPorts])
+    .map(({ id }) => id);
+  for (const [index, { hostPorts = [] }] of steps.entries())
+    for (const { id } of hostPorts)
+      if (ids.indexOf(id) !== ids.lastIndexOf(id))
+        place.at(index).at('ports').fail(`another port, value or object has the id "${id}"`);
 }
 
 function parseConversion(place: Place): LessonConversion {
@@ -181,10 +197,10 @@ function pathsIn(text: string): ReadonlyMap<string, ReadonlySet<string>> {
 /** Every `{{id}}` and every link to `#id` in the texts has to mean a value or an object of the lesson. */
 function checkNames(wordsText: string, steps: readonly LessonStep[]): void {
   const objects = new Set(steps.flatMap((step) => step.objects.map(({ id }) => id)));
-  const asks = new Set(steps.flatMap((step) => step.asks.map(({ id }) => id)));
+  const values = new Set([...steps.flatMap(({ asks }) => asks), ...hostPortsOf({ steps })].map(({ id }) => id));
   for (const [index, line] of wordsText.split('\n').entries()) {
     for (const [, name = ''] of line.matchAll(placeholder))
-      if (!objects.has(name.split('.')[0] ?? '') && !asks.has(name))
+      if (!objects.has(name.split('.')[0] ?? '') && !values.has(name))
         throw wrong(index + 1, `lesson.yaml has no value or object for "{{${name}}}"`);
     for (const [, id = ''] of line.matchAll(/\]\(#([^()]*)\)/g))
       if (!objects.has(id)) throw wrong(index + 1, `lesson.yaml has no object "${id}"`);
@@ -240,7 +256,7 @@ function parseStep(
     asks: place.at('ask').map((ask) => parseAsk(ask, textOf(ask))),
     commands,
     afterRestart: place.at('afterRestart').map(parseCommand),
-    ...(place.has('ports') && { ports: place.at('ports').map(parsePort) }),
+    ...(place.has('ports') && parsePorts(place.at('ports'))),
     files: place.at('files').map((file) => fileAt(file, 'files', files)),
     checks: checksAt('check'),
     invariants: checksAt('keep'),

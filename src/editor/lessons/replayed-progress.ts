@@ -1,3 +1,4 @@
+import { portOfUrl } from './checks/http.ts';
 import { allChecksOf, type Lesson, type LessonCommand, type LessonStep } from './lesson.ts';
 import { prerequisitesOf } from './optional-steps.ts';
 import type { LessonProgress } from './progress.ts';
@@ -33,7 +34,9 @@ export function withReplay(
   // But not if an open step builds on their work, which the new lab lacks.
   const needed = leftOut.filter(({ id }) => !everDone.includes(id)).flatMap(({ id }) => prerequisitesOf(lesson, id));
   const kept = leftOut.filter((step) => everDone.includes(step.id) && !needed.includes(step));
-  const keptNames = kept.flatMap(({ asks, objects }) => [...asks, ...objects]).map(({ id }) => id);
+  const keptNames = kept
+    .flatMap(({ asks, objects, hostPorts = [] }) => [...asks, ...objects, ...hostPorts])
+    .map(({ id }) => id);
   const keptOf = <T>(byName: Readonly<Record<string, T>>) =>
     Object.fromEntries(Object.entries(byName).filter(([name]) => keptNames.includes(name)));
   const doneSteps = [...replayed, ...kept].map(({ id }) => id);
@@ -75,13 +78,10 @@ export function commandsAfterReplay(
   return open.find(({ checks }) => checks.length > 0)?.afterRestart.filter(({ keepsRunning }) => keepsRunning) ?? [];
 }
 
-/** The computer's ports that a step needs: those that it declares, and those of its `http` checks. */
+/** The computer's ports that a step needs: those that it declares as numbers, and those of its `http` checks. */
 export function portsOf(step: LessonStep): readonly number[] {
   const checked = allChecksOf(step).flatMap((check) =>
     check.kind === 'http' && check.from === undefined && URL.canParse(check.url) ? portOfUrl(check.url) : [],
   );
   return [...new Set([...(step.ports ?? []), ...checked])];
 }
-
-/** The port of an http URL. */
-export const portOfUrl = (url: string): number => Number(new URL(url).port || 80);

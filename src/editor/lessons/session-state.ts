@@ -29,10 +29,14 @@ export interface LessonState {
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
   readonly project?: ProjectState | undefined;
+  /** True while the ports of the computer in the step's commands may still change. */
+  readonly isChoosingPorts?: boolean;
+  /** A port that was taken during this step, and the one that the lesson offers in its place. */
+  readonly replacedPort?: { readonly id: string; readonly taken: number; readonly offered: number } | undefined;
 }
 
 /** All that a session knows. Only `reduce` changes it. */
-export interface SessionState extends Omit<LessonState, 'scene' | 'project'> {
+export interface SessionState extends Omit<LessonState, 'scene' | 'project' | 'isChoosingPorts'> {
   /** unused: the learner only looks back at a finished lesson. */
   readonly scene: 'unused' | 'setting' | 'set' | 'lost' | Error;
   /** When the running lab has started. */
@@ -52,6 +56,8 @@ export type SessionEvent =
   | { readonly type: 'progressChanged'; readonly progress: LessonProgress }
   | { readonly type: 'commandFailed'; readonly check: LessonCheck; readonly requestKeys: readonly string[] }
   | { readonly type: 'evaluated'; readonly progress: LessonProgress; readonly results: LessonState['results'] }
+  | { readonly type: 'portChanged'; readonly id: string; readonly port: number; readonly taken: number | undefined }
+  | { readonly type: 'portsReviewed' }
   | { readonly type: 'projectChanged' };
 
 /** How the parts of a session read and change its state. */
@@ -94,7 +100,12 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
     case 'stepOpened': {
       // In a finished lesson, only an optional step can have missed the scene.
       const isUnused = state.scene === 'lost' && isAtFinish(state.lesson, event.progress);
-      return { results: new Map(), progress: event.progress, ...(isUnused && { scene: 'unused' }) };
+      return {
+        results: new Map(),
+        progress: event.progress,
+        replacedPort: undefined,
+        ...(isUnused && { scene: 'unused' }),
+      };
     }
     case 'progressChanged':
       return { progress: event.progress };
@@ -102,6 +113,15 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { progress: withoutRequests(state, event.check, event.requestKeys) };
     case 'evaluated':
       return { progress: event.progress, results: event.results };
+    case 'portChanged': {
+      const { id, port, taken } = event;
+      const ofOtherPort = state.replacedPort?.id === id ? undefined : state.replacedPort;
+      return {
+        progress: { ...state.progress, values: { ...state.progress.values, [id]: String(port) } },
+        replacedPort: taken === undefined ? ofOtherPort : { id, taken, offered: port },
+      };
+    }
+    case 'portsReviewed':
     case 'projectChanged':
       return {};
   }

@@ -5,9 +5,10 @@ import type { ClusterView } from './cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline } from './evaluate-step.ts';
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
 import { findObject, type FoundObject, objectKey } from './found-object.ts';
+import { currentPortOf, mappingsOfObjects } from './host-ports.ts';
 import { withClusterValues, withEmptyBoxes } from './infer-values.ts';
 import type { Baseline } from './lesson-check.ts';
-import { allChecksOf, isBrokenCluster, type LessonStep } from './lesson.ts';
+import { allChecksOf, hostPortsOf, isBrokenCluster, type LessonStep } from './lesson.ts';
 import { followCommands, requestKey, withCommands } from './own-commands.ts';
 import { createInquiry, needsInquiry } from './poll-checks.ts';
 import { Poller } from './poller.ts';
@@ -26,6 +27,7 @@ export class StepEvaluator implements Disposable {
   readonly exitCodes: ExitCodeTracker;
   private readonly options: LessonSessionOptions;
   private readonly store: SessionStore;
+  private readonly followPorts: () => void;
   private readonly watched = new WatchedObjects();
   private readonly waiters = new Set<Waiter>();
   /** Only in a broken cluster: reads the learner's new commands from the traces. */
@@ -33,10 +35,11 @@ export class StepEvaluator implements Disposable {
   private scheduled: Disposable | undefined;
   private isDisposed = false;
 
-  constructor(options: LessonSessionOptions, store: SessionStore) {
+  constructor(options: LessonSessionOptions, store: SessionStore, followPorts: () => void) {
     const { client, reach, clock, lesson } = options;
     this.options = options;
     this.store = store;
+    this.followPorts = followPorts;
     this.exitCodes = createExitCodeTracker({
       checks: () => (lesson.needsSuccess ? openChecks(store.state()).filter(needsSuccess) : []),
       listRequests: async (check) => (await listRequests(client, check)).map(requestKey),
@@ -109,6 +112,7 @@ export class StepEvaluator implements Disposable {
 
   /** reread: the objects of this step have just been listed at the API server, after these waiters came. */
   private evaluate(reread?: { readonly stepId: string; readonly waiters: readonly Waiter[] }): void {
+    if (!this.isDisposed) this.followPorts();
     const state = this.store.state();
     const { step, progress } = state;
     if (this.isDisposed || isShownStepDone(state)) return this.release(this.waiters);
@@ -155,6 +159,14 @@ export class StepEvaluator implements Disposable {
     for (const resolve of waiters) if (this.waiters.delete(resolve)) resolve();
   }
 
+  /** See ClusterView. */
+  private isOwnPort(port: number): boolean | undefined {
+    const { lesson, progress } = this.store.state();
+    const { owner } = hostPortsOf(lesson).find((one) => currentPortOf(one, progress.values) === port) ?? {};
+    const mappings = owner && mappingsOfObjects(owner, this.view.list(owner, lesson.namespace));
+    return mappings?.some(({ hostPort, isWaiting }) => hostPort === port && !isWaiting);
+  }
+
   private createView(): ClusterView {
     const { options, store, watched, poller } = this;
     return {
@@ -162,6 +174,7 @@ export class StepEvaluator implements Disposable {
       fileText: (path) => options.reach.readFile?.(path),
       list: (kind, namespace) => watched.list(kind, namespace),
       lacksObjects: (kind) => watched.lacks(kind),
+      isOwnPort: (port) => this.isOwnPort(port),
       awaitedCommand: this.exitCodes.awaitedCommand,
       written: (checkId) => store.state().progress.texts[keyOf(store.state().step, checkId)],
       // The poller replaces its inquiry at each step.

@@ -1,7 +1,8 @@
 import { isDue } from './evaluate-step.ts';
 import { fillIn, hasUnknownName } from './fill-in.ts';
 import { wordsOfFound } from './found-object.ts';
-import type { Lesson, LessonAsk, LessonQuestion, LessonStep } from './lesson.ts';
+import { currentPortOf } from './host-ports.ts';
+import { hostPortsOf, type Lesson, type LessonAsk, type LessonQuestion, type LessonStep } from './lesson.ts';
 import type { LessonCheck } from './check-table.ts';
 import type { CheckResult } from './lesson-check.ts';
 import { fillInDiagram } from './pictures.ts';
@@ -91,7 +92,7 @@ export function hasNoOpenStep(lesson: Lesson, progress: LessonProgress): boolean
 
 /** The lesson as this learner sees it: with their own values and objects in its texts, commands and checks. */
 export function personalLesson(lesson: Lesson, progress: LessonProgress): Lesson {
-  const isPersonal = lesson.steps.some(({ asks, objects }) => asks.length + objects.length > 0);
+  const isPersonal = lesson.steps.some(({ asks, objects, hostPorts }) => asks.length + objects.length > 0 || hostPorts);
   if (!isPersonal) return lesson;
   const words = personalWords(lesson, progress);
   const steps = lesson.steps.map((step) => ({
@@ -112,7 +113,16 @@ export function personalWords(lesson: Lesson, progress: LessonProgress): Readonl
     .map(({ id }) => [id, progress.values[id]]);
   const named = lesson.steps.flatMap(({ objects }) => objects.map(({ id }) => id));
   const found = Object.entries(progress.found).filter(([id]) => named.includes(id));
-  return { ...Object.fromEntries(values), ...wordsOfFound(Object.fromEntries(found)) };
+  return {
+    ...Object.fromEntries(values),
+    ...wordsOfFound(Object.fromEntries(found)),
+    ...wordsOfPorts(lesson, progress),
+  };
+}
+
+/** What stands for the `{{id}}` of each port of the computer. */
+export function wordsOfPorts(lesson: Lesson, { values }: LessonProgress): Readonly<Record<string, string>> {
+  return Object.fromEntries(hostPortsOf(lesson).map((port) => [port.id, String(currentPortOf(port, values))]));
 }
 
 /** The step that the learner sees. */

@@ -83,6 +83,7 @@ export class WatchedObjects implements Disposable {
 export function watchedKinds({ steps }: Lesson): ReadonlyMap<string, LessonKind> {
   const kinds = steps.flatMap((step) => [
     ...step.objects.map(({ resource }) => resource),
+    ...(step.hostPorts ?? []).flatMap(({ owner }) => owner ?? []),
     ...allChecksOf(step).flatMap(kindsWatchedBy),
   ]);
   return new Map(kinds.map((kind) => [kindKey(kind), kind]));

@@ -3,13 +3,12 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { lessonsFolder, readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
 import { replayInNewLab } from '../../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../../scripts/lesson/retry-lesson.ts';
 import { root } from '../../../scripts/root.ts';
-import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
-import { portsOf } from '../../../src/editor/lessons/index.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { isWindows } from '../../support/portable.ts';
 import { buildProgram } from '../../support/program.ts';
@@ -127,28 +126,4 @@ it('refuses "solve" in a wrong turn that is not the last', async () => {
   const lesson = await readLessonAt(template, 'en');
   const script = 'scale: { wrong: [{ do: [ls], meets: ready, solve: [ls] }, { do: [ls], meets: ready }] }';
   expect(() => parseLearnerScript(script, lesson)).toThrow('only the last wrong turn can have "solve"');
-});
-
-/** As in `curl localhost:8001`, `docker run -p 4100:80`, `kubectl port-forward web 8888:80` and `nodePort: 30071`. */
-const fixedPort =
-  /(?<=^curl .*(?:localhost|127\.0\.0\.1):|^docker run .*-p |^kubectl port-forward \S+ |nodePort: )\d+/gm;
-
-it('declares each fixed port of a course lesson by the step that first uses it', async () => {
-  const uses = (await readLessons('en'))
-    .filter(({ milestone, emptyMachines }) => !milestone && !emptyMachines)
-    .flatMap((lesson) =>
-      parseLearnerScript(readLearnerScript(path.join(lessonsFolder, lesson.id)), lesson).flatMap(
-        ({ first, instead, more }, index) => {
-          const declared = lesson.steps.slice(0, index + 1).flatMap(portsOf);
-          const texts = [...first, ...(instead ?? lesson.steps[index]?.commands ?? []), ...more].map((action) => {
-            if ('run' in action) return action.run;
-            return 'from' in action && action.from ? readCourseFile(lesson.id, action.from) : '';
-          });
-          const ports = texts.join('\n').match(fixedPort) ?? [];
-          return ports.map((port) => ({ lesson: lesson.id, port, isDeclared: declared.includes(Number(port)) }));
-        },
-      ),
-    );
-  expect(uses).not.toEqual([]);
-  expect(uses.filter(({ isDeclared }) => !isDeclared)).toEqual([]);
 });

@@ -14,8 +14,15 @@ import { type Action, parseLearnerScript, textAfter } from '../../../src/editor/
 import { until } from '../../../scripts/lesson/until.ts';
 import { setSpeed } from '../../../src/editor/extension/break/break-choices.ts';
 import type { ClusterSession } from '../../../src/editor/extension/connection/session.ts';
-import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
-import { type Lesson, type LessonCheck, valueAt, variantsOf } from '../../../src/editor/lessons/index.ts';
+import { fillIn, fillInKnown } from '../../../src/editor/lessons/fill-in.ts';
+import {
+  type Lesson,
+  type LessonCheck,
+  noProgress,
+  valueAt,
+  variantsOf,
+  wordsOfPorts,
+} from '../../../src/editor/lessons/index.ts';
 import { connectToLab, lessonLabOf } from './lesson-labs.ts';
 import { untilBaseline } from './stored-state.ts';
 import { terminalOf } from './terminal-parts.ts';
@@ -113,8 +120,9 @@ export async function takeLesson(
   await webviewWith(page, '.summary', 180_000); // a busy machine starts slowly
   const lessons = await readLessons(language, (other) => done.includes(other.id));
   const told = lessons.find((other) => other.id === id) as Lesson;
-  const scripts = parseLearnerScript(readCourseFile(id, 'learner.yaml'), told);
-  const { steps } = fillIn(told, Object.fromEntries(scripts.flatMap(({ values }) => [...values])));
+  const ports = wordsOfPorts(told, noProgress);
+  const scripts = parseLearnerScript(fillInKnown(readCourseFile(id, 'learner.yaml'), ports), told);
+  const { steps } = fillIn(told, { ...ports, ...Object.fromEntries(scripts.flatMap(({ values }) => [...values])) });
   const panel = await openWay(page, told, language);
   await panel.locator('h1').waitFor();
   const cluster = await connectToLab(lessonLabOf(lab, id));
@@ -128,7 +136,8 @@ export async function takeLesson(
       const file = path.join(lab, '..', 'lessons', id, action.file);
       await panel.locator('.link', { hasText: path.basename(file) }).click();
       await page.locator(`.monaco-editor.focused[data-uri$="/${path.basename(file)}"]`).waitFor();
-      writeFileSync(file, textAfter(action, path.join(lessonsFolder, id), path.join(lab, '..', 'lessons', id)));
+      const text = textAfter(action, path.join(lessonsFolder, id), path.join(lab, '..', 'lessons', id));
+      writeFileSync(file, fillInKnown(text, ports));
     }
     if (!('run' in action)) return;
     await page.locator('.terminal-wrapper.active .xterm').first().click();

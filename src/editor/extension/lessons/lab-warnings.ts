@@ -38,8 +38,9 @@ export class LabWarnings implements Disposable {
   }
 
   /** Call it with each state of the lesson. */
-  follow({ step, progress }: LessonState): void {
-    const ports = progress.doneSteps.includes(step.id) ? [] : portsOf(step);
+  follow({ step, progress, scene, isChoosingPorts }: LessonState): void {
+    const mayChange = scene === 'setting' || isChoosingPorts;
+    const ports = mayChange || progress.doneSteps.includes(step.id) ? [] : portsOf(step);
     if (ports.join() === this.ports.join()) return;
     this.ports = ports;
     void this.refresh();

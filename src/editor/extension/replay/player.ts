@@ -7,8 +7,10 @@ import type { ShellEvent } from '../../../formats/messages/index.ts';
 import {
   adviceOf,
   fillIn,
+  fillInKnown,
   isInferable,
   wordsOfFound,
+  wordsOfPorts,
   isInputFor,
   isOnlyInput,
   type Lesson,
@@ -63,6 +65,8 @@ export interface Desk {
   readonly typed: Set<number> | undefined;
   /** The values that the learner uses without entering them. Undefined: every input box is filled in. */
   readonly unwritten?: Map<string, string> | undefined;
+  /** The ports that the learner types in place of those that the lesson offers, by id. */
+  readonly ownPorts?: ReadonlyMap<string, string> | undefined;
   /** Resolves when the sessions have heard of all commands that have ended. */
   settled(): Promise<unknown>;
   killAndRestart(): Promise<void>;
@@ -110,7 +114,7 @@ export async function reportCommand(session: LessonSession, event: ShellEvent): 
 export async function waitForStep(desk: Desk): Promise<void> {
   // Building the project's images can take longer than any other wait.
   if (desk.lesson.milestone && desk.sessions[0].state.scene === 'setting') await desk.scene.set();
-  await waitFor(desk, 'the scene is not set', ({ scene }) => scene !== 'setting');
+  await waitFor(desk, 'the scene is not set', (now) => now.scene !== 'setting' && !now.isChoosingPorts);
   const { scene, step } = desk.sessions[0].state;
   if (scene === 'restarted') {
     // The panel has a button for this. It does not wait for the commands either.
@@ -164,7 +168,12 @@ async function writeTo(desk: Desk, action: FileAction): Promise<void> {
   const { source, folder, writableFolder = folder, typeFile, onEdit } = desk;
   const file = path.join(folder, action.file);
   if (!(await leadsInto(writableFolder, file))) return;
-  const text = textAfter(action, source, folder);
+  const ports = currentPorts(desk, desk.sessions[0].state);
+  // The learner's own file has numbers, where the lesson's has placeholders.
+  const isOwnText = action.from === undefined && action.text === undefined;
+  const edit =
+    action.edit && isOwnText ? { ...action.edit, replace: fillInKnown(action.edit.replace, ports) } : action.edit;
+  const text = fillInKnown(textAfter({ ...action, edit }, source, folder), ports);
   onEdit?.(action.file, await readFile(file, 'utf8').catch(() => ''), text);
   const isSolution = action.from !== undefined && action.edit === undefined;
   await (isSolution && typeFile ? typeFile(action.file, text) : writeFile(file, text));
@@ -189,8 +198,20 @@ async function runTrial({ scene }: Desk, { trial, fails }: Extract<Action, { tri
 }
 
 /** What the placeholders stand for now. */
-export function currentValues(desk: Desk, { progress }: LessonState = desk.sessions[0].state): CommandRun['values'] {
-  return { ...progress.values, ...Object.fromEntries(desk.unwritten ?? []), ...wordsOfFound(progress.found) };
+export function currentValues(desk: Desk, state: LessonState = desk.sessions[0].state): CommandRun['values'] {
+  const { values, found } = state.progress;
+  return {
+    ...values,
+    ...Object.fromEntries(desk.unwritten ?? []),
+    ...wordsOfFound(found),
+    ...currentPorts(desk, state),
+  };
+}
+
+/** In later steps, a learner who has chosen a port copies it from the lesson. */
+function currentPorts({ lesson, ownPorts }: Desk, { step, progress }: LessonState): CommandRun['values'] {
+  const chosen = [...(ownPorts ?? [])].filter(([id]) => step.hostPorts?.some((port) => port.id === id));
+  return { ...wordsOfPorts(lesson, progress), ...Object.fromEntries(chosen) };
 }
 
 /** A script types faster than pods start. So a command that needs one is tried again if it fails. */

@@ -43,8 +43,15 @@ export const httpCheck: CheckKind<HttpCheck> = {
   },
 };
 
+/** The port of an http URL. */
+export const portOfUrl = (url: string): number => Number(new URL(url).port || 80);
+
 async function readPage(check: HttpCheck, { view, reach }: PollContext): Promise<string> {
-  if (check.from === undefined) return reach.readPage(check.url);
+  if (check.from === undefined) {
+    const isOwn = view.isOwnPort?.(portOfUrl(check.url));
+    if (isOwn === false) throw new Error(`this lab does not serve ${check.url}`);
+    return reach.readPage(check.url, isOwn);
+  }
   const pod = podsOf(view, check.namespace, check.from).find(isPodReady);
   if (pod === undefined) throw new Error('no pod can ask');
   return reach.runInPod(check.namespace, pod.metadata.name, ['curl', '-s', '-m', '2', check.url]);

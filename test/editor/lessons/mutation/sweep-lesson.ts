@@ -10,11 +10,10 @@ import {
   type StepScript,
   textAfter,
 } from '../../../../src/editor/extension/replay/learner-script.ts';
-import { waitForStep, writeAnswers } from '../../../../src/editor/extension/replay/player.ts';
+import { currentValues, waitForStep, writeAnswers } from '../../../../src/editor/extension/replay/player.ts';
 import { type OpenDesk, type PlayOptions, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
-import { fillIn } from '../../../../src/editor/lessons/fill-in.ts';
-import { wordsOfFound } from '../../../../src/editor/lessons/found-object.ts';
-import type { LessonStep } from '../../../../src/editor/lessons/index.ts';
+import { fillIn, fillInKnown } from '../../../../src/editor/lessons/fill-in.ts';
+import { type LessonStep, noProgress, wordsOfPorts } from '../../../../src/editor/lessons/index.ts';
 import type { KubernetesObject } from '../../../../src/kubernetes/api/index.ts';
 import { realClock } from '../../../../src/platform/real/index.ts';
 import { observeBehaviour } from './behaviour.ts';
@@ -146,13 +145,17 @@ async function awaitOutcome(desk: OpenDesk, seconds: number): Promise<Outcome> {
 /** Unlike the scripted learner, it goes on after a failure. With mustApply, false means that a manifest was refused. */
 async function perform(desk: OpenDesk, actions: readonly Action[], mustApply = false): Promise<boolean> {
   for (const action of actions) {
-    if ('file' in action)
-      writeFileSync(path.join(desk.folder, action.file), textAfter(action, desk.source, desk.folder));
+    if ('file' in action) {
+      const ports = wordsOfPorts(desk.lesson, desk.sessions[0]?.state.progress ?? noProgress);
+      writeFileSync(
+        path.join(desk.folder, action.file),
+        fillInKnown(textAfter(action, desk.source, desk.folder), ports),
+      );
+    }
     if ('passed' in action) await realClock.sleep(5000);
     if (!('run' in action)) continue;
     for (let tries = 0; tries < 4; tries++) {
-      const { values, found } = desk.sessions[0].state.progress;
-      const run = fillIn(action.run, { ...values, ...wordsOfFound(found) });
+      const run = fillIn(action.run, currentValues(desk));
       if (run.includes('…')) break;
       const { output, hasFailed } = await desk.terminal.run({ ...action, run });
       await desk.settled();
