@@ -93,13 +93,22 @@ async function exam(page: Page, step: Step, exercises: string): Promise<void> {
     await terminalOf(page).enter('kubectl drain node-2 node-3 --ignore-daemonsets --delete-emptydir-data --force');
     await webviewWith(page, '.checklist.complete');
   });
-  await step('the end of the exam leaves no process and no folder', async () => {
+  await step('the end of the exam leaves no process, and the labs until the learner deletes them', async () => {
     await press(await webviewWith(page, '.exam-tasks'), 'End the exam');
     await agree(page, 'End the exam');
-    await webviewWith(page, '.verdict:has-text("33%")');
+    const map = await webviewWith(page, '.verdict:has-text("33%")');
+    await until(
+      () => 'a lab runs on, or is deleted',
+      () => storedIn(exercises).length === 2 && ![...pids].some(isAlive),
+    );
+    await map.getByText(inKorean('What I have done')).click();
+    await map.locator('.stored-labs .link').nth(1).waitFor();
+    await picture('cka-stored-labs');
+    await map.locator('.stored-labs .button').click();
+    await agree(page, 'Delete');
     await until(
       () => 'a lab stays',
-      () => storedIn(exercises).length === 0 && ![...pids].some(isAlive),
+      () => storedIn(exercises).length === 0,
     );
   });
   await step('the mock CKA has five domains, and says what it leaves out', async () => {

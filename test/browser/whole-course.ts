@@ -29,7 +29,7 @@ import { lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from '../support/window/lesson-labs.ts';
 import { trialsInPanel } from './panel-trials.ts';
-import { agree, cleanUp, openWay, pressNext, typeIntoFile } from '../support/window/take-lesson.ts';
+import { cleanUp, openWay, pressNext, typeIntoFile } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { StepInspector } from './step-in-view.ts';
 import { untilBaseline } from '../support/window/stored-state.ts';
@@ -45,7 +45,6 @@ const language =
   assert.fail('COURSE_LANGUAGE is ko or en');
 const translate = (text: string): string => (language === 'ko' ? inKorean(text) : text);
 const inspector = new StepInspector(language);
-const finishedLabsMax = 3;
 
 /**
  * Every lesson, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
@@ -94,7 +93,7 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
         done.push(lesson);
         return opened;
       });
-      assertPruned(code.lab, done.slice(0, -1));
+      assertLabsStay(code.lab, done.slice(0, -1));
       assert.deepEqual(await takeDialogs(), []);
     });
     if ((await takeDialogs()).length > 0) await page.keyboard.press('Escape'); // a failed lesson's would stop the next
@@ -106,24 +105,15 @@ async function takeLessons({ scratch, step }: Walk, code: VsCode, ids: readonly 
 
   if (!ids.includes('namespaces') || assertUsersLab === undefined) return;
   await step('the user’s app in team-a outlives Clean up of the lesson on namespaces', async () => {
-    await cleanUpFinished(page, code.lab, scratch, await read('namespaces'));
+    await cleanUpFinished(page, code.lab, await read('namespaces'));
     assert.ok((await takeDialogs()).at(-1)?.includes(translate('Clean up this lesson?')));
     await assertUsersLab();
   });
 }
 
-/** Reopens a finished lesson, and presses Clean up. If its lab was pruned, it first takes the lesson again. */
-async function cleanUpFinished(page: Page, usersLab: string, home: string, lesson: Lesson): Promise<void> {
-  const isPruned = !storedLessonLabs(usersLab).includes(lesson.id);
+/** Reopens a finished lesson, and presses Clean up. */
+async function cleanUpFinished(page: Page, usersLab: string, lesson: Lesson): Promise<void> {
   const panel = await openWay(page, lesson, language);
-  if (isPruned) {
-    await panel.getByText(translate('Cleaned up'), { exact: true }).waitFor();
-    await partsOf(page).picture('course-pruned');
-    await panel.locator('.facts button', { hasText: translate('Start over') }).click();
-    await agree(page);
-    await panel.locator('.bar li:first-child [aria-current]:not(.done)').waitFor();
-    await takeLesson(panel, usersLab, home, lesson);
-  }
   await cleanUp(panel);
   const lab = await connectToLab(lessonLabOf(usersLab, lesson.id));
   const { items } = await lab.client.resource(resourceRefs.Namespace).list().finally(lab.dispose);
@@ -172,13 +162,13 @@ async function withOneLessonLab<T>(usersLab: string, work: () => Promise<T>): Pr
   return result;
 }
 
-/** Of the lessons that were finished before the open one, only the latest have a lab. The project keeps its lab. */
-function assertPruned(usersLab: string, finished: readonly Lesson[]): void {
+/** Each finished lesson keeps its lab, and so does the project. */
+function assertLabsStay(usersLab: string, finished: readonly Lesson[]): void {
   const stored = storedLessonLabs(usersLab);
   const ids = finished.filter(({ milestone, emptyMachines }) => !milestone && !emptyMachines).map(({ id }) => id);
   assert.deepEqual(
     ids.filter((id) => stored.includes(id)),
-    ids.slice(-finishedLabsMax),
+    ids,
   );
   if (finished.some(({ milestone }) => milestone)) assert.ok(stored.includes('_project'));
 }

@@ -8,6 +8,7 @@ import { ClassPage } from './class-page.tsx';
 import { DocumentsPage } from './documents-page.tsx';
 import { PracticePage } from './practice-page.tsx';
 import { renderFound, renderGlossary, renderGroups, renderNext, renderRecords } from './pages.ts';
+import { StoredLabs } from './stored-labs.tsx';
 import { courseStyles } from './styles.ts';
 
 /* The course map: the way through all lessons, practice, the glossary, and what the learner has done. */
@@ -41,7 +42,7 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
   documents: { title: () => translate('By document'), render: () => [documentsRoot] },
   practice: { title: () => translate('Practise'), render: () => [practiceRoot] },
   glossary: { title: () => translate('Glossary'), render: (view) => [renderGlossary(view, view.glossary, post)] },
-  record: { title: () => translate('What I have done'), render: (view) => renderRecords(view, post) },
+  record: { title: () => translate('What I have done'), render: (view) => renderRecords(view, labsRoot, post) },
   class: { title: () => translate('Class'), render: () => [classRoot] },
 };
 
@@ -50,6 +51,7 @@ let latest: CourseHostMessage | undefined;
 const documentsRoot = element('div', { class: 'documents' });
 const practiceRoot = element('div', { class: 'practice' });
 const classRoot = element('div', { class: 'class' });
+const labsRoot = element('div', { class: 'stored-labs' });
 let shown: CoursePage = 'path';
 /** True from a click on a search's link to the exams until the page *Practise* has loaded. */
 let wantsExams = false;
@@ -69,6 +71,7 @@ function turnTo(page: CoursePage): void {
   shown = page;
   classRoot.querySelector('dialog')?.close(); // it would come back without being modal
   if (page === 'practice') post({ type: 'showPractice' });
+  if (page === 'record') post({ type: 'measureLabs' });
   search.value = '';
   renderFromTop();
 }
@@ -101,6 +104,7 @@ function renderComponents(): void {
     practiceRoot,
   );
   renderInto(latest?.class && h(ClassPage, { view: latest.class, post }), classRoot);
+  renderInto(latest?.storedLabs && h(StoredLabs, { view: latest.storedLabs, post }), labsRoot);
 }
 
 function render(): void {

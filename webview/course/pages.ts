@@ -193,7 +193,7 @@ function renderExamLink(showExams: () => void): HTMLElement {
 }
 
 /** What the learner has done, lesson by lesson. */
-export function renderRecords({ records }: CourseView, post: Post): readonly HTMLElement[] {
+export function renderRecords({ records }: CourseView, storedLabs: HTMLElement, post: Post): readonly HTMLElement[] {
   const buttons = [
     button('button', translate('Save for printing…'), () => post({ type: 'print' })),
     button('button', translate('Export…'), () => post({ type: 'export' })),
@@ -203,6 +203,7 @@ export function renderRecords({ records }: CourseView, post: Post): readonly HTM
   ];
   return [
     element('div', { class: 'row' }, ...buttons),
+    storedLabs,
     element(
       'p',
       { class: 'muted', hidden: records.length > 0 },

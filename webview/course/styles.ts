@@ -49,6 +49,7 @@ dt { display: flex; align-items: baseline; gap: 8px; font-weight: 600; }
 dd { margin: 0 0 14px; }
 dd .link { min-height: 24px; margin-right: 14px; font-size: 13px; }
 .record { padding-top: 12px; border-top: 1px solid var(--line); }
+.stored-labs .row { align-items: center; }
 .record h3 { margin: 8px 0 0; }
 .record ul { margin: 0; padding-left: 20px; }
 .practice section, .class section { margin-bottom: 14px; }

@@ -85,6 +85,16 @@ export interface CourseView {
   readonly records: readonly LessonRecord[];
 }
 
+/** The labs that lessons and exercises have on the disk. */
+export interface StoredLabsView {
+  readonly count: number;
+  readonly bytes: number;
+  /** How many of them `deleteLabs` offers to delete. */
+  readonly finishedCount: number;
+  /** The codes of earlier exercises that have a lab. */
+  readonly exerciseCodes: readonly string[];
+}
+
 export type CoursePage = 'path' | 'chapters' | 'documents' | 'practice' | 'glossary' | 'record' | 'class';
 
 /** Extension → course map. */
@@ -100,6 +110,8 @@ export interface CourseHostMessage {
   readonly assignment?: Assignment | undefined;
   /** Only after a teacher has chosen a folder. */
   readonly class?: ClassView | undefined;
+  /** Only after `measureLabs`. */
+  readonly storedLabs?: StoredLabsView | undefined;
   /** Turn to this page. */
   readonly page?: CoursePage | undefined;
 }
@@ -114,6 +126,8 @@ const fromPanel = {
   export: {},
   import: {},
   reset: {},
+  measureLabs: {},
+  deleteLabs: {},
   // The page Practise:
   showPractice: {},
   newPuzzle: { level: parseCount },

@@ -21,6 +21,10 @@ export const isMachinesLab = (id: string | undefined): boolean => id?.startsWith
 /** True for the id of a lesson's or the project's lab. */
 export const isLessonLab = (id: string | undefined): boolean => id?.startsWith(`${lessonLabsFolder}/`) === true;
 
+/** True for the id of an exercise's lab. */
+export const isThrowAwayLab = (id: string | undefined): boolean =>
+  id !== undefined && !isLessonLab(id) && !isMachinesLab(id);
+
 /** The id of the lab in which a lesson begins. Undefined: the user's. */
 export function ownLabIdOf(lesson: Lesson): string | undefined {
   if (needsOwnLab(lesson)) return lesson.emptyMachines ? machinesPrefix + lesson.id : lesson.id;

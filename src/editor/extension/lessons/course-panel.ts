@@ -6,7 +6,9 @@ import {
   type CourseHostMessage,
   type CoursePage,
   type CoursePanelMessage,
+  type CourseView,
   parseCoursePanelMessage,
+  type StoredLabsView,
 } from '../../protocol/index.ts';
 import { lessonReferenceOf } from '../../lessons/index.ts';
 import { refreshMs } from '../connection/object-store.ts';
@@ -48,20 +50,11 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   let hasNewScore = false;
   let codeProblem: string | undefined;
   let assignment: Assignment | undefined;
+  let storedLabs: StoredLabsView | undefined;
   let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
 
-  const view = async () => {
-    const [course, lessons, glossary, topics, documents] = await Promise.all([
-      library.ownCourse(),
-      library.lessons(),
-      library.glossary(),
-      library.topics(),
-      library.documents(),
-    ]);
-    return toCourseView({ course, lessons, glossary, topics, documents }, library.progressOf, t);
-  };
   const show = async (page?: CoursePage) => {
-    const course = await view();
+    const course = await readCourseView(tools);
     const practiceView = showsPractice ? await toPracticeView(library, practiceStore.get(), hasNewScore) : undefined;
     if (current === undefined) return;
     current.panel.title = t('Course Map');
@@ -73,7 +66,12 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       codeProblem,
       assignment,
       class: shownClass?.view,
+      storedLabs,
     });
+  };
+  const measureLabs = async () => {
+    storedLabs = await (await import('./stored-labs.ts')).viewStoredLabs(tools);
+    await show();
   };
   const open = (page?: CoursePage, atScore = false) => {
     hasNewScore = atScore;
@@ -117,13 +115,17 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'saveHandbook':
         return vscode.commands.executeCommand('drydock.saveHandbook');
       case 'print':
-        return printRecords((await view()).records);
+        return printRecords((await readCourseView(tools)).records);
       case 'export':
         return exportProgress(library, practiceStore);
       case 'import':
-        return importProgress(library, lessonPanel, practiceStore);
+        return importProgress(library, lessonPanel, practiceStore).then(measureLabs);
       case 'reset':
-        return resetProgress(library, lessonPanel, cluster, practice);
+        return resetProgress(library, lessonPanel, cluster, practice).finally(measureLabs);
+      case 'measureLabs':
+        return measureLabs();
+      case 'deleteLabs':
+        return (await import('./stored-labs.ts')).deleteFinishedLabs(tools).finally(measureLabs);
       case 'showPractice':
         showsPractice = true;
         return show();
@@ -165,8 +167,9 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     current.disposables.add(library.onDidChangeLessons(update.soon));
     current.disposables.add(practiceStore.onDidChange(update.soon));
     panel.onDidChangeViewState(update.soon);
+    panel.onDidChangeViewState(() => panel.visible && storedLabs && report(measureLabs));
     panel.onDidDispose(() => {
-      current = codeProblem = shownClass = undefined;
+      current = codeProblem = shownClass = storedLabs = undefined;
       showsPractice = false;
     });
     current.load();
@@ -180,6 +183,17 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
     },
     dispose: () => current?.panel.dispose(),
   };
+}
+
+async function readCourseView({ library }: Workplace): Promise<CourseView> {
+  const [course, lessons, glossary, topics, documents] = await Promise.all([
+    library.ownCourse(),
+    library.lessons(),
+    library.glossary(),
+    library.topics(),
+    library.documents(),
+  ]);
+  return toCourseView({ course, lessons, glossary, topics, documents }, library.progressOf, t);
 }
 
 /** After a reload, VS Code restores a covered panel only when it is shown. A new one would stand beside it. */

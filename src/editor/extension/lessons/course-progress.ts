@@ -121,9 +121,12 @@ export async function resetProgress(
 ): Promise<void> {
   const isWanted = await agrees({
     message: t('Start the whole course over?'),
-    detail: t(
-      'This deletes your progress, answers and notes, and the files and objects of all lessons that you began.',
-    ),
+    detail: [
+      t('This deletes your progress, answers and notes, and the files and objects of all lessons that you began.'),
+      t(
+        'It also deletes the labs of all lessons, exercises and the project, with their data, and the lessons’ backups.',
+      ),
+    ].join('\n'),
     yes: t('Start over'),
   });
   if (!isWanted) return;

@@ -1,16 +1,12 @@
-import { stat } from 'node:fs/promises';
 import { messageOf } from '../../../base/index.ts';
 import { rm } from '../../../platform/real/systems/index.ts';
 import { secondLabFolder } from '../../../tools/shared/index.ts';
-import { isLookingBack, type Lesson } from '../../lessons/index.ts';
+import type { Lesson } from '../../lessons/index.ts';
 import { isReplayable, labIdOf, ownLabIdOf } from '../lab/lab-ids.ts';
 import { lockForReplay, removeReplayMarker } from '../replay/replay-marker.ts';
 import { t } from '../ui/l10n.ts';
 import { showWarning } from '../ui/notifications.ts';
 import type { Workplace } from './lesson-workplace.ts';
-
-/** Of finished lessons, so many labs stay on the disk. */
-const finishedLabsMax = 3;
 
 /**
  * Removes what a lesson has in any lab. A lab of its own is deleted, and stays stopped. End its session first.
@@ -55,22 +51,3 @@ export const deleteSecondCluster = ({ library }: Workplace, lesson: Lesson): Pro
   lesson.secondCluster === undefined
     ? Promise.resolve()
     : rm(secondLabFolder(library.folderPathOf(lesson)), { recursive: true, force: true });
-
-/** Deletes the labs of finished lessons, except the latest ones and those that run. */
-export async function pruneLessonLabs(tools: Workplace): Promise<void> {
-  const { cluster, library } = tools;
-  const finished: { readonly lesson: Lesson; readonly labId: string; readonly usedMs: number }[] = [];
-  for (const lesson of await library.lessons()) {
-    const labId = labIdOf(lesson, library.progressOf);
-    if (labId === undefined || !isReplayable(lesson) || !isLookingBack(lesson, library.progressOf(lesson.id))) continue;
-    const folder = await stat(cluster.folderOf(labId)).catch(() => undefined); // each start and stop changes it
-    // Looking back at a lesson that was cleaned up makes an empty lab, which must not push out one with work.
-    const { isCleanedUp } = library.progressOf(lesson.id);
-    if (folder !== undefined) finished.push({ lesson, labId, usedMs: isCleanedUp ? 0 : folder.mtimeMs });
-  }
-  for (const { lesson, labId } of finished.sort((a, b) => b.usedMs - a.usedMs).slice(finishedLabsMax)) {
-    if (!(await cluster.removeIfIdle(labId))) continue;
-    await deleteSecondCluster(tools, lesson);
-    library.saveProgress(lesson.id, { ...library.progressOf(lesson.id), isCleanedUp: true });
-  }
-}

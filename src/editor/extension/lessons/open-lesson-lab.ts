@@ -1,13 +1,19 @@
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
 import { type Disposable, messageOf } from '../../../base/index.ts';
 import type { Lesson, ReplayTarget } from '../../lessons/index.ts';
-import { isLessonLab, labIdOf } from '../lab/lab-ids.ts';
+import { isThrowAwayLab, labIdOf } from '../lab/lab-ids.ts';
 import { ReplayControl, type ReplayHost } from '../replay/replay-control.ts';
 import { showError } from '../ui/notifications.ts';
 import { sayReadError } from '../ui/user-text.ts';
-import { clearLesson, pruneLessonLabs } from './lesson-labs.ts';
+import { clearLesson } from './lesson-labs.ts';
 import type { LessonTools } from './lesson-tools.ts';
 import { closeLessonFiles } from './lesson-workplace.ts';
 import { forgetLesson } from './start-over.ts';
+
+/** This file in a throw-away lab says that its set-up has ended. From then on, it may have the learner's data. */
+const setUpMarker = 'exercise-set-up';
 
 /** What the lab of an open lesson needs of its panel. */
 export interface LessonLabHost extends Omit<ReplayHost, 'enterLab'> {
@@ -26,6 +32,7 @@ export class OpenLessonLab implements Disposable {
   readonly replay: ReplayControl;
   private readonly tools: LessonTools;
   private readonly host: LessonLabHost;
+  private readonly progressListener: Disposable;
   private isBeingDeleted = false;
   private isDisposed = false;
 
@@ -33,6 +40,7 @@ export class OpenLessonLab implements Disposable {
     this.tools = tools;
     this.host = host;
     this.replay = new ReplayControl(tools, { ...host, enterLab: () => this.enter() });
+    this.progressListener = tools.library.onDidChangeProgress(() => this.markSetUp());
   }
 
   /** True if the window shows this lab, and nothing is replacing it. */
@@ -44,18 +52,17 @@ export class OpenLessonLab implements Disposable {
   /** Shows the lab in the window, and starts it, at once or `after` something. The panel's listener hears how that goes. */
   enter(after?: Promise<void>): void {
     if (this.isDisposed) return;
-    const { cluster, library, log } = this.tools;
+    const { cluster, library } = this.tools;
     const lesson = this.host.lesson();
     this.id = labIdOf(lesson, library.progressOf);
-    // A lesson's lab may have the work of another milestone, or of a browser with other progress.
-    const isFresh = !isLessonLab(this.id) && library.progressOf(lesson.id).sceneId === undefined;
+    // Progress alone does not tell that a lab has no work: it may be imported, or that of another browser.
+    const isFresh = this.lacksSetUpMarker() && library.progressOf(lesson.id).sceneId === undefined;
     if (this.id === cluster.exerciseId) this.host.startSession();
     else cluster.use(this.id, isFresh);
 
     if (this.replay.isBusy || this.isBeingDeleted) return;
     const start = (): unknown => this.isDisposed || cluster.start();
     this.started = Promise.allSettled([after?.then(start) ?? start()]);
-    this.started.then(() => pruneLessonLabs(this.tools)).catch((error: unknown) => log.warn(messageOf(error)));
   }
 
   /** Only for a lesson that begins in a lab of its own. */
@@ -80,6 +87,20 @@ export class OpenLessonLab implements Disposable {
   dispose(): void {
     this.isDisposed = true;
     this.replay.dispose();
+    this.progressListener.dispose();
+  }
+
+  private lacksSetUpMarker(): boolean {
+    return isThrowAwayLab(this.id) && !existsSync(path.join(this.tools.cluster.folderOf(this.id), setUpMarker));
+  }
+
+  private markSetUp(): void {
+    const { cluster, library, log } = this.tools;
+    const isSetUp = !this.isBeingDeleted && library.progressOf(this.host.lesson().id).sceneId !== undefined;
+    if (!isSetUp || !this.lacksSetUpMarker()) return;
+    writeFile(path.join(cluster.folderOf(this.id), setUpMarker), '').catch((error: unknown) =>
+      log.warn(messageOf(error)),
+    );
   }
 
   /** Ends all that uses the lab, runs `clear`, and enters the lab that the lesson has then. */

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
 import { needsOwnLab } from '../../practice/index.ts';
@@ -6,8 +7,15 @@ import type { PracticeStore } from './practice-store.ts';
 
 /** Deletes the objects, files and progress of exercises that the learner has left. */
 export interface ExerciseCleaner {
-  /** Spares the latest exercise, a running exam's tasks, and labs in use. Never rejects: the next call tries again. */
-  sweep(): Promise<void>;
+  /**
+   * Spares the latest exercise, a running exam's tasks, and those with a lab, which may have the learner's own data.
+   * `agreedIds` go with their labs, unless these are in use. Never rejects: the next call tries again.
+   */
+  sweep(agreedIds?: readonly string[]): Promise<void>;
+  /** True if the exercise has a throw-away lab on the disk. */
+  hasLab(lessonId: string): boolean;
+  /** The exercises that are left only because of their labs. */
+  listLeftLabs(): Promise<readonly string[]>;
   /** Resolves when an exercise is not being deleted, so that it can be opened again. */
   whenSettled(lessonId: string): Promise<void>;
 }
@@ -27,12 +35,19 @@ export function createExerciseCleaner(
     }
     await library.discardExercise(lessonId);
   };
+  const hasLab = (lessonId: string): boolean => existsSync(cluster.folderOf(lessonId));
+  const listLeft = async (): Promise<readonly string[]> => {
+    const stored = await library.exercises.stored();
+    const { latest, exam } = store.get();
+    const spared = [latest, ...(exam?.tasks ?? [])].map((one) => one?.lessonId);
+    return stored.filter((id) => !spared.includes(id));
+  };
   return {
-    async sweep() {
-      const stored = await library.exercises.stored();
-      const { latest, exam } = store.get();
-      const spared = [latest, ...(exam?.tasks ?? [])].map((one) => one?.lessonId);
-      for (const id of stored.filter((one) => !spared.includes(one) && !running.has(one)))
+    hasLab,
+    listLeftLabs: async () => (await listLeft()).filter(hasLab),
+    async sweep(agreedIds = []) {
+      const mayGo = (id: string): boolean => agreedIds.includes(id) || !hasLab(id);
+      for (const id of (await listLeft()).filter((one) => mayGo(one) && !running.has(one)))
         running.set(
           id,
           discard(id)

@@ -84,7 +84,7 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
     // A code brings the same tasks again, and earlier work on them must not count.
     if (tasks.some(({ lessonId }) => stored.includes(lessonId))) {
       if (stored.includes(lessonPanel.lessonId ?? '')) await lessonPanel.close();
-      await cleaner.sweep();
+      await cleaner.sweep(taskIdsOf(wanted));
       const left = await library.exercises.stored();
       if (tasks.some(({ lessonId }) => left.includes(lessonId)))
         throw new Error(t('Earlier work on a task of this exam is not cleaned up yet. Try again in a moment.'));
@@ -98,7 +98,7 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
       mutex(async () => {
         const { exam } = store.get();
         if (exam === undefined) {
-          if (!(await confirmStart(tools, wanted))) return;
+          if (!(await confirmStart(tools, cleaner, wanted))) return;
           await begin(wanted);
         } else if (typeof wanted !== 'string' && exam.code !== codeOf(wanted))
           throw new Error(t('Another exam is running. End it first.'));
@@ -119,24 +119,31 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
 
 const codeOf = (wanted: ExamSize | ExamPlan): string | undefined =>
   typeof wanted === 'string' ? undefined : formatExamCode(wanted);
+/** A drawn exam has none yet. */
+const taskIdsOf = (wanted: ExamSize | ExamPlan): readonly string[] =>
+  typeof wanted === 'string' ? [] : recipesOfExam(wanted).map(lessonIdOf);
 const sizeOf = (wanted: ExamSize | ExamPlan): { readonly taskCount: number; readonly minutes: number } =>
   typeof wanted === 'string' ? examSizes[wanted] : { taskCount: wanted.tasks.length, minutes: wanted.minutes };
 
 /** Asks if an unsolved exercise would be lost. Also for a code, which does not show that it starts a clock. */
 async function confirmStart(
   { library, practiceStore: store }: PracticeTools,
+  { hasLab }: ExerciseCleaner,
   wanted: ExamSize | ExamPlan,
 ): Promise<boolean> {
   const { latest } = store.get();
-  const unsolved =
-    latest && !isSolved(library, latest.lessonId) ? await library.exercises.open(latest.lessonId) : undefined;
+  const isLost = latest !== undefined && !isSolved(library, latest.lessonId) && !hasLab(latest.lessonId);
+  const unsolved = isLost ? await library.exercises.open(latest.lessonId) : undefined;
   if (unsolved === undefined && typeof wanted === 'string') return true;
   const { taskCount, minutes } = sizeOf(wanted);
   const loss =
     unsolved && t('You have not solved “{0}” yet. The exam deletes its objects and files.', unsolved.lesson.title);
+  const labLoss =
+    taskIdsOf(wanted).some(hasLab) &&
+    t('You have worked on these tasks before. The exam deletes their throw-away labs, with all their data.');
   return agrees({
     message: t('Start the exam now?'),
-    detail: [t('{0} tasks in {1} minutes', taskCount, minutes), loss].filter(Boolean).join('\n\n'),
+    detail: [t('{0} tasks in {1} minutes', taskCount, minutes), loss, labLoss].filter(Boolean).join('\n\n'),
     yes: t('Start the exam'),
   });
 }

@@ -34,6 +34,10 @@ export interface Practice extends Disposable {
   checkCode(text: string): Promise<string | undefined>;
   /** Throws what checkCode says. A code opens whatever lessons are done. */
   openCode(text: string): Promise<void>;
+  /** The exercises that the learner has left, and whose throw-away labs are still on the disk. */
+  listLeftLabs(): Promise<readonly string[]>;
+  /** Deletes those exercises with their labs, unless a window uses them. Ask first. */
+  deleteLabs(lessonIds: readonly string[]): Promise<void>;
   /** Deletes all exercises and the record. Close the lesson panel first. */
   reset(): Promise<void>;
 }
@@ -55,9 +59,11 @@ export function createPractice(tools: PracticeTools): Practice {
     const namespace = makeExercise(await library.exercises.catalog(), recipe, 'en')?.lesson.namespace ?? '';
     const { latest, record } = store.get();
     const isResumed = latest?.lessonId === lessonId;
-    store.update(
-      isResumed ? {} : { latest: { lessonId, code, namespace, wish }, record: withoutAttempt(record, code) },
-    );
+    if (!isResumed)
+      store.update({
+        latest: { lessonId, code, namespace, wish },
+        record: cleaner.hasLab(lessonId) ? record : withoutAttempt(record, code), // with its lab, the attempt goes on
+      });
     chosen.chooseLab();
     await lessonPanel.open(lessonId);
     void cleaner.sweep();
@@ -109,9 +115,11 @@ export function createPractice(tools: PracticeTools): Practice {
       if ('tasks' in read) return exam.start(read);
       await open(read, wishLike(await library.exercises.catalog(), read));
     },
-    reset() {
+    listLeftLabs: cleaner.listLeftLabs,
+    deleteLabs: cleaner.sweep,
+    async reset() {
       store.update({ record: noRecord, exam: undefined, latest: undefined, includesAll: false, pupilName: '' });
-      return cleaner.sweep();
+      await cleaner.sweep(await cleaner.listLeftLabs());
     },
     dispose: () => disposables.dispose(),
   };

@@ -42,11 +42,19 @@ export class ReplayControl implements Disposable {
   private backup: string | undefined;
   private abort = new AbortController();
   private running: Promise<void> | undefined;
+  /** True if a command has started since the last replay. It may have put the learner's own data into the lab. */
+  private hasCommandRun = false;
+  /** The commands that the last replay has started in the learner's terminal. */
+  private restartedLines: readonly string[] = [];
+  private readonly commandListener: Disposable;
   private isDisposed = false;
 
   constructor(tools: LessonTools, host: ReplayHost) {
     this.tools = tools;
     this.host = host;
+    this.commandListener = tools.terminal.onCommand(({ type, command }) => {
+      this.hasCommandRun ||= type === 'started' && !this.restartedLines.includes(command);
+    });
   }
 
   /** True while this window or another one replays. */
@@ -101,17 +109,18 @@ export class ReplayControl implements Disposable {
 
   dispose(): void {
     this.isDisposed = true;
+    this.commandListener.dispose();
     this.abort.abort();
   }
 
   private async askAndRun(lesson: Lesson, target: ReplayTarget, isRetry: boolean): Promise<void> {
     const { tools, host, replay: last } = this;
-    // The lab then has only the player's work.
     const followsReplay =
       (last?.phase === 'stopped' && this.readMarker() !== undefined) ||
       (last?.phase === 'done' && last.target.isShown && last.target.stepId === target.stepId);
     if (!(await hasRequirements(lesson))) return;
-    if (!followsReplay && !(await mayReplay(tools, lesson, target, isRetry))) return;
+    const hasOnlyPlayersWork = followsReplay && !this.hasCommandRun;
+    if (!hasOnlyPlayersWork && !(await mayReplay(tools, lesson, target, isRetry))) return;
     if (this.abort.signal.aborted) return;
     if (!followsReplay) this.backup = undefined;
 
@@ -125,10 +134,12 @@ export class ReplayControl implements Disposable {
       replay.error = this.abort.signal.aborted ? undefined : messageOf(error);
       if (replay.error !== undefined && this.readMarker() === undefined) throw error;
     } finally {
+      this.hasCommandRun = false;
       if (!this.isDisposed) host.enterLab();
     }
     if (replay.phase !== 'done' || this.isDisposed) return;
     const commands = commandsAfterReplay(lesson, tools.library.progressOf(lesson.id), target);
+    this.restartedLines = commands.map(({ run }) => run.trimEnd());
     for (const command of commands) await runInTerminal(tools, lesson, command);
     if (commands.length > 0) await tools.terminal.open(await terminalPlaceOf(tools, lesson)); // the one with a prompt
   }

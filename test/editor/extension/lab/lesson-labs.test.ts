@@ -1,12 +1,15 @@
 // @module-tag mocks-vscode
-import { existsSync, mkdirSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { readLessonAt } from '../../../../scripts/lesson/course.ts';
+import { readLessonAt, readPracticeCatalog } from '../../../../scripts/lesson/course.ts';
+import { Emitter } from '../../../../src/base/index.ts';
 import { isLocked, readOpenPorts } from '../../../../src/editor/extension/lab/lab-folder.ts';
 import { labIdOf, projectLabId } from '../../../../src/editor/extension/lab/lab-ids.ts';
 import { createWindowLabs } from '../../../../src/editor/extension/lab/window-labs.ts';
-import { pruneLessonLabs } from '../../../../src/editor/extension/lessons/lesson-labs.ts';
+import { OpenLessonLab } from '../../../../src/editor/extension/lessons/open-lesson-lab.ts';
+import { deleteFinishedLabs, viewStoredLabs } from '../../../../src/editor/extension/lessons/stored-labs.ts';
+import { type Answer, answerQuestionsWith } from '../../../../src/editor/extension/ui/ask.ts';
 import { findPortConflict, withOwnPages } from '../../../../src/editor/extension/lessons/lesson-ports.ts';
 import {
   isFinished,
@@ -17,9 +20,9 @@ import {
   withReplay,
 } from '../../../../src/editor/lessons/index.ts';
 import { formatProgressFile } from '../../../../src/editor/lessons/progress-file.ts';
-import { readPupil } from '../../../../src/editor/practice/index.ts';
+import { makeExercise, readPupil, taskInExam } from '../../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
-import { realClock, realSockets } from '../../../../src/platform/real/index.ts';
+import { lockFolder, realClock, realSockets } from '../../../../src/platform/real/index.ts';
 import { buildProgram } from '../../../support/program.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { screen } from '../../../support/fake-vscode.ts';
@@ -31,6 +34,9 @@ const program = await buildProgram();
 const read = async (id: string): Promise<Lesson> => ({ ...(await readLessonAt(id, 'en')), ownLab: true });
 const lessons = await Promise.all(['pods', 'labels', 'rollout', 'probes', 'jobs', 'rbac', 'project-1'].map(read));
 const pods = await read('pods');
+const machines = await readLessonAt('build-cluster', 'en');
+const task = makeExercise(await readPracticeCatalog(), taskInExam(1, 7), 'en') ?? expect.fail();
+const exercise: Lesson = { ...task.lesson, usesWholeCluster: true };
 const finished = ({ steps }: Lesson): LessonProgress => ({
   ...noProgress,
   doneSteps: steps.map(({ id }) => id),
@@ -53,13 +59,20 @@ function openWindow() {
     await cluster.shutDown();
   });
   const progress = new Map<string, LessonProgress>();
+  const changes = new Emitter<string>();
+  const saveProgress = (id: string, saved: LessonProgress): void => {
+    progress.set(id, saved);
+    changes.fire(id);
+  };
   const library = {
+    exercises: { stored: async () => [] },
+    onDidChangeProgress: changes.event,
     lessons: async () => lessons,
     isBuiltIn: ({ id }: Lesson) => !id.startsWith('teacher.'),
     progressOf: (id: string) => progress.get(id) ?? noProgress,
-    saveProgress: (id: string, saved: LessonProgress) => progress.set(id, saved),
+    saveProgress,
   };
-  return { cluster, library: library as never, progress, timers };
+  return { cluster, library: library as never, progress, saveProgress, timers };
 }
 
 it('keeps begun work in the user’s lab until it is cleared there', async () => {
@@ -135,24 +148,65 @@ it('names the lab that holds a port, and counts no page of it', async () => {
   expect([await pageFor('pods'), await pageFor('teacher.pods')]).toEqual(['none', 'page']);
 });
 
-it('prunes all but the latest three finished labs, also after a crash, and never the project or one that is retried', async () => {
-  const tools = openWindow();
+it('deletes finished labs only after asking, also after a crash, and never the project or one that is retried', async () => {
+  const tools = { ...openWindow(), practice: { listLeftLabs: async () => [], async deleteLabs() {} } };
   const folderOf = (lesson: Lesson) => tools.cluster.folderOf(labIdOf(lesson, () => noProgress));
-  for (const [age, lesson] of lessons.entries()) {
-    mkdirSync(folderOf(lesson), { recursive: true });
-    writeFileSync(path.join(folderOf(lesson), 'lock'), String(process.pid));
-    utimesSync(folderOf(lesson), 100 - age, 100 - age);
-    const retried = withReplay(lesson, finished(lesson), noProgress, {
-      stepId: lesson.steps[1]?.id ?? '',
-      isShown: false,
-    });
+  for (const lesson of lessons) {
+    mkdirSync(path.join(folderOf(lesson), 'docker'), { recursive: true });
+    writeFileSync(path.join(folderOf(lesson), 'lock'), String(process.pid).padEnd(10));
+    writeFileSync(path.join(folderOf(lesson), 'docker', 'diary'), 'x'.repeat(90));
+    const target = { stepId: lesson.steps[1]?.id ?? '', isShown: false };
+    const retried = withReplay(lesson, finished(lesson), noProgress, target);
     tools.progress.set(lesson.id, lesson.id === 'rbac' ? retried : finished(lesson));
   }
-  tools.progress.set('pods', { ...finished(pods), isCleanedUp: true });
-  await pruneLessonLabs(tools);
-  const gone = lessons.filter((lesson) => !existsSync(folderOf(lesson))).map(({ id }) => id);
-  expect(gone).toEqual(['pods', 'jobs']);
-  expect(tools.progress.get('jobs')?.isCleanedUp).toBe(true);
+  tools.cluster.use('lesson-labs/jobs');
+  const stored = () => lessons.filter((lesson) => existsSync(folderOf(lesson))).map(({ id }) => id);
+  expect(await viewStoredLabs(tools)).toEqual({ count: 7, bytes: 700, finishedCount: 4, exerciseCodes: [] });
+
+  onTestFinished(() => answerQuestionsWith(undefined));
+  const declines = vi.fn<Answer>();
+  answerQuestionsWith(declines);
+  await deleteFinishedLabs(tools);
+  const titles = lessons.slice(0, 4).map(({ title }) => title);
+  expect(declines.mock.calls[0]?.[0].detail).toContain(`Finished lessons: ${titles.join(' · ')}\n`);
+  expect(stored()).toHaveLength(7);
+
+  const inOtherWindow = await lockFolder(tools.cluster.folderOf('lesson-labs/labels'));
+  onTestFinished(() => inOtherWindow.dispose());
+  answerQuestionsWith(({ choices }) => choices[0]);
+  await deleteFinishedLabs(tools);
+  expect(stored()).toEqual(['labels', 'jobs', 'rbac', 'project-1']);
+  expect(['pods', 'labels'].map((id) => tools.progress.get(id)?.isCleanedUp)).toEqual([true, false]);
+});
+
+it.each([
+  ['an exercise whose set-up was interrupted', exercise, false, false],
+  ['an exercise that was set up', exercise, true, true],
+  ['the kubeadm lesson', machines, false, true],
+  ['a lesson', pods, false, true],
+])('with progress from elsewhere, deletes only a half-built lab: %s', async (_, lesson, isSetUp, isKept) => {
+  const tools = openWindow();
+  const { cluster } = tools;
+  const host = { lesson: () => lesson, startSession() {}, async endSession() {}, show() {} };
+  const parts = { ...tools, terminal: { onCommand: new Emitter().event } };
+  const enter = (): OpenLessonLab => {
+    const lab = new OpenLessonLab(parts as never, host);
+    lab.enter(new Promise(() => undefined)); // it never starts
+    return lab;
+  };
+  const first = enter();
+  await cluster.isInUse('');
+  const folder = cluster.folderOf(first.id);
+  mkdirSync(folder, { recursive: true });
+  if (isSetUp) tools.saveProgress(lesson.id, { ...noProgress, sceneId: 'scene' });
+  await expect.poll(() => readdirSync(folder).length).toBe(isSetUp ? 1 : 0);
+  first.dispose();
+  cluster.use(undefined);
+
+  tools.progress.clear();
+  enter().dispose();
+  await cluster.isInUse('');
+  expect(existsSync(folder)).toBe(isKept);
 });
 
 it('keeps a finished lesson finished, and shows a teacher only the steps that the pupil has never done', async () => {

@@ -4,6 +4,8 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { clearLesson } from '../../../../src/editor/extension/lessons/lesson-labs.ts';
+import { Emitter } from '../../../../src/base/index.ts';
+import type { CommandEvent } from '../../../../src/editor/extension/terminal/terminal-tab.ts';
 import { ReplayControl } from '../../../../src/editor/extension/replay/replay-control.ts';
 import {
   lockForReplay,
@@ -30,9 +32,10 @@ function openWindow(lesson = firstApp) {
   const home = temporaryFolder();
   const dataDir = path.join(home, 'lab');
   const deletes = vi.fn();
+  const commands = new Emitter<CommandEvent>();
   const tools = {
     cluster: { folderOf: () => dataDir, remove: deletes, own: { start: deletes } },
-    terminal: { endPrograms() {} },
+    terminal: { endPrograms() {}, onCommand: commands.event },
     forwards: { stopAll() {} },
     library: {
       canReplay: () => true,
@@ -48,7 +51,7 @@ function openWindow(lesson = firstApp) {
     control.dispose();
     answerQuestionsWith(undefined);
   });
-  return { tools, control, dataDir, deletes };
+  return { tools, control, dataDir, deletes, commands };
 }
 
 it('deletes nothing while another program has a port that a solution calls', async () => {
@@ -78,6 +81,19 @@ it('waits for another window’s replay, offers it again after a kill, and asks 
   await expect.poll(() => control.viewAt('typo')).toMatchObject({ phase: 'stopped', target });
 
   await removeReplayMarker(dataDir);
+  const declines = vi.fn(() => undefined);
+  answerQuestionsWith(declines);
+  await control.request(target, 'typo');
+  expect(declines).toHaveBeenCalledOnce();
+  expect(deletes).not.toHaveBeenCalled();
+});
+
+it('asks before it rebuilds a replayed lab in which the learner has run a command', async () => {
+  const { control, dataDir, deletes, commands } = openWindow();
+  await writeReplayMarker(dataDir, target);
+  control.holdsLab();
+  await expect.poll(() => control.viewAt('typo')?.phase).toBe('stopped');
+  commands.fire({ type: 'started', command: 'docker volume create diary' });
   const declines = vi.fn(() => undefined);
   answerQuestionsWith(declines);
   await control.request(target, 'typo');

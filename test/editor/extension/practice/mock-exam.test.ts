@@ -1,4 +1,6 @@
 // @module-tag mocks-vscode
+import { mkdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { readPracticeCatalog } from '../../../../scripts/lesson/course.ts';
@@ -14,6 +16,7 @@ import {
   recipeOfLesson,
   taskInExam,
 } from '../../../../src/editor/practice/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 vi.mock('../../../../src/editor/extension/lessons/lesson-workplace.ts', () => ({}));
@@ -29,6 +32,8 @@ function startPractice() {
     get: stored.get.bind(stored),
     update: stored.set.bind(stored),
   } as unknown as vscode.Memento);
+  const labs = temporaryFolder();
+  const folderOf = (id: string) => path.join(labs, id);
   const user = { agrees: true, asked: [] as (string | undefined)[] };
   answerQuestionsWith(({ detail, choices }) => {
     user.asked.push(detail);
@@ -44,18 +49,28 @@ function startPractice() {
       },
       find: async () => undefined,
       progressOf: (id: string) => progress.get(id) ?? noProgress,
-      discardExercise: async (id: string) => progress.delete(id),
+      discardExercise: async (id: string) =>
+        progress.delete(id) && rmSync(folderOf(id), { recursive: true, force: true }),
       onDidChangeProgress: () => ({ dispose() {} }),
     },
     lessonPanel: { open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress) },
-    cluster: { async start() {} },
+    cluster: { async start() {}, folderOf },
     chosen: { chooseLab() {} },
     log: { warn() {} },
     showPractice() {},
   } as unknown as PracticeTools);
   onTestFinished(() => practice.dispose());
   const solve = () => progress.set(store.get().latest?.lessonId ?? '', { ...noProgress, doneSteps: ['solve'] });
-  return { practice, store, user, progress, solve };
+  /** Opens a task, gives it a lab, and leaves it for another one. Resolves with its id. */
+  const leaveLab = async () => {
+    await practice.openCode(taskCode);
+    const id = store.get().latest?.lessonId ?? '';
+    mkdirSync(folderOf(id));
+    solve();
+    await practice.openCode(formatCode(taskInExam(2, 7)));
+    return id;
+  };
+  return { practice, store, user, progress, solve, leaveLab };
 }
 
 it('asks before an exam deletes a half-done task, and keeps it if the learner declines', async () => {
@@ -109,4 +124,29 @@ it('does not start while earlier work on one of its tasks can’t be deleted', a
   expect(store.get().exam).toBeUndefined();
   await practice.openCode(examCode);
   expect(store.get().exam?.code).toBe(examCode);
+});
+
+it('keeps the lab of an exercise through other exercises and exams, until the learner deletes it', async () => {
+  const { practice, progress, leaveLab } = startPractice();
+  const id = await leaveLab();
+  await practice.exam.start('short');
+  await practice.exam.end();
+  await expect.poll(() => [...progress.keys()]).toEqual([id]);
+  expect(await practice.listLeftLabs()).toEqual([id]);
+  await practice.deleteLabs([id]);
+  expect(progress.size).toBe(0);
+});
+
+it('says that an exam deletes the earlier labs of its tasks, and that starting over deletes all', async () => {
+  const { practice, user, progress, leaveLab } = startPractice();
+  const id = await leaveLab();
+  await practice.openCode(examCode);
+  expect(user.asked).toEqual([expect.stringContaining('deletes their throw-away labs')]);
+  await practice.exam.open(id);
+  expect(progress.get(id)).toEqual(noProgress);
+  await practice.exam.end();
+  await expect.poll(() => progress.size).toBe(0);
+  await leaveLab();
+  await practice.reset();
+  expect(progress.size).toBe(0);
 });
