@@ -17,6 +17,8 @@ fi
 # For an etcdctl that is started by its path. The lab may have other members by now.
 [ ! -r "$DRYDOCK_LAB/etcd-endpoints" ] || read -r ETCDCTL_ENDPOINTS <"$DRYDOCK_LAB/etcd-endpoints" || :
 export ETCDCTL_ENDPOINTS
+# Names a lab that is not the user's. A theme may set the prompt anew each time.
+[ -z "${DRYDOCK_LAB_LABEL:-}" ] || case ${PS1:-} in *"$DRYDOCK_LAB_LABEL"*) ;; *) PS1="$DRYDOCK_LAB_LABEL ${PS1:-}" ;; esac
 case $PATH in "$DRYDOCK_BIN":*) ;; *) PATH=$DRYDOCK_BIN:$PATH ;; esac
 if [ -n "${DRYDOCK_READY:-}" ]; then
   if [ -n "${ZSH_VERSION:-}" ]; then

@@ -25,6 +25,10 @@ export interface ShellSettings {
   /** Keeps the terminal's home folder and /tmp. Terminals with the same folder share these, and their history. */
   readonly ownFolder: string;
   readonly language: 'en' | 'ko';
+  /** Stands before the prompt. Undefined in the user's own lab. */
+  readonly labLabel?: string | undefined;
+  /** A line that says how to get back to the user's own lab. */
+  readonly wayBack?: string | undefined;
 }
 
 /** The size of a terminal, in character cells. */
@@ -82,7 +86,7 @@ export type ShellRequest =
   | { readonly type: 'unsaved'; readonly files: readonly UnsavedFile[] }
   /** Where `drydock why URL` is off, because the learner has to find the cause. `*` stands for all namespaces. */
   | { readonly type: 'hidden'; readonly namespaces: readonly string[] }
-  /** The answer to `requested`, if there is one: a line to print above the prompt. */
+  /** A line to print above the prompt, such as the answer to `requested`. It is dropped while a command runs. */
   | { readonly type: 'offer'; readonly text: string }
   /** The answer to `edit`: the user has closed the file. */
   | { readonly type: 'edited'; readonly id: number }

@@ -1,6 +1,7 @@
 /**
  * `nano` on a node and the window of its terminal talk in escape sequences, so that works through any chain of `ssh`
  * and `sudo`. Only the program touches the file. The window sends nothing but what the user has saved in its tab.
+ * `vi` reports its unsaved text in the same way, and gets no answer.
  */
 import { decodeBase64, encodeBase64, encodeText } from '../../base/index.ts';
 
@@ -10,19 +11,39 @@ export const remoteEditBytesMax = 1024 * 1024;
 /**
  * The program says `hello` with a title, and after `ready` it says `open` with the content. It answers each `save` with
  * `saved`, which holds the error if there was one. Either side may say `close`.
+ * `part` and `draft` are those of `encodeDraft`.
  */
 export interface RemoteEditMessage {
-  readonly type: 'hello' | 'ready' | 'open' | 'save' | 'saved' | 'close';
+  readonly type: 'hello' | 'ready' | 'open' | 'save' | 'saved' | 'close' | 'part' | 'draft';
   readonly body: Uint8Array;
 }
 
 /** An operating system command (OSC) with a private number. Other terminals ignore it. */
 const introducer = '\x1b]7717;';
-const wholeMessage = /\x1b\]7717;(hello|ready|open|saved?|close);([A-Za-z\d+/=]*)\x07/g;
+const wholeMessage = /\x1b\]7717;(hello|ready|open|saved?|close|part|draft);([A-Za-z\d+/=]*)\x07/g;
 
 /** A message as it is written to the terminal. It has no newline, so a shell that gets it runs nothing. */
 export function encodeRemoteEdit(type: RemoteEditMessage['type'], body: Uint8Array | string = ''): string {
   return `${introducer}${type};${encodeBase64(typeof body === 'string' ? encodeText(body) : body)}\x07`;
+}
+
+/** The unsaved text of an editor. The name is empty if the text has no file yet. */
+export interface Draft {
+  readonly name: string;
+  readonly content: Uint8Array;
+}
+
+/** vi's longest text, in the widest encoding. */
+export const draftBytesMax = 2 * 1024 * 1024;
+/** Any terminal may get a draft. GNU screen ignores 768 characters of an unknown sequence, and shows the rest. */
+const partBytesMax = 510;
+
+/** The content in `part`s, and then `draft` with the name. It replaces the last draft. An empty one withdraws it. */
+export function encodeDraft(name: string, content: Uint8Array): string {
+  let messages = '';
+  for (let at = 0; at < content.length; at += partBytesMax)
+    messages += encodeRemoteEdit('part', content.subarray(at, at + partBytesMax));
+  return messages + encodeRemoteEdit('draft', encodeText(name).subarray(-partBytesMax));
 }
 
 /** Separates the messages in a terminal's stream from its other text. */

@@ -31,6 +31,7 @@ export async function runInConsole(args: readonly string[]): Promise<number> {
       labFolder,
       ownFolder: path.join(labFolder, 'terminal'),
       language,
+      labLabel: env['DRYDOCK_LAB_LABEL'] || undefined,
     },
     strings,
     place: { workspaceFolders: [process.cwd()], kubeconfig: env['KUBECONFIG'] ?? '' },

@@ -38,7 +38,7 @@ const inherited = /^(?:(?:https?|all|no)_proxy|NO_COLOR|TZ|DRYDOCK_DOWNLOADS)$/i
 /** The folder in blue. `\[` and `\]` enclose what takes no room. */
 const prompt = '\\[\\e[1;34m\\]\\W\\[\\e[0m\\] \\$ ';
 
-/** The prompt shows another cluster through this variable. A name in PS1 itself could run as a command. */
+/** The prompt shows another lab or cluster through this variable. A name in PS1 itself could run as a command. */
 const clusterVariable = 'DRYDOCK_CLUSTER';
 /** Cloud providers put the cluster's own name at the end of a long one. */
 const shownContextLengthMax = 24;
@@ -161,6 +161,7 @@ export class LabTerminal implements TerminalContext {
               );
         const lines = [
           greeting,
+          ...(this.settings.wayBack === undefined ? [] : [asHint(this.settings.wayBack)]),
           ...(holder !== undefined && isAlive(holder)
             ? []
             : [
@@ -173,6 +174,7 @@ export class LabTerminal implements TerminalContext {
         // All untrusted folders share one home, and any of them may be trusted while its shell runs.
         if (this.isTrusted) await runProfile(shell);
         if (this.place.lesson !== undefined) this.resetKubeconfig();
+        this.showCluster(shell);
         return this.interactive.run();
       },
       [],
@@ -209,9 +211,9 @@ export class LabTerminal implements TerminalContext {
     this.interactive?.typeAtPrompt(text, runs);
   }
 
-  /** Prints a cyan line above the prompt. A dim one would be hard to read in a high-contrast theme. */
+  /** Prints a cyan line above the prompt. */
   printHint(text: string): void {
-    this.interactive?.printAbove(`\x1b[36m${withoutControls(text)}\x1b[0m`);
+    this.interactive?.printAbove(asHint(text));
   }
 
   /** Sends a signal to the shell and to the commands that it waits for. */
@@ -235,11 +237,14 @@ export class LabTerminal implements TerminalContext {
     };
   }
 
-  /** Puts another cluster's context before the prompt, also before the learner's own. True if that has changed. */
+  /** Names another lab, and another cluster's context, before any prompt of the learner's. True if that has changed. */
   private showCluster(shell: Shell): boolean {
     let name = foreignContext(shell, this.guard.authorities());
     if (name !== undefined && name.length > shownContextLengthMax) name = `…${name.slice(-shownContextLengthMax)}`;
-    const label = name === undefined ? '' : `\x1b[1;31m${this.t('[not the lab: {0}]', shownName(name))}\x1b[0m `;
+    const { labLabel } = this.settings;
+    const lab = labLabel === undefined ? '' : `${asHint(labLabel)} `;
+    const cluster = name === undefined ? '' : `\x1b[1;31m${this.t('[not the lab: {0}]', shownName(name))}\x1b[0m `;
+    const label = lab + cluster;
     const set = (variable: string, value: string) =>
       shell.variables.set(variable, { value, isExported: false, isReadOnly: false });
     const format = shell.get('PS1') ?? '';
@@ -287,6 +292,9 @@ export class LabTerminal implements TerminalContext {
     return this.main.exited;
   }
 }
+
+/** Cyan, because dim text would be hard to read in a high-contrast theme. */
+const asHint = (text: string): string => `\x1b[36m${withoutControls(text)}\x1b[0m`;
 
 function firstVariables(hasWindow: boolean): Map<string, string> {
   const ofComputer = Object.entries(process.env).filter(([name]) => inherited.test(name)) as [string, string][];

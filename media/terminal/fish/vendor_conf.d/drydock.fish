@@ -14,6 +14,14 @@ function __drydock_prompt --on-event fish_prompt
         for name in NO_PROXY no_proxy
             string match -q '*,localhost,*' ",$$name,"; or set -gx $name "$$name,localhost,127.0.0.1"
         end
+        # Names a lab that is not the user's. The user's prompt runs first, because it may show $status.
+        if test -n "$DRYDOCK_LAB_LABEL"; and functions -c fish_prompt __drydock_users_prompt
+            function fish_prompt
+                set -l lines (__drydock_users_prompt)
+                printf '%s ' $DRYDOCK_LAB_LABEL
+                string join \n -- $lines
+            end
+        end
         true >$DRYDOCK_READY
         set -e DRYDOCK_READY
     end

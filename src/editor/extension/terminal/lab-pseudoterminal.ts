@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { messageOf, withoutControls } from '../../../base/index.ts';
 import type {
+  Draft,
   ShellEvent,
   ShellPlace,
   ShellSettings,
@@ -35,6 +36,8 @@ export interface LabTerminalWindow {
   /** Opens a file. With `waits`, resolves only when the user has closed it. */
   edit(file: string, waits: boolean): Promise<void>;
   createRemoteEdits(terminal: EditingTerminal): RemoteEdits;
+  /** Saves the text that vi has left unsaved. Returns a line that says where. */
+  rescueDraft(draft: Draft): string;
   openConsole(args: readonly string[], folder: string, kubeconfig: string): Promise<void>;
   /** Resolves with false if the user declines. */
   perform(action: WindowAction): Promise<boolean>;
@@ -58,6 +61,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private lessonOnScreen: string | undefined;
   /** The lab that the shell was started for. */
   private labFolder: string | undefined;
+  /** Says where the last shell's unsaved text is. It is shown above the next shell's greeting. */
+  private draftNotice: string | undefined;
   private sentHidden = '';
   private size = defaultSize;
   private shell: ShellProcess | undefined;
@@ -168,7 +173,9 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.lessonOnScreen = this.place.lesson?.id ?? before;
     if (before === undefined || before === this.lessonOnScreen) return;
     this.scrollOffScreen();
-    this.shell?.send({ type: 'keys', text: '\f' }); // Ctrl-L draws the prompt again
+    // Both a line above the prompt and Ctrl-L draw the prompt again.
+    const { wayBack } = this.window.settings();
+    this.shell?.send(wayBack === undefined ? { type: 'keys', text: '\f' } : { type: 'offer', text: wayBack });
   }
 
   /** VS Code tells a new size late. So the screen may have more rows than we know of, and those are cleared. */
@@ -179,6 +186,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private startShell(): void {
     const { window, place, size } = this;
     this.state = 'open';
+    if (this.draftNotice !== undefined) this.say(this.draftNotice);
+    this.draftNotice = undefined;
     this.labFolder = window.settings().labFolder;
     this.shell = this.spare ?? this.spawnShell();
     this.spare = undefined;
@@ -203,11 +212,17 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     const command = this.queue.running;
     if (command !== undefined) this.window.onCommand({ type: 'ended', command, exitCode: undefined });
     this.remoteEdits.end();
+    this.draftNotice = this.rescueDraft() ?? this.draftNotice;
     void this.shell?.stop();
     void this.spare?.stop();
     this.shell = undefined;
     this.spare = undefined;
     this.queue.reset();
+  }
+
+  private rescueDraft(): string | undefined {
+    const draft = this.remoteEdits.takeDraft();
+    return draft && this.window.rescueDraft(draft);
   }
 
   private receive(event: ShellEvent): void {
@@ -220,7 +235,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
         this.queue.onStart(event.command);
         return this.window.onCommand(event);
       case 'ended':
-        this.remoteEdits.end();
+        this.endCommand();
         return this.window.onCommand(event);
       case 'requested':
         return void this.window.offers?.offerFor(event).then(
@@ -237,6 +252,15 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
           .openConsole(event.args, event.folder, this.place.kubeconfig)
           .catch((error: unknown) => this.complain(error));
     }
+  }
+
+  /** vi may have lost its pod, its node or its lab. */
+  private endCommand(): void {
+    this.remoteEdits.end();
+    const notice = this.rescueDraft();
+    if (notice === undefined) return;
+    this.written.fire(`${resetModes}\r\n`);
+    this.say(notice);
   }
 
   private async edit(file: string, id: number | undefined): Promise<void> {

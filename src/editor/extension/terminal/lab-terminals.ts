@@ -8,6 +8,7 @@ import { lessonNameOf } from '../../lessons/index.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
 import { childEnvironment } from '../lab/cluster-process.ts';
 import { windowKubeconfigPath } from '../lab/folder-trust.ts';
+import { describeOtherLab } from '../lab/lab-name.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { readNetworkVariables, readSettings } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
@@ -16,6 +17,7 @@ import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
 import { prepareLab } from './prepare-lab.ts';
 import { RemoteEdits } from './remote-edits.ts';
+import { announceUnseenDrafts, rescueDraft } from './rescued-drafts.ts';
 import { createTerminal, reportRows } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
@@ -39,6 +41,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   const { context, cluster, log } = options;
   const disposables = new DisposableStore();
   const places = new Map<LabPseudoterminal, TerminalPlace>();
+  void announceUnseenDrafts(draftsFolderOf(context));
 
   /** The window may have changed its lab before the terminal has left its lesson. */
   const inCurrentLab = (kubeconfig: string | undefined): string => {
@@ -119,6 +122,9 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   };
 }
 
+const draftsFolderOf = ({ globalStorageUri }: vscode.ExtensionContext): string =>
+  path.join(globalStorageUri.fsPath, 'unsaved');
+
 function describeWindow({
   context,
   cluster,
@@ -135,6 +141,7 @@ function describeWindow({
       labFolder: findPlaces(context, log, cluster.exerciseId).dataDir,
       ownFolder: path.join(context.globalStorageUri.fsPath, 'terminal', 'own'),
       language: currentLanguage().language,
+      ...describeOtherLab(cluster.exerciseId),
     }),
     t,
     offers,
@@ -143,6 +150,7 @@ function describeWindow({
     unsavedFiles: listUnsavedFiles,
     edit: openForEditing,
     createRemoteEdits: (terminal) => new RemoteEdits(terminal, realClock),
+    rescueDraft: (draft) => rescueDraft(draftsFolderOf(context), draft),
     openConsole,
     perform: (action) => performAction(cluster, action),
   };

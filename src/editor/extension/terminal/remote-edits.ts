@@ -1,5 +1,14 @@
-import { createDeferred, decodeText, type Deferred, messageOf, withoutControls } from '../../../base/index.ts';
 import {
+  concatBytes,
+  createDeferred,
+  decodeText,
+  type Deferred,
+  messageOf,
+  withoutControls,
+} from '../../../base/index.ts';
+import {
+  type Draft,
+  draftBytesMax,
   encodeRemoteEdit,
   RemoteEditDecoder,
   type RemoteEditMessage,
@@ -23,7 +32,7 @@ const saveWaitMs = 15_000;
 
 /**
  * Serves `nano` and `code` on a node for one terminal. Any program can print their messages, so all that these can do is
- * to show a text, in one tab for each time that the user has typed.
+ * to show a text, in one tab for each time that the user has typed. It also holds the latest draft of `vi`.
  */
 export class RemoteEdits {
   private readonly terminal: EditingTerminal;
@@ -35,6 +44,10 @@ export class RemoteEdits {
   private tab: RemoteTab | undefined;
   /** Resolves with the error of the save that is under way, or with an empty string. */
   private saving: Deferred<string> | undefined;
+  private draft: Draft | undefined;
+  /** The parts of the next draft. */
+  private parts: Uint8Array[] = [];
+  private partBytes = 0;
 
   constructor(terminal: EditingTerminal, clock: Clock) {
     this.terminal = terminal;
@@ -60,8 +73,27 @@ export class RemoteEdits {
     [this.tab, this.title] = [undefined, undefined];
   }
 
+  /** Call it when the command has ended, or its shell. Returns the text that vi has left unsaved, once. */
+  takeDraft(): Draft | undefined {
+    const { draft } = this;
+    this.draft = undefined;
+    this.takeParts();
+    return draft;
+  }
+
+  private takeParts(): Uint8Array {
+    this.partBytes = 0;
+    return concatBytes(this.parts.splice(0));
+  }
+
   private handle({ type, body }: RemoteEditMessage): void {
-    if (type === 'close') this.end();
+    if (type === 'part') {
+      this.partBytes += body.length;
+      if (body.length > 0 && this.partBytes <= draftBytesMax) this.parts.push(body);
+    } else if (type === 'draft') {
+      const content = this.takeParts();
+      this.draft = content.length === 0 ? undefined : { name: decodeText(body), content };
+    } else if (type === 'close') this.end();
     else if (type === 'saved') this.saving?.resolve(plainWords(decodeText(body)));
     else if (type === 'open' && this.title !== undefined) void this.edit(this.title, body);
     else if (type === 'hello' && this.mayOpen) {

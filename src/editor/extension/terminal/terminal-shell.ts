@@ -35,6 +35,8 @@ export interface TerminalShellOptions {
   readonly etcdctl?: string | undefined;
   /** The lab's folder, the addresses that its etcd has now, and who this window is there. */
   readonly etcd: { readonly labFolder: string; readonly endpoints: string; readonly user: EtcdUser };
+  /** Stands before the prompt. Undefined in the user's own lab. */
+  readonly labLabel?: string | undefined;
   /** `kubectl edit` finds the window through this socket. */
   readonly editorSocket: string;
   /** The shell creates this file when `kubectl` is certainly ours. */
@@ -55,6 +57,7 @@ const powershellStart = [
   "if ($env:NO_PROXY -notlike '*localhost*') { $env:NO_PROXY += ',localhost,127.0.0.1' }",
   // the default prompt shows the whole path, which is very long for a lesson's folder
   "if ($function:prompt -like '*SessionState.Path*') { function global:prompt { 'PS ' + (Split-Path -Leaf $PWD) + '> ' } }",
+  "if ($env:DRYDOCK_LAB_LABEL) { $global:DrydockPrompt = $function:prompt; function global:prompt { $text = & $global:DrydockPrompt; $env:DRYDOCK_LAB_LABEL + ' ' + $text } }",
   // VS Code does not inject its shell integration beside -Command. The script wraps the prompt, so it comes after ours.
   // As in VS Code, an execution policy may refuse it.
   'if ($env:DRYDOCK_SHELL_INTEGRATION) { try { . $env:DRYDOCK_SHELL_INTEGRATION } catch {} }',
@@ -81,6 +84,7 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     DRYDOCK_HELM: options.helm ?? '',
     DRYDOCK_ETCDCTL: options.etcdctl ?? '',
     DRYDOCK_LAB: etcd.labFolder,
+    DRYDOCK_LAB_LABEL: options.labLabel ?? '',
     DRYDOCK_ETCD_USER: etcd.user,
     // for an etcdctl that is started by its path
     ...etcdVariables(etcd.labFolder, etcd.endpoints, etcd.user),
@@ -91,6 +95,8 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     PROMPT_COMMAND: '. "$DRYDOCK_BIN/before-prompt.sh"', // bash
     PROMPT_DIRTRIM: '2', // the full path of a lesson's folder is too long for a prompt
   };
+  if (windows && isCmd(defaultShell) && options.labLabel !== undefined)
+    env['PROMPT'] = `${options.labLabel} ${inherited['PROMPT'] ?? '$P$G'}`;
   if (windows)
     return { ...windowsShell(options), env: { ...env, ...(usesPowershell(options) ? powershellEnv(options) : {}) } };
   env['ENV'] = `${bin}/before-prompt.sh`; // sh and similar shells

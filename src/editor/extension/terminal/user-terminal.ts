@@ -16,6 +16,7 @@ import {
 import { readKubeconfigText } from '../connection/kubeconfig.ts';
 import type { LabSession } from '../connection/session.ts';
 import type { WindowLabs } from '../lab/window-labs.ts';
+import { describeOtherLab } from '../lab/lab-name.ts';
 import { findPlaces } from '../lab/window-lab.ts';
 import { findAdministration } from '../../../formats/index.ts';
 import { readNetworkVariables, readSettings } from '../settings.ts';
@@ -53,6 +54,7 @@ export function createUserTerminal(
     reach('hasTerminal');
     edits ??= disposables.add(createEditRequests((line) => log.error(line)));
     const labFolder = findPlaces(context, log, cluster.exerciseId).dataDir;
+    const otherLab = describeOtherLab(cluster.exerciseId);
     const readyFile = path.join(tmpdir(), `drydock-${randomUUID()}`);
     const { shellPath, shellArgs, env } = terminalShell({
       platform,
@@ -73,6 +75,7 @@ export function createUserTerminal(
         endpoints: (await readEtcdEndpoints(labFolder).catch(() => undefined)) ?? '',
         user: vscode.workspace.isTrusted ? 'admin' : 'guest',
       },
+      labLabel: otherLab?.labLabel,
       editorSocket: edits.socket,
       readyFile,
       appRoot: vscode.workspace.getConfiguration('terminal.integrated').get('shellIntegration.enabled')
@@ -91,6 +94,7 @@ export function createUserTerminal(
         await describeContext(place, session),
         t('docker uses the lab too, not your own Docker.'),
         t('`helm` and `drydock` are here as well.'),
+        ...(otherLab ? [otherLab.wayBack, t('Then open a new terminal, because this one stays in its lab.')] : []),
       ].join(' '),
     };
     return { options, readyFile };

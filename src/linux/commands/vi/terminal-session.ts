@@ -1,6 +1,7 @@
 import type { Process } from '../../kernel/process/process.ts';
 import { giveWay } from '../../lib/cpu-and-memory.ts';
 import { keyBatchesOf, screenSize } from '../../lib/full-screen.ts';
+import { DraftReporter } from './draft-reporter.ts';
 import { createEditor, runEditor, type StartCommand } from './editor.ts';
 import { Interrupted, Quit } from './errors.ts';
 import { control, type Keyboard, keys } from './keys.ts';
@@ -24,15 +25,18 @@ export class TerminalSession implements Keyboard {
   private readonly process: Process;
   private readonly vi: ViState;
   private readonly batches: AsyncGenerator<readonly string[], void>;
+  private readonly drafts: DraftReporter;
   /** The keys that have arrived. The next one is the last. */
   private typed: string[] = [];
   private shown: readonly string[] = [];
   private pauses = 0;
+  private hasInputEnded = false;
 
   constructor(process: Process, file: ViFile) {
     this.process = process;
     this.vi = createEditor(file, this);
     this.batches = keyBatchesOf(process);
+    this.drafts = new DraftReporter(process, this.vi);
   }
 
   /** Resolves with the exit code. */
@@ -44,7 +48,9 @@ export class TerminalSession implements Keyboard {
     });
     try {
       await process.print(enterScreen);
-      return await runEditor(this.vi, startCommands);
+      const exitCode = await runEditor(this.vi, startCommands);
+      if (!this.hasInputEnded) await this.drafts.withdraw();
+      return exitCode;
     } finally {
       resizes?.dispose();
       await process.print(leaveScreen);
@@ -52,8 +58,10 @@ export class TerminalSession implements Keyboard {
   }
 
   async read(): Promise<string> {
-    if (this.typed.length === 0) await this.process.print(this.redraw());
-    else followCursor(this.vi, screenSize(this.process).rows);
+    if (this.typed.length === 0) {
+      await this.drafts.report();
+      await this.process.print(this.redraw());
+    } else followCursor(this.vi, screenSize(this.process).rows);
     const key = await this.nextKey();
     this.pauses = 0;
     this.vi.message = '';
@@ -82,6 +90,7 @@ export class TerminalSession implements Keyboard {
 
   private async nextBatch(): Promise<string[]> {
     const { done, value } = await this.batches.next();
+    this.hasInputEnded = done === true;
     if (done) throw new Quit();
     return [...value].reverse();
   }

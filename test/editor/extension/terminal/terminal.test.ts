@@ -98,6 +98,15 @@ function typeInto(shell: string, args: readonly string[], lines: readonly string
 const answers = (output: string): unknown[] =>
   [...output.matchAll(/^.*?(\{"config".*\})\r?$/gm)].map((match) => JSON.parse(match[1] as string) as unknown);
 
+describe.skipIf(process.platform !== 'linux')('the prompt of a system shell', () => {
+  for (const { name, file } of shells)
+    it.skipIf(file === undefined)(`names a lab that is not the user’s once, in ${name}`, () => {
+      const output = typeInto(file ?? '', ['-i'], ['true', 'true'], { ...options, labLabel: '[레슨 실습]' });
+      expect(output.split('[레슨 실습] ').length).toBeGreaterThan(3);
+      expect(output).not.toContain('[레슨 실습] [레슨 실습]');
+    });
+});
+
 describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock', () => {
   for (const { name, file } of shells)
     for (const login of [true, false])
