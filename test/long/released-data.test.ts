@@ -2,7 +2,6 @@
  * Builds each release, lets it store data, and opens that with today's Drydock. Then it goes back and forward again.
  * UPDATE=1 also records the data for test/releases.
  */
-import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -20,8 +19,8 @@ import {
 } from '../releases/check-lab.ts';
 import { fillNodeConfig, fillPostgres, fillRaft, fillStore, fillTools, noteObjects } from '../releases/fill-lab.ts';
 import { practiseIn } from '../releases/practice.ts';
-import { hasNodeConfig, type Release, recordedFile, releases, releasesSince } from '../releases/releases.ts';
-import { removeKeys } from '../releases/remove-keys.ts';
+import { record } from '../releases/record-archive.ts';
+import { hasNodeConfig, recordedFile, releases, releasesSince } from '../releases/releases.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { beginLesson, begunLessons } from '../releases/teachers-pack.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
@@ -31,17 +30,6 @@ import { buildProgram } from '../support/program.ts';
 const isRecording = process.env['UPDATE'] === '1';
 const today = await buildProgram();
 beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
-
-/** Packs a stopped lab without its keys. Its folder is the first of `parts`. */
-function record(lab: StoredLab, release: Release, name: string, parts: readonly string[]): void {
-  if (!isRecording) return;
-  const copy = lab.file('recorded');
-  for (const part of parts) cpSync(lab.file(part), path.join(copy, part), { recursive: true });
-  const [labFolder = ''] = parts;
-  removeKeys(path.join(copy, labFolder));
-  const args = ['-c', '-z', '--owner=0', '--group=0', '--exclude=lab/lock*', '-f'];
-  execFileSync('tar', [...args, recordedFile(release, name), ...parts], { cwd: copy });
-}
 
 it('opens a lab of d8aef317, and loses nothing on the way back and forward', async () => {
   const [old, lab] = [buildRelease('d8aef317'), new StoredLab(today)];
