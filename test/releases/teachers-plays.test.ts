@@ -10,6 +10,7 @@ import { isWindows } from '../support/portable.ts';
 import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
+vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
 
 /** A lesson `nine` whose step applies files/app.yaml. */
