@@ -1,5 +1,5 @@
 import { withParticles } from './korean-particles.ts';
-import type { Strings } from './message.ts';
+import { message, type Strings } from './message.ts';
 import { fillPlaceholders, literally } from './text.ts';
 
 /** Ends the key of a server text in the bundle. VS Code's bundles add a text's context in the same way. */
@@ -22,7 +22,10 @@ export function serverText(text: string, ...values: readonly unknown[]): string 
   return fillPlaceholders(text, values.map(String));
 }
 
-/** The same for the workflow runner's own lines. No other text is searched for them. */
+/** Declares a message that the lab also sends as a server text. The bundle has it under both keys. */
+export const serverMessage: typeof message = message;
+
+/** The same as `serverText`, for the workflow runner's own lines. No other text is searched for them. */
 export const workflowText: typeof serverText = serverText;
 
 /**

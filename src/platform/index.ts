@@ -1,5 +1,6 @@
 export { type AdjustableClock, createAdjustableClock } from './adjustable-clock.ts';
 export { repeatAfterSleep, startDeadline } from './awake-time.ts';
+export { checkPort, ComputerPorts, type PortClaim, type PortNeighbours } from './computer-ports.ts';
 export * from './real/hashes.ts';
 export { createSteadyClock } from './steady-clock.ts';
 export { subDisk } from './sub-disk.ts';

@@ -114,6 +114,8 @@ export interface Sockets {
   listen(port: number, onConnection: (connection: ByteDuplex, remotePort: number) => void): Promise<SocketListener>;
   /** Connects to 127.0.0.1. Rejects with a SocketError. */
   connect(port: number): Promise<ByteDuplex>;
+  /** True if a program accepts a connection at this address of the loopback. It sends nothing, and never rejects. */
+  isListening(address: '127.0.0.1' | '::1', port: number): Promise<boolean>;
 }
 
 export interface SocketListener extends Disposable {

@@ -5,7 +5,7 @@ type Source = Pick<SourceFile, 'path' | 'text'>;
 
 const literal = /'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|`(?:\\.|[^`\\])*`/.source;
 const call = new RegExp(
-  `\\b(t|translate|message|missing|text|serverText|server_text|workflowText)\\(\\s*(${literal})`,
+  `\\b(t|translate|message|missing|text|serverText|serverMessage|server_text|workflowText)\\(\\s*(${literal})`,
   'g',
 );
 
@@ -13,6 +13,7 @@ const call = new RegExp(
 export function messageKeys({ path, text }: Source): readonly string[] {
   return [...text.matchAll(call)].flatMap(([, name = '', quoted = '']) => {
     if (name === 'text' && !path.startsWith('src/editor/extension/')) return []; // elsewhere it declares a flag
+    if (name === 'serverMessage') return [unquote(quoted), unquote(quoted) + serverKeySuffix];
     if (name === 'workflowText') return unquote(quoted) + workflowKeySuffix;
     return unquote(quoted) + (name.startsWith('server') ? serverKeySuffix : '');
   });

@@ -155,7 +155,7 @@ export function controllerList(needs: ControllerNeeds): readonly Entry[] {
       account: 'service-cidrs-controller',
       start: whenNeeded(serviceCidrs, startServiceCidrController, ({ metadata }) => metadata.name !== 'kubernetes'),
     },
-    { name: 'ingress', account: 'lab-ingress', start: ingressController(world.tls) },
+    { name: 'ingress', account: 'lab-ingress', start: ingressController(world.tls, loadBalancers) },
     { name: 'gateway', account: 'lab-ingress', start: gatewayController(resources, world.tls) },
     { name: 'gateway-installer', account: 'lab-ingress', start: gatewayInstaller },
     { ...argoCd, name: 'application', start: needs.applications?.controller(resources) },

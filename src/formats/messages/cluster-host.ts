@@ -18,6 +18,11 @@ const messages = {
 /** Asks the cluster host to stop. Closing the channel stops it too, but then it can't report a failure. */
 export const stopRequest = 'stop';
 
+/** Asks the cluster host to give the computer its ports back, because no window shows the lab. */
+export const releasePortsRequest = 'releasePorts';
+/** Asks it to open them again. */
+export const openPortsRequest = 'openPorts';
+
 /** What the cluster host tells the extension, over the message channel between a Node.js process and its child. */
 export type ClusterHostMessage = MessageOf<typeof messages>;
 

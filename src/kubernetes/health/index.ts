@@ -22,6 +22,7 @@ export * from './new-object.ts';
 export { findLabelMisses } from './near-miss/labels.ts';
 export { misspellsGroup, misspellsResource } from './near-miss/policy-rules.ts';
 export { describeNearReference, kindsLike, meantName, nearReference } from './near-miss/references.ts';
+export { computerPortPath } from './computer-port.ts';
 export { dockerPath } from './docker/request.ts';
 export * from './etcd-members.ts';
 export { matchIngressRule } from './ingress-rule.ts';

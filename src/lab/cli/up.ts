@@ -3,14 +3,14 @@ import { chmod, readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { decodeTextFile, readYaml } from '../../formats/index.ts';
-import { stopRequest } from '../../formats/messages/index.ts';
+import { openPortsRequest, releasePortsRequest, stopRequest } from '../../formats/messages/index.ts';
 import {
   type AuditPolicy,
   parseAuditPolicy,
   parseTokenFile,
   readAuthenticationConfiguration,
 } from '../../control-plane/apiserver/index.ts';
-import { codeOf, messageOf, variableLines } from '../../base/index.ts';
+import { codeOf, labNameVariable, messageOf, variableLines } from '../../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
 import { DiskError } from '../../platform/index.ts';
 import {
@@ -20,6 +20,8 @@ import {
   isAlive,
   lockHolder,
   realClock,
+  realNeighbours,
+  registerRunningLab,
 } from '../../platform/real/index.ts';
 import {
   cacheFolder,
@@ -87,6 +89,8 @@ export async function runUp(options: UpOptions): Promise<void> {
         downloads: options.downloads,
         environment: process.env,
       }),
+      neighbours: realNeighbours,
+      register: () => registerRunningLab(folder, process.env[labNameVariable] || `drydock up, PID ${process.pid}`),
       log,
       authentication,
       ...(policy === undefined
@@ -104,6 +108,7 @@ export async function runUp(options: UpOptions): Promise<void> {
   end.signal.addEventListener('abort', () => void stop());
   const host = await starting;
   if (host === undefined) return;
+  followPortRequests(host);
   const kubeconfig = options.kubeconfigFile ?? path.join(folder, 'kubeconfig');
   makeFolder(path.dirname(kubeconfig));
   await retryWhileBusy(async () => {
@@ -112,6 +117,13 @@ export async function runUp(options: UpOptions): Promise<void> {
   });
   if (options.emptyMachines && process.send === undefined) log(machinesAdvice(options.dataFolder));
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
+}
+
+function followPortRequests(host: Pick<ClusterHost, 'setPortsReleased'>): void {
+  process.on('message', (message) => {
+    if (message === releasePortsRequest || message === openPortsRequest)
+      void host.setPortsReleased?.(message === releasePortsRequest);
+  });
 }
 
 async function sayReady(

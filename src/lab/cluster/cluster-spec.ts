@@ -10,7 +10,7 @@ import type {
 import type { ClusterDialer, Transport } from '../../kubernetes/client/index.ts';
 import type { CertificateSigner } from '../../control-plane/controllers/index.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
-import type { Disk, RepoServer } from '../../platform/index.ts';
+import type { Disk, ComputerPorts, RepoServer } from '../../platform/index.ts';
 import type { MachinesSpec } from './boot-machine.ts';
 import type { DockerLists, LocalPort } from '../controllers/index.ts';
 import type { UserImages } from './stale-inputs.ts';
@@ -34,6 +34,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly binPacking?: boolean;
   /** What Docker has. Default: nothing. */
   readonly docker?: DockerLists;
+  /** The ports that the cluster shares with Docker. Default: its own. */
+  readonly computerPorts?: ComputerPorts;
   /** Where a port of the computer leads, if Docker or a port-forward has it. */
   readonly localPort?: (port: number) => LocalPort | undefined;
   /** The images that the user has built, pushed or loaded. Default: none. */

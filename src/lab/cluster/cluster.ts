@@ -13,6 +13,7 @@ import { Decisions } from '../../control-plane/scheduler/index.ts';
 import {
   type AdjustableClock,
   type Clock,
+  ComputerPorts,
   createAdjustableClock,
   createSteadyClock,
   type World,
@@ -101,7 +102,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const { keptTime, catchUp } = await continueTime(components, spec, clock, steadyClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
-  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr }));
+  const computerPorts = spec.computerPorts ?? new ComputerPorts(machineWorld);
+  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr, computerPorts }));
   const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));

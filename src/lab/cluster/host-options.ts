@@ -1,5 +1,5 @@
 import type { ApiServerOptions, AuditPolicy } from '../../control-plane/apiserver/index.ts';
-import type { Packages, RepoServer, World } from '../../platform/index.ts';
+import type { Packages, PortNeighbours, RepoServer, World } from '../../platform/index.ts';
 import type { OuterEtcdOptions } from './external-etcd.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 
@@ -36,6 +36,10 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly packages?: Packages;
   /** Reads git repositories. Default: the cluster has no Applications. */
   readonly repoServer?: RepoServer;
+  /** Who else may have a port of the computer. Default: nothing is known. */
+  readonly neighbours?: PortNeighbours;
+  /** Makes this lab known to the others. It is called when the lab opens its first port. */
+  readonly register?: () => Promise<void>;
   readonly log: (line: string) => void;
   /** Users who may log in besides the administrator. Kubernetes: --token-auth-file, --authentication-config. */
   readonly authentication?: Pick<ApiServerOptions, 'tokens' | 'authenticationConfiguration'>;

@@ -15,7 +15,7 @@ import {
 } from '../../control-plane/apiserver/http/index.ts';
 import { addressPoolsFile } from '../../formats/index.ts';
 import { connectError } from '../../linux/kernel/net/index.ts';
-import { DiskError, subDisk } from '../../platform/index.ts';
+import { ComputerPorts, DiskError, subDisk } from '../../platform/index.ts';
 import { checkEncryption } from './check-encryption.ts';
 import { type Cluster, startCluster } from './cluster.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
@@ -53,6 +53,8 @@ export interface ClusterHost {
    * process has taken over its etcd. It has then begun to stop, and stop() waits for the end.
    */
   readonly failed?: Promise<Error> | undefined;
+  /** Gives the computer its ports back and ends port-forwards, or takes the ports again. */
+  setPortsReleased?(isReleased: boolean): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -73,15 +75,25 @@ export async function startHost(options: HostOptions): Promise<ClusterHost> {
 /** The steps of a start. The host stops in the opposite order. */
 async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<ClusterHost, 'stop'>> {
   const { world, log } = options;
-  const start = withListedPorts(await openLabFolder(options, onOpen));
+  const start = await openLabFolder(options, onOpen);
+  const computerPorts = new ComputerPorts(world, options.neighbours);
+  onOpen(listOpenPorts(computerPorts, options));
   const outerEtcd = await connectOuterEtcd(start);
   const runtime = runtimeOptions(options);
   const started = createDeferred<Cluster>();
   const https: HttpsParts = {};
-  const docker = await startDocker(start, runtime, started.promise, https);
+  const docker = await startDocker(start, { runtime, https, computerPorts }, started.promise);
   const diskWatch = watchDiskAtStart(options.folder);
   const portForwards: PortForwards = new Map();
-  const foundation = { outerEtcd, portForwards, runtime, docker, https, onDiskFailure: diskWatch.onFailure };
+  const foundation = {
+    outerEtcd,
+    computerPorts,
+    portForwards,
+    runtime,
+    docker,
+    https,
+    onDiskFailure: diskWatch.onFailure,
+  };
   const cluster = await startKubernetes(start, foundation).catch(diskWatch.explain);
   started.resolve(cluster);
   onOpen(docker.stopContainers);
@@ -96,15 +108,11 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
     kubeconfig,
     ready: cluster.ready,
     failed: outerEtcd?.lost ?? diskWatch.failsBefore(cluster.ready),
+    setPortsReleased(isReleased) {
+      if (isReleased) for (const forward of [...portForwards.values()]) forward.end();
+      return computerPorts.setReleased(isReleased);
+    },
   };
-}
-
-function withListedPorts(start: Start): Start {
-  const { options, onOpen } = start;
-  if (!options.persistent) return start;
-  const sockets = listOpenPorts(options.world, options.log);
-  onOpen(sockets.flush);
-  return { ...start, options: { ...options, world: { ...options.world, sockets } } };
 }
 
 /** What every step of a start has. */
@@ -127,6 +135,7 @@ interface Foundation {
   readonly outerEtcd: OuterEtcd | undefined;
   readonly runtime: LabDockerOptions['runtime'];
   readonly docker: LabDocker;
+  readonly computerPorts: ComputerPorts;
   readonly portForwards: PortForwards;
   readonly https: HttpsParts;
   readonly onDiskFailure: (cause: string) => void;
@@ -173,9 +182,8 @@ function runtimeOptions(options: HostOptions): Foundation['runtime'] {
 
 async function startDocker(
   { options, onOpen, certificates }: Start,
-  runtime: Foundation['runtime'],
+  { runtime, https, computerPorts }: Pick<Foundation, 'runtime' | 'https' | 'computerPorts'>,
   cluster: Promise<Cluster>,
-  https: HttpsParts,
 ): Promise<LabDocker> {
   const { world, log } = options;
   const docker = await startLabDocker({
@@ -184,6 +192,7 @@ async function startDocker(
     salvage: options.salvage,
     labFolder: options.folder,
     runtime,
+    computerPorts,
     certificates,
     cluster,
     async connectToApi() {
@@ -198,7 +207,7 @@ async function startDocker(
 
 async function startKubernetes(
   start: Start,
-  { outerEtcd, runtime, portForwards, docker, https, onDiskFailure }: Foundation,
+  { outerEtcd, runtime, computerPorts, portForwards, docker, https, onDiskFailure }: Foundation,
 ): Promise<Cluster> {
   const { options, onOpen, certificates, hasRun } = start;
   const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
@@ -221,6 +230,7 @@ async function startKubernetes(
       ownImages: docker.ownImages,
     },
     docker: docker.lists,
+    computerPorts,
     localPort: (port) => docker.publishedPort(port) ?? portForwards.get(port),
     userImages: docker.userImages,
     apiPort: () => https.port,

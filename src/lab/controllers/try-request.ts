@@ -55,7 +55,8 @@ export async function tryRequest(
     if (outcome === 'connected' && target !== undefined) reached.add(target.pod.uid);
   };
   const isLocal = client === undefined && network.nodes.every(({ internalIp }) => internalIp !== url.host);
-  const local = isLocal && !tools.loadBalancers.isInPool(url.host) ? tools.localPort?.(url.port) : undefined;
+  const isThroughLoopback = isLocal && !tools.loadBalancers.isInPool(url.host);
+  const local = isThroughLoopback ? tools.localPort?.(url.port) : undefined;
   let address: string | undefined;
   const isOwn = ({ sourceIp, ip, port, servicePortName }: Flow): boolean =>
     client === undefined
@@ -94,9 +95,11 @@ export async function tryRequest(
   const answer = await Promise.race([send().catch((): Answer => ({ error: 'NoConnection' })), stopped.promise]);
   store.dispose();
   if (client !== undefined && address === undefined) note({ pod: client.pod, lookup: { name: url.host } });
-  if (local?.container === undefined) return { calls: [...calls.values()], ...answer };
+  const portProblem = isThroughLoopback ? await network.computerPorts.findProblem(url.port) : undefined;
+  const result = { ...answer, ...(portProblem && { portProblem }) };
+  if (local?.container === undefined) return { calls: [...calls.values()], ...result };
   await tools.clock.sleep(reportWaitMs);
-  return { calls: [], container: local.container, ...answer };
+  return { calls: [], container: local.container, ...result };
 }
 
 /** A port-forward sends no packet through the network, so its call is noted here. */

@@ -1,6 +1,6 @@
 import { type ByteDuplex, serverText } from '../../base/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
-import type { MachineFolder, World } from '../../platform/index.ts';
+import type { ComputerPorts, MachineFolder, World } from '../../platform/index.ts';
 import { refuse } from './docker-error.ts';
 
 /** What the engine needs from the lab. */
@@ -8,6 +8,8 @@ export interface EngineOptions {
   /** Its disk is the engine's own folder. */
   readonly world: World;
   readonly runtime: RuntimeOptions;
+  /** The ports that Docker shares with the cluster. Default: its own. */
+  readonly computerPorts?: ComputerPorts;
   /** If files are damaged, goes on with what can be read, and logs it. */
   readonly salvage?: boolean | undefined;
   /** The lab's folder on this machine, for messages. */
@@ -28,6 +30,7 @@ export interface EngineOptions {
 /** What all parts of the engine share. */
 export interface Surroundings extends EngineOptions {
   readonly pause: Pause;
+  readonly computerPorts: ComputerPorts;
   /** Reports a change to `docker events` and to the lab's API. */
   tell(type: string, action: string, id: string, attributes?: Readonly<Record<string, string>>): void;
 }

@@ -3,6 +3,7 @@ import { Emitter, type Listen } from '../../base/index.ts';
 import type { DockerOverview, DockerReport } from '../../kubernetes/api/index.ts';
 import { createRuntime, type ImageStore } from '../../nodes/containers/index.ts';
 import { createRegistry } from '../../images/index.ts';
+import { ComputerPorts } from '../../platform/index.ts';
 import { Bridges, predefined } from './bridge-networks.ts';
 import { ContainerList } from './containers/container-list.ts';
 import { reportContainers } from './containers/container-report.ts';
@@ -59,6 +60,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const around: Surroundings = {
     ...options,
     pause: createPause(world),
+    computerPorts: options.computerPorts ?? new ComputerPorts(world),
     tell(Type, Action, ID, Attributes = {}) {
       const event = { Type, Action, Actor: { ID, Attributes }, timeMs: world.clock.nowMs() };
       if (pastEvents.push(event) > eventsMax) pastEvents.shift();

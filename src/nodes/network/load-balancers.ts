@@ -1,7 +1,16 @@
-import { type ByteDuplex, type Disposable, messageOf, serverText } from '../../base/index.ts';
+import {
+  type ByteDuplex,
+  type Disposable,
+  Emitter,
+  isPortClosed,
+  type Listen,
+  type PortProblem,
+  portProblemText,
+  serverText,
+} from '../../base/index.ts';
 import { type Ipv4Range, rangesContain } from '../../formats/index.ts';
 import type { Service } from '../../kubernetes/api/index.ts';
-import { SocketError, type SocketListener, type World } from '../../platform/index.ts';
+import type { PortClaim, World } from '../../platform/index.ts';
 import { connectError, rangeContains } from '../../linux/kernel/net/index.ts';
 import type { Network } from './network.ts';
 import { forwardConnection } from './forward-connection.ts';
@@ -11,8 +20,9 @@ import { sourceRangesOf } from './proxy/service-ports.ts';
 const loadBalancerPortsMax = 256;
 
 /** Why a load balancer does not serve a port. The reason is one word, for the Service's status. */
-interface PortProblem {
-  readonly reason: string;
+interface BalancerProblem {
+  /** Undefined if the port is open nevertheless. */
+  readonly reason: string | undefined;
   readonly message: string;
 }
 
@@ -20,7 +30,7 @@ type SavePools = (ranges: readonly Ipv4Range[]) => Promise<void>;
 
 interface Balancer {
   service: Service;
-  readonly listeners: Map<number, SocketListener>;
+  readonly claims: Map<number, PortClaim>;
 }
 
 /**
@@ -29,10 +39,13 @@ interface Balancer {
  */
 export class LoadBalancers implements Disposable {
   readonly address = '127.0.0.1';
-  private readonly world: Pick<World, 'clock' | 'sockets'>;
+  private readonly changes = new Emitter<string>();
+  /** Fires with the key of a Service when one of its ports has opened late, or has got another problem. */
+  readonly onDidChange: Listen<string> = this.changes.event;
+  private readonly world: Pick<World, 'clock'>;
   private readonly network: Network;
   private readonly balancers = new Map<string, Balancer>();
-  /** The key of the Service that has each port. */
+  /** The key of the Service that has each port, or waits for it. */
   private readonly owners = new Map<number, string>();
   private readonly savePools: SavePools | undefined;
   private pools: readonly Ipv4Range[] = [];
@@ -47,17 +60,17 @@ export class LoadBalancers implements Disposable {
   }
 
   /** Opens and closes ports until they are the Service's. Resolves with a problem or undefined for each of its ports. */
-  async ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]> {
-    const balancer = this.balancers.get(key) ?? { service, listeners: new Map<number, SocketListener>() };
+  async ensure(key: string, service: Service): Promise<readonly (BalancerProblem | undefined)[]> {
+    const balancer = this.balancers.get(key) ?? { service, claims: new Map<number, PortClaim>() };
     balancer.service = service;
     this.balancers.set(key, balancer);
-    for (const port of balancer.listeners.keys()) if (tcpPort(service, port) === undefined) this.close(balancer, port);
-    const problems: (PortProblem | undefined)[] = [];
+    for (const port of balancer.claims.keys()) if (tcpPort(service, port) === undefined) this.close(balancer, port);
+    const problems: (BalancerProblem | undefined)[] = [];
     for (const { port, protocol = 'TCP' } of service.spec.ports ?? [])
       problems.push(
         protocol === 'TCP'
           ? await this.open(key, balancer, port)
-          : { reason: 'ProtocolNotSupported', message: 'it carries only TCP' },
+          : { reason: 'ProtocolNotSupported', message: 'it carries only TCP.' },
       );
     return problems;
   }
@@ -69,6 +82,11 @@ export class LoadBalancers implements Disposable {
   dial(port: number, key: string | undefined = this.owners.get(port)): Promise<ByteDuplex> | undefined {
     const found = [...this.balancers].find(([name, { service }]) => name === (key ?? name) && tcpPort(service, port));
     return found && this.connect(found[1].service, port);
+  }
+
+  /** Why the computer does not give a load balancer this port for itself. */
+  problemOf(port: number): PortProblem | undefined {
+    return this.balancers.get(this.owners.get(port) ?? '')?.claims.get(port)?.problem;
   }
 
   /** Takes the ranges of MetalLB's pools, and those of them that are announced. Resolves when they are saved. */
@@ -95,7 +113,7 @@ export class LoadBalancers implements Disposable {
   remove(key: string): void {
     const balancer = this.balancers.get(key);
     if (balancer === undefined) return;
-    for (const port of balancer.listeners.keys()) this.close(balancer, port);
+    for (const port of balancer.claims.keys()) this.close(balancer, port);
     this.balancers.delete(key);
   }
 
@@ -104,30 +122,31 @@ export class LoadBalancers implements Disposable {
     for (const key of this.balancers.keys()) this.remove(key);
   }
 
-  private async open(key: string, balancer: Balancer, port: number): Promise<PortProblem | undefined> {
-    const owner = this.owners.get(port);
-    if (owner === key) return undefined;
-    if (owner !== undefined) return { reason: 'PortInUse', message: `the Service ${owner} has it` };
-    if (this.owners.size >= loadBalancerPortsMax)
-      return { reason: 'TooManyPorts', message: serverText('the lab opens at most {0} ports', loadBalancerPortsMax) };
-    try {
-      const listener = await this.world.sockets.listen(port, (outside) => {
+  private async open(key: string, balancer: Balancer, port: number): Promise<BalancerProblem | undefined> {
+    if (!this.owners.has(port)) {
+      if (this.owners.size >= loadBalancerPortsMax) {
+        const message = `${serverText('the lab opens at most {0} ports', loadBalancerPortsMax)}.`;
+        return { reason: 'TooManyPorts', message };
+      }
+      const forward = (outside: ByteDuplex): void =>
         void forwardConnection(outside, this.world.clock, (isCheck) => this.connect(balancer.service, port, isCheck));
-      });
-      balancer.listeners.set(port, listener);
+      balancer.claims.set(port, await this.network.computerPorts.claim(port, forward, () => this.changes.fire(key)));
       this.owners.set(port, key);
       if (this.isDisposed) this.close(balancer, port);
-      return undefined;
-    } catch (error) {
-      const code = error instanceof SocketError ? error.code : undefined;
-      if (code === 'EACCES') return { reason: 'PortNotAllowed', message: 'this computer does not allow it' };
-      return { reason: 'PortInUse', message: code === 'EADDRINUSE' ? 'another program has it' : messageOf(error) };
     }
+    const problem = this.problemOf(port);
+    const owner = this.owners.get(port) ?? key;
+    if (owner !== key && !isPortClosed(problem))
+      return { reason: 'PortInUse', message: `the Service ${owner} has it.` };
+    if (problem === undefined) return undefined;
+    const isForbidden = problem.cause === 'Reserved' || problem.cause === 'Privileged';
+    const reason = isForbidden ? 'PortNotAllowed' : 'PortInUse';
+    return { reason: isPortClosed(problem) ? reason : undefined, message: portProblemText(problem) };
   }
 
-  private close({ listeners }: Balancer, port: number): void {
-    listeners.get(port)?.dispose();
-    listeners.delete(port);
+  private close({ claims }: Balancer, port: number): void {
+    claims.get(port)?.dispose();
+    claims.delete(port);
     this.owners.delete(port);
   }
 

@@ -8,7 +8,7 @@ import {
   toDisposable,
 } from '../../base/index.ts';
 import type { ClusterDialer } from '../../kubernetes/client/index.ts';
-import type { World } from '../../platform/index.ts';
+import { ComputerPorts, type World } from '../../platform/index.ts';
 import { formatIpv4, parseIpv4, defaultBlocks, parseCorefile } from '../../formats/index.ts';
 import {
   connectError,
@@ -40,6 +40,8 @@ export interface NetworkOptions {
   readonly serviceCidr: string;
   /** Whether node ports are also opened on the real machine's loopback. Default true. */
   readonly exposeNodePorts?: boolean;
+  /** Default: ports that the network shares with nothing else in the lab. */
+  readonly computerPorts?: ComputerPorts;
 }
 
 /** Creates the network of one cluster. CNI adds the pods later, and kube-proxy the rules. */
@@ -64,6 +66,7 @@ export class Network implements ClusterDialer, Disposable {
   readonly onPodCall: Listen<PodCall>;
   /** Reports each node port that could not be opened on the real machine. */
   readonly onNodePortProblem: Listen<NodePortProblem>;
+  readonly computerPorts: ComputerPorts;
   private readonly topology: Topology;
   private readonly wire: Wire;
   private readonly parts: NetworkParts;
@@ -80,8 +83,9 @@ export class Network implements ClusterDialer, Disposable {
   private readonly dnsViews = new Map<NetNamespace, ServiceView>();
   private standIn: Disposable | undefined;
 
-  constructor({ world, clusterCidr, serviceCidr, exposeNodePorts = true }: NetworkOptions) {
+  constructor({ world, clusterCidr, serviceCidr, exposeNodePorts = true, computerPorts }: NetworkOptions) {
     const { store, clusterDomain } = this;
+    this.computerPorts = computerPorts ?? new ComputerPorts(world);
     this.topology = new Topology(clusterCidr, serviceCidr);
     this.wire = new Wire(this.topology, world);
     this.dnsIp = formatIpv4(this.topology.services.first + 10);
@@ -96,7 +100,7 @@ export class Network implements ClusterDialer, Disposable {
     if (!exposeNodePorts) return;
     this.gateway = store.add(
       createNodePortGateway({
-        sockets: world.sockets,
+        computerPorts: this.computerPorts,
         clock: world.clock,
         connect: (port, isCheck) => this.dialNodePort(port, isCheck),
         onProblem: (problem) => problems.fire(problem),

@@ -1,5 +1,5 @@
-import { type ByteDuplex, type Disposable, messageOf } from '../../base/index.ts';
-import type { Clock, SocketListener, Sockets } from '../../platform/index.ts';
+import { type ByteDuplex, type Disposable, isPortClosed, portProblemText } from '../../base/index.ts';
+import type { Clock, ComputerPorts, PortClaim } from '../../platform/index.ts';
 import { forwardConnection } from './forward-connection.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
 
@@ -9,7 +9,7 @@ export interface NodePortGateway extends Disposable {
   setTable(nodeName: string, table: RuleTable): void;
 }
 
-/** A node port that could not be opened on the real machine. */
+/** A node port that another program or lab has on the real machine. */
 export interface NodePortProblem {
   /** The first node whose rules contain the port. */
   readonly nodeName: string;
@@ -19,7 +19,7 @@ export interface NodePortProblem {
 }
 
 export interface NodePortGatewayOptions {
-  readonly sockets: Sockets;
+  readonly computerPorts: ComputerPorts;
   readonly clock: Clock;
   /** Connects to a node's port like a client outside the cluster. */
   readonly connect: (port: number, isCheck: boolean) => Promise<ByteDuplex>;
@@ -27,42 +27,42 @@ export interface NodePortGatewayOptions {
 }
 
 interface OpenPort {
-  listener: SocketListener | undefined;
+  claim: PortClaim | undefined;
   closed: boolean;
 }
 
 /** Creates a gateway without open ports. dispose() closes all ports. */
-export function createNodePortGateway({ sockets, clock, connect, onProblem }: NodePortGatewayOptions): NodePortGateway {
+export function createNodePortGateway({
+  computerPorts,
+  clock,
+  connect,
+  onProblem,
+}: NodePortGatewayOptions): NodePortGateway {
   const tables = new Map<string, RuleTable>();
   const users = new Map<RuleTable, number>();
   const ports = new Map<number, OpenPort>();
   let disposed = false;
 
-  const open = (nodeName: string, port: number, servicePortName: string) => {
-    const entry: OpenPort = { listener: undefined, closed: false };
+  const open = async (nodeName: string, port: number, servicePortName: string) => {
+    const entry: OpenPort = { claim: undefined, closed: false };
     ports.set(port, entry);
-    sockets
-      .listen(port, (outside) => {
-        void forwardConnection(outside, clock, (isCheck) => connect(port, isCheck));
-      })
-      .then(
-        (listener) => {
-          if (entry.closed) listener.dispose();
-          else entry.listener = listener;
-        },
-        (error: unknown) =>
-          onProblem({
-            nodeName,
-            port,
-            servicePortName,
-            message: `can't open port "nodePort for ${servicePortName}" (127.0.0.1:${port}/tcp4), skipping it: ${messageOf(error)}`,
-          }),
-      );
+    const report = (): void => {
+      const problem = entry.claim?.problem;
+      if (problem === undefined) return;
+      const name = `port "nodePort for ${servicePortName}" (127.0.0.1:${port}/tcp4)`;
+      const what = isPortClosed(problem) ? `can't open ${name}, skipping it` : name;
+      onProblem({ nodeName, port, servicePortName, message: `${what}: ${portProblemText(problem)}` });
+    };
+    const forward = (outside: ByteDuplex) =>
+      void forwardConnection(outside, clock, (isCheck) => connect(port, isCheck));
+    entry.claim = await computerPorts.claim(port, forward, report);
+    if (entry.closed) entry.claim.dispose();
+    else report();
   };
   const close = (port: number, entry: OpenPort) => {
     ports.delete(port);
     entry.closed = true;
-    entry.listener?.dispose();
+    entry.claim?.dispose();
   };
   return {
     setTable(nodeName, table) {
@@ -80,7 +80,7 @@ export function createNodePortGateway({ sockets, clock, connect, onProblem }: No
         for (const [port, ports] of one.byNodePort)
           for (const { protocol, name } of ports) if (protocol === 'TCP') wanted.set(port, name);
       for (const [port, entry] of [...ports]) if (!wanted.has(port)) close(port, entry);
-      for (const [port, name] of wanted) if (!ports.has(port)) open(nodeName, port, name);
+      for (const [port, name] of wanted) if (!ports.has(port)) void open(nodeName, port, name);
     },
     dispose() {
       disposed = true;

@@ -31,6 +31,7 @@ export { createPackages } from './packages/machine-packages.ts';
 export { toNodeDuplex } from './node-duplex.ts';
 export { probeConfinement } from './probe-confinement.ts';
 export { realRandom } from './random.ts';
+export { checkComputerPort, readOpenPorts, realNeighbours, registerRunningLab } from './running-labs.ts';
 export { realSockets } from './sockets.ts';
 export { toByteReader, toByteWriter } from './streams.ts';
 export { encodeFrame, readFrames } from './value-frames.ts';

@@ -4,6 +4,8 @@ import { SocketError, type Sockets } from '../world.ts';
 import { toByteReader, toByteWriter } from './streams.ts';
 
 const host = '127.0.0.1';
+/** The loopback answers at once, unless a firewall drops the packets. */
+const probeMsMax = 1000;
 
 /** TCP on this machine's loopback only. */
 export const realSockets: Sockets = {
@@ -35,6 +37,17 @@ export const realSockets: Sockets = {
       });
       const onError = (error: Error) => reject(toSocketError(error, port));
       socket.once('error', onError);
+    }),
+  isListening: (address, port) =>
+    new Promise((resolve) => {
+      const socket = net.connect({ host: address, port, timeout: probeMsMax });
+      socket.once('connect', () => {
+        resolve(socket.localPort !== port); // TCP lets a socket connect to itself
+        socket.unref().resume().end(); // a reset would crash a small server that does not expect one
+      });
+      socket.once('timeout', () => socket.destroy());
+      socket.on('error', () => undefined);
+      socket.once('close', () => resolve(false));
     }),
 };
 

@@ -59,5 +59,6 @@ function createSimulatedSockets(): Sockets {
       onConnection(far, nextPort++);
       return near;
     },
+    isListening: async (address, port) => address === '127.0.0.1' && listeners.has(port),
   };
 }

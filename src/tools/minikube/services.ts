@@ -1,5 +1,12 @@
+import { isPortClosed, portProblemMessage, say } from '../../base/index.ts';
 import { alignRows } from '../../formats/index.ts';
-import type { EndpointSlice, Service } from '../../kubernetes/api/index.ts';
+import {
+  apiVersionOf,
+  type EndpointSlice,
+  type PacketTrace,
+  resourceRefs,
+  type Service,
+} from '../../kubernetes/api/index.ts';
 import { flag, FlagError } from '../shared/index.ts';
 import { type Command, defineCommand } from './run-command.ts';
 import type { Session } from './session.ts';
@@ -129,17 +136,22 @@ async function hasReadyEndpoint(session: Session, { metadata: { namespace, name 
 
 /** If another program of the computer has a node port, the URL leads to that program. */
 async function warnOfTakenPorts(session: Session, ports: readonly number[]): Promise<void> {
-  const events = await session.list<{ readonly message?: string }>(
-    '/api/v1/events?fieldSelector=reason=NodePortUnavailable',
-  );
-  for (const port of ports)
-    if (events.some(({ message }) => message?.includes(`127.0.0.1:${port}/`)))
-      await session.note(
-        session.t(
-          'The lab could not open port {0} on this computer. Choose another nodePort, or run: curl $(minikube ip):{0}',
-          port,
-        ),
-      );
+  for (const port of ports) {
+    const spec = { from: {}, to: {}, url: `tcp://127.0.0.1:${port}` };
+    const question = { apiVersion: apiVersionOf(resourceRefs.PacketTrace), kind: 'PacketTrace', metadata: {}, spec };
+    const trace = await session
+      .request<PacketTrace>('POST', `/apis/${question.apiVersion}/packettraces`, question)
+      .catch(() => undefined); // the user may have no right to ask
+    const problem = trace?.status?.request?.portProblem;
+    if (problem === undefined || !isPortClosed(problem)) continue;
+    await session.note(say(portProblemMessage(problem), session.t));
+    await session.note(
+      session.t(
+        'The lab could not open port {0} on this computer. Choose another nodePort, or run: curl $(minikube ip):{0}',
+        port,
+      ),
+    );
+  }
 }
 
 function printTable(session: Session, services: readonly Service[], scheme: Scheme): Promise<void> {

@@ -1,4 +1,4 @@
-import type { ByteDuplex, Disposable, Message, Translate, ServerTranslator } from '../../base/index.ts';
+import type { ByteDuplex, Disposable, PortProblem, Message, Translate, ServerTranslator } from '../../base/index.ts';
 import type { Clock, Random } from '../../platform/index.ts';
 
 /** Everything that kubectl needs from the computer. Commands use files, terminals and the network only through this. */
@@ -41,6 +41,8 @@ export interface Machine {
   run(program: ProgramCall): Promise<ProgramEnd>;
   /** Listens for TCP connections. Rejects with the system's text. */
   listen(host: string, port: number, onConnection: (connection: ByteStream) => void): Promise<Listener>;
+  /** Set on the user's computer. Finds out who has a port of its loopback. */
+  checkPort?(port: number): Promise<PortProblem | undefined>;
   /** Answers HTTP requests; host may be the path of a Unix socket. Rejects with the system's text. */
   serve(host: string, port: number, answer: (request: ServedRequest) => Promise<HttpAnswer>): Promise<Listener>;
   /** Checks if a private key belongs to a certificate, both PEM. Returns Go's error text, or undefined if they fit. */

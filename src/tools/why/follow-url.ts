@@ -15,6 +15,7 @@ import {
 import { requestPath } from '../../kubernetes/client/index.ts';
 import {
   alternativeRequestOf,
+  computerPortPath,
   dockerPath,
   type HealthView,
   matchIngressRule,
@@ -108,8 +109,9 @@ export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | 
     const inCluster = triedPath({ ...tried, servesAlternative }, view);
     const isUnknownPort =
       !client && calls.length === 0 && error === 'NoConnection' && localHost.test(url.host) && !inCluster.at(-1)?.cause;
-    const path = ((container !== undefined || isUnknownPort) && dockerPath(url, tried.result, view)) || inCluster;
-    if (isHiddenPath(hidden, path)) throw new RequestRefusal(hiddenPathMessage);
+    const inLab = ((container !== undefined || isUnknownPort) && dockerPath(url, tried.result, view)) || inCluster;
+    if (isHiddenPath(hidden, inLab)) throw new RequestRefusal(hiddenPathMessage);
+    const path = computerPortPath(url, tried.result, inLab, view) ?? inLab;
     return {
       path,
       reasons: triedCauses(path, view),

@@ -180,7 +180,9 @@ it('uses node ports, also in redirects, if the computer does not give it 80 and 
   const [http, https] = service['spec'].ports.map(({ nodePort }: { nodePort: number }) => nodePort);
   const served = await cluster.resource('networking.k8s.io/v1', 'ingresses', 'default').get('shop');
   expect(outsideAddresses(served as never, 'Ingress')).toEqual([`https://shop.localhost:${https}`]);
-  expect(await shell.run('events OtherPorts')).toContain(`Use the port ${http} for http, and ${https} for https.`);
+  expect((await shell.run('events OtherPorts')).replace(/^.*?: /, '')).toBe(
+    `Port 80 of this computer is used by another program. Port 443 of this computer is used by another program. This computer does not give the lab the ports 80 and 443. Use the port ${http} for http, and ${https} for https.\n`,
+  );
   expect(await askIngress(`-H Host:shop.localhost:${http} x/y\nshop.localhost/y`)).toBe(
     `-H Host:shop.localhost:${http} x/y → 308 https://shop.localhost:${https}/y\nshop.localhost/y → 308 https://shop.localhost/y\n`,
   );

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { realSockets } from '../../../src/platform/real/index.ts';
 import { createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';
 import { reasonsIn } from '../../support/ask-why.ts';
@@ -529,6 +530,22 @@ it('makes a crash a note for a named namespace, and everywhere after a restart o
   expect(await why('localhost:8888')).toMatch(/KeyError: colour.*\[exit 1]/s);
   await run('docker run -d --name caller --network yesterday busybox wget db');
   expect(await why('', 'The container db is not running')).toMatch('[exit 1]');
+});
+
+it('names the program that has a published port, and opens the port of a resumed container once it is free', async () => {
+  await run('docker run -d --name web -p 8888:80 nginx');
+  await lab.stop();
+  const other = await realSockets.listen(Number(port), ({ writer }) => writer.end());
+  onTestFinished(() => other.dispose());
+  lab = await startLab();
+  const holder = `Port ${port} of this computer is used by another program.`;
+  expect(await run('docker run -d --name late -p 8888:80 nginx')).toContain(`port is already allocated\n${holder}`);
+  await why('dockercontainer/late', `${holder} Publish another port.`);
+  await why('dockercontainer/web', `${holder}\n  The lab opens the port as soon as it is free.`);
+  expect(await why('localhost:8888', holder)).toMatch('[exit 1]');
+  other.dispose();
+  await vi.waitFor(async () => expect((await fetch(`http://127.0.0.1:${port}`)).status).toBe(200), patience);
+  expect(await why('dockercontainer/web', 'Problems found for dockercontainer/web: 0')).toMatch('[exit 0]');
 });
 
 it('names a placeholder that an image is built on, in Compose, in Why? and in a pod', async () => {

@@ -379,3 +379,35 @@ it('keeps few records of many failures, and none of successes', async () => {
     'x /16 /17 /18 /19 /20',
   );
 });
+
+it('a request for a node port that another program has fails, until that program ends', async () => {
+  const other = await clinic.lab.world.sockets.listen(30_080, () => undefined);
+  await apply(service('open', 'port: 80, nodePort: 30080', 'web').replace('spec: {', 'spec: {type: NodePort, '));
+  const request = await follow('localhost:30080');
+  expect(request.reasons.map(({ id }) => id)).toEqual(['computer-port']);
+  expect(report(request)).toBe(`  your computer
+✗ port  30080
+  The request does not reach the lab.
+
+Warning: service/open
+  Port 30080 of this computer is used by another program.
+  The lab opens the port as soon as it is free. Or use another port.
+
+The request has failed.
+`);
+  other.dispose();
+  await clinic.lab.advance(2000);
+  expect(clinic.lab.cluster.network.computerPorts.openPorts).toEqual([30_080]);
+  expect(report(await follow('localhost:30080'))).toContain('The request has succeeded.');
+});
+
+it('a program at ::1 gets the requests for localhost, but not those for 127.0.0.1', async () => {
+  clinic.lab.world.sockets.isListening = async (address, port) => address === '::1' && port === 5000;
+  await apply(service('open', 'port: 5000, targetPort: 80', 'web').replace('spec: {', 'spec: {type: LoadBalancer, '));
+  expect(await outline('localhost:5000')).toBe('Client ✗Port computer-port');
+  expect(report(await follow('127.0.0.1:5000'))).toContain('The request has succeeded.');
+  const events = await clinic.lab.passUntil(clinic.client.resource(resourceRefs.Event).list());
+  expect(events.items.filter(({ reason }) => reason === 'PortUnavailable').map(({ message }) => message)).toEqual([
+    'Another program listens on port 5000 over IPv6, so localhost:5000 leads to that program. Use 127.0.0.1:5000, or another port.',
+  ]);
+});

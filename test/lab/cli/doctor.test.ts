@@ -1,5 +1,8 @@
 import { homedir, hostname } from 'node:os';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { readLessons } from '../../../scripts/lesson/course.ts';
+import { portsOf } from '../../../src/editor/lessons/index.ts';
+import { usualPorts } from '../../../src/lab/cli/doctor/network-checks.ts';
 import { message } from '../../../src/base/index.ts';
 import type { Check } from '../../../src/lab/cli/doctor/finding.ts';
 import { redact } from '../../../src/lab/cli/doctor/redact.ts';
@@ -41,4 +44,11 @@ describe('the report of drydock doctor', () => {
   it('refuses a language that it does not speak', () => {
     expect(() => parseDoctorOptions(['--language', 'de'])).toThrow('--language takes en or ko, not "de"');
   });
+});
+
+it('drydock doctor tries each port of the computer that a lesson of the course needs or offers', async () => {
+  const steps = (await readLessons('en')).flatMap((lesson) => lesson.steps);
+  const ports = steps.flatMap((step) => [...portsOf(step), ...(step.hostPorts ?? []).map((port) => port.defaultPort)]);
+  expect(ports).toContain(4100);
+  expect(ports.filter((port) => !usualPorts.includes(port))).toEqual([]);
 });

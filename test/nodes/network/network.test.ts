@@ -239,7 +239,7 @@ describe('Services', () => {
         port: 30080,
         servicePortName: 'default/web:http',
         message:
-          'can\'t open port "nodePort for default/web:http" (127.0.0.1:30080/tcp4), skipping it: port 30080 is already in use',
+          'can\'t open port "nodePort for default/web:http" (127.0.0.1:30080/tcp4), skipping it: Port 30080 of this computer is used by another program.',
       },
     ]);
   });

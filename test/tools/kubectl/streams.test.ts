@@ -124,7 +124,7 @@ it('tells which port is taken', async () => {
   const second = start(['port-forward', 'web', `${port}:7`, '--address=127.0.0.1']);
   expect(await second.exitCode).toBe(1);
   expect(second.printed.errors).toBe(
-    `Unable to listen on port ${port}: Listeners failed to create with the following errors: [unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use]\nerror: unable to listen on any of the requested ports: [{${port} 7}]\n`,
+    `Unable to listen on port ${port}: Listeners failed to create with the following errors: [unable to create listener: Error listen tcp4 127.0.0.1:${port}: bind: address already in use]\nhint: Port ${port} of this computer is used by another program.\nerror: unable to listen on any of the requested ports: [{${port} 7}]\n`,
   );
   first.interrupt();
   expect(await first.exitCode).toBe(0);

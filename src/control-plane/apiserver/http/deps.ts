@@ -31,7 +31,10 @@ export interface VersionInfo {
 export type DialFromComputer = (ip: string, port: number) => Promise<ByteDuplex | 'container' | 'notInLab'>;
 
 /** The open port-forwards of the built-in kubectl, by their port on the computer. */
-export type PortForwards = Map<number, { readonly pod: Pod; readonly port: number; dial(): Promise<ByteDuplex> }>;
+export type PortForwards = Map<
+  number,
+  { readonly pod: Pod; readonly port: number; dial(): Promise<ByteDuplex>; end(): void }
+>;
 
 /** What all HTTP handlers need. */
 export interface HttpDeps {

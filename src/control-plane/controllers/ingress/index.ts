@@ -10,9 +10,17 @@ import {
   secrets,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, ingressAddon, serverText } from '../../../base/index.ts';
+import {
+  type Disposable,
+  DisposableStore,
+  ingressAddon,
+  isPortClosed,
+  portProblemText,
+  serverText,
+} from '../../../base/index.ts';
 import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { Tls } from '../../../platform/index.ts';
+import type { LoadBalancerProvider } from '../service/index.ts';
 import type { ControllerContext, StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import { whenNeeded } from '../shared/when-needed.ts';
@@ -41,11 +49,11 @@ const nodePortNginx = { ...nginx, type: 'NodePort' } as const;
 const addonNginx = { namespace: ingressAddon.namespace, name: ingressAddon.name, type: 'NodePort' } as const;
 
 /** Starts with the first Ingress, or when minikube's addon is enabled. */
-export function ingressController(tls: Tls): StartController {
+export function ingressController(tls: Tls, loadBalancers?: LoadBalancerProvider): StartController {
   return (context) => {
     const triggers = new DisposableStore();
     let controller: Disposable | undefined;
-    const start = () => (controller ??= startIngressController(context, tls));
+    const start = () => (controller ??= startIngressController(context, tls, loadBalancers));
     triggers.add(whenNeeded(ingresses, start)(context));
     triggers.add(whenNeeded(namespaces, start, asksForAddon)(context));
     return triggers;
@@ -57,7 +65,11 @@ function asksForAddon(namespace: Namespace | undefined): boolean {
 }
 
 /** Serves all Ingresses as ingress-nginx does. The lab's nginx runs while there is an Ingress, the addon's while it is on. */
-function startIngressController(context: ControllerContext, tls: Tls): Disposable {
+function startIngressController(
+  context: ControllerContext,
+  tls: Tls,
+  loadBalancers?: LoadBalancerProvider,
+): Disposable {
   const { client, informers, recorder } = context;
   const loop = new ControlLoop(context);
   const ingressInformer = informers.informer(ingresses);
@@ -128,7 +140,12 @@ function startIngressController(context: ControllerContext, tls: Tls): Disposabl
   async function announce(ingress: Ingress, { ip, ports }: Served): Promise<void> {
     const [http, https] = ports.map(({ port, nodePort, isOpen }) => (isOpen ? port : nodePort));
     const status = { ingress: [{ ip, ports: [http, https].map((port = 0) => ({ port, protocol: 'TCP' })) }] };
-    if (!(await setStatus(ingress, status)) || ports.every(({ isOpen }) => isOpen)) return;
+    if (!(await setStatus(ingress, status))) return;
+    const reference = objectReference(ingresses, ingress);
+    const problems = owners.successor() ? [] : ports.flatMap(({ port }) => loadBalancers?.problemOf(port) ?? []);
+    for (const problem of problems.filter((each) => !isPortClosed(each)))
+      recorder.event(reference, 'Warning', 'PortUnavailable', portProblemText(problem));
+    if (ports.every(({ isOpen }) => isOpen)) return;
     const taken = ports.flatMap(({ port, isOpen }) => {
       const owner = isOpen ? undefined : ownerOfPort(informers.informer(services).lister.list(), port);
       return owner === undefined ? [] : [serverText('The Service {0} has the port {1}.', owner, port)];
@@ -139,7 +156,8 @@ function startIngressController(context: ControllerContext, tls: Tls): Disposabl
         ? serverText('This computer does not give the lab the ports 80 and 443. Use')
         : serverText('{0} Delete it, or give it another port. Until then, use', taken.join(' '));
     const message = serverText('{0} the port {1} for http, and {2} for https.', cause, http, https);
-    recorder.event(objectReference(ingresses, ingress), 'Normal', 'OtherPorts', message);
+    const text = [...problems.filter(isPortClosed).map(portProblemText), message].join(' ');
+    recorder.event(reference, 'Normal', 'OtherPorts', text);
   }
 
   /** Resolves with true if the status has changed. */

@@ -2,7 +2,9 @@ import {
   type Disposable,
   handovers,
   isOfLabNginx,
+  type Listen,
   loadBalancerFinalizer as finalizer,
+  type PortProblem,
   toDisposable,
 } from '../../../base/index.ts';
 import {
@@ -25,19 +27,24 @@ import { flagOf, type Installations, watchInstallations } from '../shared/instal
 import type { ServedResources } from '../shared/served-resources.ts';
 import { announcePools, type PoolRouter } from './address-pools.ts';
 
-/** Nobody tells us when another program gives a port back. */
+/** Another Service may give up a port without being deleted. */
 const retryPortMs = 30_000;
 
 /** Makes load balancers outside of the cluster. Kubernetes: cloudprovider.LoadBalancer. */
 export interface LoadBalancerProvider extends PoolRouter {
   readonly address: string;
   /** Creates or updates the load balancer. Resolves with a problem or undefined for each port of the Service. */
-  ensure(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]>;
+  ensure(key: string, service: Service): Promise<readonly (BalancerProblem | undefined)[]>;
   remove(key: string): void;
+  /** Why the computer does not give a load balancer this port for itself. */
+  problemOf(port: number): PortProblem | undefined;
+  /** Fires with the key of a Service for which `ensure` would give another answer now. */
+  readonly onDidChange: Listen<string>;
 }
 
-interface PortProblem {
-  readonly reason: string;
+interface BalancerProblem {
+  /** Undefined if the port is open nevertheless. */
+  readonly reason: string | undefined;
   readonly message: string;
 }
 
@@ -57,7 +64,10 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     const retryIncomplete = (): void => {
       for (const key of incomplete) loop.queue.add(key);
     };
+    /** The warnings that each Service has got last. */
+    const warned = new Map<string, string>();
     const trust = createFolderTrust(informers, retryIncomplete);
+    loop.add(provider.onDidChange((key) => loop.queue.add(key)));
     const onChange = (service: Service): void => {
       if (involvesLoadBalancer(service)) loop.enqueue(service);
     };
@@ -73,6 +83,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       if (service !== undefined && wantsLoadBalancer(service) && !isLeftToMetalLb(service, metalLb))
         return ensure(key, service);
       provider.remove(key);
+      warned.delete(key);
       retryIncomplete();
       if (service === undefined || !hasFinalizer(service)) return reconciled;
       tell(service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
@@ -85,25 +96,28 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     async function ensure(key: string, service: Service): Promise<ReconcileResult> {
       const problems = await openPorts(key, service);
       const status = statusOf(service, provider.address, problems);
-      if (!hasFinalizer(service) || !sameValue(status, service.status?.loadBalancer)) {
+      const warnings = problemTexts(service, provider.address, problems);
+      const isNew = !hasFinalizer(service) || !sameValue(status, service.status?.loadBalancer);
+      if (isNew) {
         await write(service, [...new Set([...(service.metadata.finalizers ?? []), finalizer])], status);
         tell(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
-        for (const text of problemTexts(service, provider.address, problems))
-          tell(service, 'Warning', 'PortUnavailable', text);
-        tell(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
       }
-      if (problems.every((problem) => problem === undefined)) return reconciled;
+      if (isNew || warned.get(key) !== warnings.join())
+        for (const text of warnings) tell(service, 'Warning', 'PortUnavailable', text);
+      warned.set(key, warnings.join());
+      if (isNew) tell(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+      if (problems.every((problem) => problem?.reason === undefined)) return reconciled;
       incomplete.add(key);
       return { requeueAfterMs: retryPortMs };
     }
 
     /** A folder that is not trusted may not choose a port of the machine: it could pose as a database there. */
-    async function openPorts(key: string, service: Service): Promise<readonly (PortProblem | undefined)[]> {
+    async function openPorts(key: string, service: Service): Promise<readonly (BalancerProblem | undefined)[]> {
       await trust.known(foldersOf(service));
       const untrusted = trust.untrusted(foldersOf(service));
       if (untrusted.length === 0) return provider.ensure(key, service);
       provider.remove(key);
-      const problem = { reason: 'WaitingForTrust', message: `you have not trusted ${untrusted.join(', ')}` };
+      const problem = { reason: 'WaitingForTrust', message: `you have not trusted ${untrusted.join(', ')}.` };
       return (service.spec.ports ?? []).map(() => problem);
     }
 
@@ -159,7 +173,11 @@ function hasFinalizer({ metadata }: Service): boolean {
   return metadata.finalizers?.includes(finalizer) === true;
 }
 
-function statusOf({ spec }: Service, ip: string, problems: readonly (PortProblem | undefined)[]): LoadBalancerStatus {
+function statusOf(
+  { spec }: Service,
+  ip: string,
+  problems: readonly (BalancerProblem | undefined)[],
+): LoadBalancerStatus {
   const ports = (spec.ports ?? []).map(({ port, protocol = 'TCP' }, index) => {
     const reason = problems[index]?.reason;
     return { port, protocol, ...(reason === undefined ? {} : { error: `lab.drydock.dev/${reason}` }) };
@@ -167,11 +185,12 @@ function statusOf({ spec }: Service, ip: string, problems: readonly (PortProblem
   return { ingress: [{ ip, ipMode: 'Proxy', ports }] };
 }
 
-function problemTexts({ spec }: Service, ip: string, problems: readonly (PortProblem | undefined)[]): string[] {
+function problemTexts({ spec }: Service, ip: string, problems: readonly (BalancerProblem | undefined)[]): string[] {
   return (spec.ports ?? []).flatMap(({ port, protocol = 'TCP', nodePort }, index) => {
     const problem = problems[index];
     if (problem === undefined) return [];
+    if (problem.reason === undefined) return [problem.message];
     const wayOut = protocol === 'TCP' && nodePort ? ` Use the node port instead: ${ip}:${nodePort}` : '';
-    return [`The load balancer can't open port ${port}/${protocol}: ${problem.message}.${wayOut}`];
+    return [`The load balancer can't open port ${port}/${protocol}: ${problem.message}${wayOut}`];
   });
 }

@@ -33,6 +33,8 @@ export interface Cluster extends Disposable {
   readonly session: LabSession | undefined;
   /** The process id of the cluster host, which this window or another one has started. */
   readonly pid: number | undefined;
+  /** The cluster host while it is running, unless another window has started it. */
+  readonly ownProcess?: ClusterProcess | undefined;
   readonly onDidChange: Listen<ClusterChange>;
   /** Starts the cluster if it is not running. Rejects with the cluster host's error. */
   start(): Promise<LabSession>;
@@ -209,6 +211,9 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
     },
     get pid() {
       return 'lab' in phase ? phase.lab.pid : undefined;
+    },
+    get ownProcess() {
+      return phase.name === 'owned' ? phase.process : undefined;
     },
     onDidChange: changes.event,
     start,

@@ -3,7 +3,12 @@ import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
-import { parseClusterHostMessage, stopRequest } from '../../../formats/messages/index.ts';
+import {
+  openPortsRequest,
+  parseClusterHostMessage,
+  releasePortsRequest,
+  stopRequest,
+} from '../../../formats/messages/index.ts';
 import { startDeadline } from '../../../platform/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 
@@ -41,6 +46,8 @@ export interface ClusterProcess {
   readonly exited: Promise<string>;
   /** Once the process has ended: why it could not save all of its state while it stopped. */
   readonly stopProblem: string | undefined;
+  /** Asks the process to give the computer its ports back, or to open them again. */
+  setPortsReleased(isReleased: boolean): void;
   /** Asks the process to end, and kills it if it is still running after stopMsMax. Resolves when it has ended. */
   stop(): Promise<void>;
 }
@@ -146,6 +153,9 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     exited,
     get stopProblem() {
       return stopProblem;
+    },
+    setPortsReleased(isReleased) {
+      if (child.connected) child.send(isReleased ? releasePortsRequest : openPortsRequest, () => undefined);
     },
     async stop() {
       if (isOver) return;

@@ -1,9 +1,6 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
-import path from 'node:path';
-import { openPortsFile } from '../../../base/index.ts';
 import { DiskError } from '../../../platform/index.ts';
-import { isAlive, lockFolder, lockHolder } from '../../../platform/real/index.ts';
+import { lockFolder, lockHolder } from '../../../platform/real/index.ts';
 import { rm, system } from '../../../platform/real/systems/index.ts';
 
 /** True if a process has locked the folder. It tries the lock, because a crash leaves a process id behind. */
@@ -29,10 +26,4 @@ export async function deleteIdleLab(dataDir: string): Promise<boolean> {
   return true;
 }
 
-/** The computer's ports on which a lab serves Services and containers. None if it does not run. */
-export async function readOpenPorts(dataDir: string): Promise<readonly number[]> {
-  const pid = await lockHolder(dataDir);
-  if (pid === undefined || !isAlive(pid)) return [];
-  const text = await readFile(path.join(dataDir, openPortsFile), 'utf8').catch(() => '');
-  return (text.match(/\d+/g) ?? []).map(Number);
-}
+export { readOpenPorts } from '../../../platform/real/index.ts';

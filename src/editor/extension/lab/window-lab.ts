@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type * as vscode from 'vscode';
+import { labNameVariable } from '../../../base/index.ts';
 import { isAlive } from '../../../platform/real/index.ts';
 import { type LabSession, connectSession } from '../connection/session.ts';
 import { readProxyVariables, readSettings } from '../settings.ts';
@@ -24,6 +25,8 @@ const readyMsMax = 20_000;
 /** Where this user's lab is. */
 export interface WindowPlaces extends LabPlaces {
   readonly cliPath: string;
+  /** What other labs call this one when it has a port that they want. */
+  readonly name?: string;
   readonly emptyMachines?: boolean;
   /** What holds for this lab whatever the settings say. */
   readonly fixed?: Partial<Pick<ClusterProcessOptions, 'nodes' | 'binPacking' | 'strictInit' | 'unknownImages'>>;
@@ -72,8 +75,9 @@ export async function openWindowLab(
 ): Promise<OpenLab> {
   const { nodes, unknownImages, binPacking, strictInit, downloads } = { ...readSettings(), ...places.fixed };
   await mkdir(places.dataDir, { recursive: true, mode: 0o700 });
+  const variables = { ...readProxyVariables(), [labNameVariable]: places.name ?? '' };
   const lab = await openOrSalvageLab(
-    { ...places, nodes, unknownImages, binPacking, strictInit, downloads, variables: readProxyVariables() },
+    { ...places, nodes, unknownImages, binPacking, strictInit, downloads, variables },
     onStart,
     askToSalvage,
   ).catch(translateNewer);

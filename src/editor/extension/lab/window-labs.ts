@@ -8,7 +8,10 @@ import { readSettings } from '../settings.ts';
 import { t } from '../ui/l10n.ts';
 import { type Cluster, type ClusterChange, createCluster } from './cluster-lifecycle.ts';
 import { deleteIdleLab, isLocked } from './lab-folder.ts';
-import { freeMachinesId, isMachinesLab } from './lab-ids.ts';
+import { freeMachinesId, isLessonLab, isMachinesLab, projectLabId } from './lab-ids.ts';
+import { labNameOf } from './lab-name.ts';
+import { lingerUnseen } from './linger.ts';
+import { markShown } from './shown-marks.ts';
 import { findPlaces } from './window-lab.ts';
 
 /**
@@ -19,9 +22,15 @@ export interface WindowLabs extends Cluster {
   readonly own: Cluster;
   /** Undefined: the user's own lab. */
   readonly exerciseId: string | undefined;
-  /** Switches at once. The caller starts a throw-away lab. isFresh: what an interrupted set-up has left is deleted. */
-  use(exerciseId: string | undefined, isFresh?: boolean): void;
-  /** Switches to the user's lab, and lets the other one run for ten more minutes, so that a wrong click restarts nothing. */
+  /**
+   * Switches at once. The caller starts a throw-away lab. isFresh: what an interrupted set-up has left is deleted. title:
+   * of the lesson, by which other labs name this one.
+   */
+  use(exerciseId: string | undefined, isFresh?: boolean, title?: string): void;
+  /**
+   * Switches to the user's lab, and lets the other one run for ten more minutes, so that a wrong click restarts nothing.
+   * It has no ports of the computer meanwhile, unless another window shows it.
+   */
   linger(): void;
   /** A lab's data folder. */
   folderOf(labId: string | undefined): string;
@@ -38,7 +47,6 @@ export interface WindowLabs extends Cluster {
 }
 
 const machinesKey = 'drydock.usesEmptyMachines';
-const lingerMs = 10 * 60_000;
 
 /** Begins with the user's own lab, or with the empty machines if the window was closed on them. Starts nothing. */
 export function createWindowLabs(
@@ -57,8 +65,8 @@ export function createWindowLabs(
     void vscode.commands.executeCommand('setContext', 'drydock.emptyMachines', isMachinesLab(exerciseId));
     changes.fire(change);
   };
-  const create = (id?: string): Cluster => {
-    const lab = createCluster(() => findPlaces(context, log, id), log);
+  const create = (id?: string, title?: string): Cluster => {
+    const lab = createCluster(() => ({ ...findPlaces(context, log, id), name: fullNameOf(id, title) }), log);
     lab.onDidChange((change) => lab === current && announce(change));
     return lab;
   };
@@ -67,7 +75,8 @@ export function createWindowLabs(
   let current = exerciseId === undefined ? own : create(exerciseId);
   let state = own.state;
   let isOver = false;
-  let lingering: { readonly id: string; readonly lab: Cluster; readonly timer: Disposable } | undefined;
+  let lingering: { readonly id: string; readonly lab: Cluster; readonly watch: Disposable } | undefined;
+  let mark: Disposable | undefined;
   const folderOf = (id: string | undefined): string => findPlaces(context, log, id).dataDir;
   const deleteIfIdle = async (id: string): Promise<boolean> => {
     const isDeleted = await deleteIdleLab(folderOf(id));
@@ -79,13 +88,15 @@ export function createWindowLabs(
   };
   const takeLingering = (): Cluster | undefined => {
     const taken = lingering;
-    taken?.timer.dispose();
+    taken?.watch.dispose();
     lingering = undefined;
     return taken?.lab;
   };
   const show = (id: string | undefined, lab: Cluster): void => {
     exerciseId = id;
     current = lab;
+    mark?.dispose();
+    mark = isLessonLab(id) ? markShown(folderOf(id), logError) : undefined;
     void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
     announce({ state: lab === own || lab.state !== 'stopped' ? lab.state : 'starting' });
     // After a reload, only the exercise's lab may have been started.
@@ -123,18 +134,24 @@ export function createWindowLabs(
     get pid() {
       return current.pid;
     },
-    use(id, isFresh = false) {
+    use(id, isFresh = false, title = undefined) {
       if (id === exerciseId || isOver) return;
       retire(current);
       if (id === undefined) return show(id, own);
       const resumed = lingering?.id === id ? takeLingering() : undefined;
       retire(takeLingering());
       if (isFresh) mutex(() => deleteIdleLab(folderOf(id))).catch(logError);
-      show(id, resumed ?? create(id));
+      resumed?.ownProcess?.setPortsReleased(false);
+      show(id, resumed ?? create(id, title));
     },
     linger() {
       if (exerciseId === undefined || isOver) return;
-      lingering = { id: exerciseId, lab: current, timer: clock.schedule(lingerMs, () => retire(takeLingering())) };
+      if (current.ownProcess === undefined) retire(current);
+      else {
+        const onOver = (): void => retire(takeLingering());
+        const watch = lingerUnseen(current, folderOf(exerciseId), { clock, onOver, onError: logError });
+        lingering = { id: exerciseId, lab: current, watch };
+      }
       show(undefined, own);
     },
     folderOf,
@@ -159,6 +176,7 @@ export function createWindowLabs(
     whenReady: () => current.whenReady(),
     async shutDown() {
       isOver = true;
+      mark?.dispose();
       await Promise.all([own.shutDown(), current.shutDown(), takeLingering()?.shutDown()]);
     },
     dispose() {
@@ -166,4 +184,9 @@ export function createWindowLabs(
       for (const part of new Set([own, current, changes, removals])) part.dispose();
     },
   };
+}
+
+/** An exercise's title may be a clue, and the project's lab belongs to many lessons. */
+function fullNameOf(id: string | undefined, title: string | undefined): string {
+  return title !== undefined && isLessonLab(id) && id !== projectLabId ? `${labNameOf(id)} (${title})` : labNameOf(id);
 }

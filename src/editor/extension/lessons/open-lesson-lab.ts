@@ -58,7 +58,7 @@ export class OpenLessonLab implements Disposable {
     // Progress alone does not tell that a lab has no work: it may be imported, or that of another browser.
     const isFresh = this.lacksSetUpMarker() && library.progressOf(lesson.id).sceneId === undefined;
     if (this.id === cluster.exerciseId) this.host.startSession();
-    else cluster.use(this.id, isFresh);
+    else cluster.use(this.id, isFresh, lesson.title);
 
     if (this.replay.isBusy || this.isBeingDeleted) return;
     const start = (): unknown => this.isDisposed || cluster.start();

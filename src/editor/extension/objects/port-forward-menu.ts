@@ -1,11 +1,13 @@
 import { release } from 'node:os';
 import * as vscode from 'vscode';
 import type { ObjectRef, Pod, Service } from '../../../kubernetes/api/index.ts';
-import type { Disposable } from '../../../base/index.ts';
+import { type Disposable, isPortClosed, portProblemMessage, say } from '../../../base/index.ts';
+import { checkComputerPort } from '../../../platform/real/index.ts';
 import { platform } from '../../../platform/real/systems/index.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { askText } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
+import { showWarning } from '../ui/notifications.ts';
 import { tell } from '../ui/short-notices.ts';
 import { createBrowserUrls } from './browser-url.ts';
 import { pickPod, podsBehind } from './pick-pod.ts';
@@ -90,6 +92,9 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
         validateInput: (text) => (isPort(text, 0) ? undefined : t('A number from 0 to 65535')),
       });
       if (wanted === undefined) return;
+      const problem = Number(wanted) === 0 ? undefined : await checkComputerPort(Number(wanted));
+      if (problem !== undefined && isPortClosed(problem)) throw new Error(say(portProblemMessage(problem), t));
+      if (problem !== undefined) void showWarning(say(portProblemMessage(problem), t));
       let pod = first.metadata;
       const forward = await startPortForward({
         transport: session.transport,

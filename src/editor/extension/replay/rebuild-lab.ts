@@ -40,7 +40,7 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
     if (cluster.exerciseId !== labId) {
       await leaveUsersLab(tools, lesson);
       signal.throwIfAborted();
-      cluster.use(labId);
+      cluster.use(labId, false, lesson.title);
       await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
     }
     let { onBackup } = rebuild;

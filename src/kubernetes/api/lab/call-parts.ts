@@ -1,4 +1,5 @@
 // What FailedCall and PacketTrace record of a request.
+import type { PortProblem } from '../../../base/index.ts';
 import type { ErrorResponse, ResponseReason } from '../../../formats/index.ts';
 import { flag, int64, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
 import type { PolicyDecision } from './packet-parts.ts';
@@ -46,7 +47,16 @@ export interface RequestResult {
   readonly location?: string;
   /** Why there is no status. */
   readonly error?: 'NoConnection' | 'Timeout' | 'NotTLS' | 'NotHTTP';
+  /** Why the computer's port does not lead into the lab. The other fields tell what is behind that port. */
+  readonly portProblem?: PortProblem;
 }
+
+/** The schema of a PortProblem. */
+export const portProblemSchema: ReturnType<typeof objectOf> = objectOf('Who else has a port of the computer.', {
+  port: int64(),
+  cause: text('Lab, SameLab, Program, Reserved, Privileged, Released, SharedIpv6 or SharedIpv4.'),
+  lab: text('The name of the lab that has the port.'),
+});
 
 /** A URL that the lab can try. */
 export interface RequestUrl {

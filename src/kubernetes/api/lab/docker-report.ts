@@ -1,6 +1,7 @@
+import type { PortProblem } from '../../../base/index.ts';
 import { flag, int64, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
 import { type ContainerAccess, containerAccessSchema } from './access-report.ts';
-import { type ErrorResponse, observedCallFields } from './call-parts.ts';
+import { type ErrorResponse, observedCallFields, portProblemSchema } from './call-parts.ts';
 
 /** A lookup or connection of a Docker container that has failed, and has not worked since. */
 export interface DockerCall {
@@ -20,6 +21,7 @@ export interface DockerReport {
   readonly networks: readonly string[];
   readonly hosts: readonly string[];
   readonly ports: readonly { readonly hostPort: number; readonly containerPort: number; readonly isRefused: boolean }[];
+  readonly portProblem?: PortProblem | undefined;
   readonly openPorts: readonly number[];
   readonly loopbackPorts: readonly number[];
   readonly placeholder?: string | undefined;
@@ -65,6 +67,7 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
       isRefused: flag('True after a refused connection.'),
     }),
   ),
+  portProblem: portProblemSchema,
   openPorts: listOf('The TCP ports that others can connect to.', int64()),
   loopbackPorts: listOf('The TCP ports that are open only at 127.0.0.1.', int64()),
   placeholder: text('The program for which its image is only a placeholder.'),

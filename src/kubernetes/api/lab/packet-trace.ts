@@ -5,7 +5,7 @@ import { parseIp } from '../ip.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { ageColumn, column, nameColumn, wideColumn } from '../printers/columns.ts';
 import { flag, int32, listOf, objectOf, plainObject, text, texts } from '../schema/open-api-parts.ts';
-import { observedCallFields, parseRequestUrl, type RequestResult } from './call-parts.ts';
+import { observedCallFields, parseRequestUrl, portProblemSchema, type RequestResult } from './call-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 import { type PacketEnd, packetEndText, type PacketHop } from './packet-parts.ts';
 
@@ -89,6 +89,7 @@ const schema = objectOf(
         status: int32('The HTTP status.'),
         location: text('Where a redirect leads.'),
         error: text('NoConnection, Timeout, NotTLS or NotHTTP.'),
+        portProblem: portProblemSchema,
       }),
     }),
   },

@@ -23,6 +23,7 @@ import {
   reportedContainers,
   sharedNetworks,
 } from './container.ts';
+import { computerPortFinding } from '../computer-port.ts';
 import { exitFinding } from './exits.ts';
 import { portFinding, unpublishedFinding } from './ports.ts';
 
@@ -59,7 +60,8 @@ export function containerReason(container: ReportedContainer, view: HealthView):
     ? undefined
     : (loginFinding(container, others, view) ?? failedCall(container, symptom, others));
   const unopened = port && !isExplained ? { ...port, ...logProof(lastErrorLine(container.log)) } : undefined;
-  const found = cause ?? unopened ?? symptom ?? (end ? undefined : noteAbout(container, others));
+  const outside = container.portProblem && computerPortFinding(container.portProblem);
+  const found = cause ?? unopened ?? symptom ?? (end ? undefined : (outside ?? noteAbout(container, others)));
   const finding = withDockerPlaceholder(found, container, others);
   return finding && toReason(container, endsWithNote(container) ? asNote(finding) : finding);
 }

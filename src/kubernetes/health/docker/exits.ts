@@ -1,4 +1,4 @@
-import { type Message, message } from '../../../base/index.ts';
+import { isPortClosed, type Message, message, portProblemMessage } from '../../../base/index.ts';
 import { fileBehindCrash } from '../access/image-files.ts';
 import { fatalLines } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
@@ -94,9 +94,9 @@ function inDocker(mistake: Mistake | undefined): Omit<Finding, 'id'> | undefined
   return more && { sentence, more, short };
 }
 
-function explainStartError({ image }: ReportedContainer, error: string): Message | undefined {
-  if (error.includes('already allocated'))
-    return message('Another container or program has this port of your computer. Stop it, or publish another port.');
+function explainStartError({ image, portProblem }: ReportedContainer, error: string): Message | undefined {
+  if (portProblem !== undefined && isPortClosed(portProblem))
+    return message('{0} Publish another port.', portProblemMessage(portProblem));
   if (error.includes('exec: "-')) return message('Options of {0} belong before the name of the image.', 'docker run');
   if (/exec: ".*permission denied/.test(error)) return explainExitCode(126, message('cannot start'))?.more;
   return /exec: ".*(not found|no such file)/.test(error)

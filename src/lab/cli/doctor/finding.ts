@@ -5,6 +5,8 @@ export interface Finding {
   readonly status: 'ok' | 'note' | 'failed';
   /** It holds no path and no name of the user. */
   readonly detail: Message | string;
+  /** Lines below it, under the same rule. */
+  readonly more?: readonly Message[];
 }
 
 /** What the checks work with. */

@@ -1,14 +1,13 @@
 import {
   type ByteDuplex,
-  codeOf,
   createDeferred,
   decodeText,
   encodeText,
   message,
-  type Message,
+  portProblemMessage,
 } from '../../../base/index.ts';
 import type { Sockets, Tls } from '../../../platform/index.ts';
-import { createRealWorld } from '../../../platform/real/index.ts';
+import { checkComputerPort, createRealWorld } from '../../../platform/real/index.ts';
 import type { Check } from './finding.ts';
 
 /** Shakes hands over the loopback, with a certificate on each side, as kubectl and the API server do. */
@@ -39,32 +38,23 @@ export const tlsCheck: Check = {
   },
 };
 
-/** Connects to a port of its own, and finds out whether an Ingress would get the ports 80 and 443. */
+/** The ports of an Ingress, those that the course's lessons name, and Flask's, which AirPlay has on a Mac. */
+export const usualPorts: readonly number[] = [
+  80, 443, 4100, 4200, 4300, 4400, 4500, 4600, 4700, 5000, 8001, 8090, 8888, 30_071,
+];
+
+/** Connects to a port of its own, and finds out who has the usual ports. */
 export const portsCheck: Check = {
   title: message('Ports'),
   async run({ scratchFolder }) {
-    const { sockets } = createRealWorld(scratchFolder);
-    await withConnection(sockets, sendThrough);
-    const [http, https] = await Promise.all([tryPort(sockets, 80), tryPort(sockets, 443)]);
-    const states = message('127.0.0.1 works; 80 is {0}, 443 is {1}', http, https);
-    if (http === free && https === free) return { status: 'ok', detail: states };
-    return {
-      status: 'note',
-      detail: message("{0}. An Ingress takes other ports if the lab can't have these", states),
-    };
+    await withConnection(createRealWorld(scratchFolder).sockets, sendThrough);
+    const problems = (await Promise.all(usualPorts.map(checkComputerPort))).filter((problem) => problem !== undefined);
+    if (problems.length === 0)
+      return { status: 'ok', detail: message('127.0.0.1 works; 80, 443 and the ports of the lessons are free') };
+    const summary = message('127.0.0.1 works. An Ingress takes other ports by itself; elsewhere, choose another one');
+    return { status: 'note', detail: summary, more: problems.map(portProblemMessage) };
   },
 };
-
-const free = message('free');
-
-async function tryPort(sockets: Sockets, port: number): Promise<Message> {
-  try {
-    (await sockets.listen(port, () => undefined)).dispose();
-    return free;
-  } catch (error) {
-    return codeOf(error) === 'EADDRINUSE' ? message('in use') : message('refused by the system');
-  }
-}
 
 async function makeIdentity(tls: Tls, name: string) {
   const keyPem = await tls.makeKey();

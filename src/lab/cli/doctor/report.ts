@@ -38,9 +38,10 @@ export async function runChecks(
     checks.map(async (check) => ({ title: check.title, ...(await runCheck(check, context, checkMsMax)) })),
   );
   const t = createTranslate(await loadStrings(language));
-  const lines = results.map(
-    ({ title, status, detail }) => `[${say(statusWords[status], t)}] ${say(title, t)}: ${say(detail, t)}`,
-  );
+  const lines = results.flatMap(({ title, status, detail, more = [] }) => [
+    `[${say(statusWords[status], t)}] ${say(title, t)}: ${say(detail, t)}`,
+    ...more.map((line) => `  ${say(line, t)}`),
+  ]);
   const failedCount = results.filter(({ status }) => status === 'failed').length;
   const summary =
     failedCount === 0

@@ -65,7 +65,8 @@ export class ContainerList {
     // All get their names before the first one runs: nginx ends if it can't resolve a name at its start.
     for (const container of resumed)
       if (Object.keys(container.record.networks).every((name) => bridges.find(name))) container.joinNetworks();
-    for (const container of resumed) await container.start().catch((error: unknown) => report(container, error));
+    for (const container of resumed)
+      await container.start({ waitsForPorts: true }).catch((error: unknown) => report(container, error));
   }
 
   /** Finds a container by its name or the beginning of its id. */

@@ -56,6 +56,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
       ...port,
       isRefused: run.refusedPorts.has(port.containerPort),
     })),
+    ...(run.portProblem && { portProblem: run.portProblem }),
     openPorts,
     loopbackPorts: namespace?.loopbackPorts ?? [],
     placeholder: record.placeholder,

@@ -147,8 +147,8 @@ export class DockerContainer {
     if (folders.length > 0) this.record.runsImageAsIs = false;
   }
 
-  /** Starts the container unless it runs. */
-  start(): Promise<void> {
+  /** Starts the container unless it runs. A start that nobody has asked for `waitsForPorts`, since nobody would see it fail. */
+  start({ waitsForPorts = false } = {}): Promise<void> {
     return this.inTurn(async () => {
       const { engine, record } = this;
       if (engine.containers.get(this.id).task !== undefined) return;
@@ -163,7 +163,7 @@ export class DockerContainer {
         record.placeholder = findPlaceholder({ root, config: toImageConfig(record.config) });
         introduceFolders(mounts, running);
         this.joinNetworks();
-        const ports = await publishPorts(engine, record, running);
+        const ports = await publishPorts(engine, this, running, waitsForPorts);
         const task = await createTask(
           engine,
           record,
@@ -403,7 +403,7 @@ export class DockerContainer {
       this.restartPauseMs = Math.min(restartMs.max, 2 * this.restartPauseMs || restartMs.first);
       this.restartTimer = this.engine.around.world.clock.schedule(
         this.restartPauseMs,
-        () => void this.start().catch(this.report),
+        () => void this.start({ waitsForPorts: true }).catch(this.report),
       );
     } else this.removeIfWanted();
     await this.saveExit();

@@ -25,6 +25,7 @@ export class RunObserver {
   /** True once the user has sent a signal that asks the program to end. */
   isInterrupted = false;
   end: DockerReport['end'];
+  portProblem: DockerReport['portProblem'];
   private output = '';
   private isLogShown = false;
 

@@ -9,6 +9,7 @@ import { sizeOf } from '../images/oci-image.ts';
 import { createRequest } from '../run-config.ts';
 import type { ApiCall, Routes } from './api-call.ts';
 import { detailsOf, summaryOf } from './container-view.ts';
+import { sharedPortWarnings } from '../containers/published-ports.ts';
 import { creationWarnings, parameterWarnings } from './dropped-options.ts';
 import { filtersOf, fitsName, listFilter, untilMsOf } from './list-filter.ts';
 
@@ -17,14 +18,16 @@ const statsMs = 1000;
 
 export const containerRoutes: Routes = {
   'GET /containers/json': listContainers,
-  async 'POST /containers/create'({ containers, images, hub }, call) {
+  async 'POST /containers/create'(engine, call) {
+    const { containers, images, hub } = engine;
     const sent = await call.body((json) => json);
     const request = createRequest(sent, 'the body');
     const name = call.text('name').replace(/^\//, '');
     // A damaged image is reported when the container starts.
     const placeholder = await hub.toNodeImage(images.get(request.Image)).then(findPlaceholder, () => undefined);
     const limits = placeholder === undefined ? [] : [placeholderWarning(placeholder)];
-    const { id } = await containers.create(name, request, images.get(request.Image), call.folders);
+    const { id, record } = await containers.create(name, request, images.get(request.Image), call.folders);
+    limits.push(...(await sharedPortWarnings(engine, record)));
     call.send(201, { Id: id, Warnings: [...parameterWarnings(call), ...creationWarnings(sent, request), ...limits] });
   },
   async 'POST /containers/prune'(engine, call) {

@@ -1,5 +1,5 @@
 import type { Pod, Service } from '../../../kubernetes/api/index.ts';
-import { messageOf } from '../../../base/index.ts';
+import { messageOf, portProblemMessage, say } from '../../../base/index.ts';
 import { command } from '../command-line/command.ts';
 import { list, type Listener } from '../../shared/index.ts';
 import { parseInteger } from '../command-line/go-numbers.ts';
@@ -57,6 +57,7 @@ async function forward(
   try {
     for (const { local, remote } of ports) {
       const problems: string[] = [];
+      const conflict = local !== 0 && addresses.includes('127.0.0.1') ? await machine.checkPort?.(local) : undefined;
       let port = local;
       for (const address of addresses) {
         try {
@@ -77,6 +78,7 @@ async function forward(
         await kubectl.tell(
           `Unable to listen on port ${local}: Listeners failed to create with the following errors: [${problems.join(' ')}]`,
         );
+      if (conflict !== undefined) await kubectl.tell(`hint: ${say(portProblemMessage(conflict), machine.errors.t)}`);
     }
     if (listeners.length === 0)
       fail(

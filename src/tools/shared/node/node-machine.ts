@@ -1,7 +1,7 @@
 import type net from 'node:net';
 import { constants, homedir } from 'node:os';
 import { toDisposable, type Translate } from '../../../base/index.ts';
-import { realClock, realRandom } from '../../../platform/real/index.ts';
+import { checkComputerPort, realClock, realRandom } from '../../../platform/real/index.ts';
 import { callOf, platform } from '../../../platform/real/systems/index.ts';
 import { createRejectingClient, LabUnreachable } from '../lab-client.ts';
 import type { ByteStream, HttpClient, Machine, ServerAddress } from '../machine.ts';
@@ -87,6 +87,7 @@ export function createNodeMachine(): Machine {
         });
       });
     },
+    checkPort: checkComputerPort,
     serve: serveHttp,
     keyPairProblem,
     onInterrupt(run) {

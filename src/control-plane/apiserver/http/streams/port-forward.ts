@@ -102,13 +102,17 @@ async function forwardSpdy(deps: HttpDeps, transport: ByteDuplex, target: Target
   const { kubelet } = target;
   const pod = { ...target.pod }; // its identity marks the port-forwards of this connection
   const pairs = new Map<string, { data?: SpdyStream; error?: SpdyStream; timeout?: Disposable }>();
+  const end = (): void => {
+    transport.reader.cancel();
+    transport.writer.end();
+  };
   const connection = serveSpdy(transport, (stream) => {
     const type = stream.headers.get('streamtype');
     const port = Number(stream.headers.get('port'));
     // Only the built-in kubectl sends this header, on a stream that is refused below.
     const localPort = Number(stream.headers.get('drydock-local-port'));
     if (isPort(localPort) && isPort(port))
-      deps.portForwards?.set(localPort, { pod, port, dial: () => kubelet.portForward(podNameOf(pod), port) });
+      deps.portForwards?.set(localPort, { pod, port, dial: () => kubelet.portForward(podNameOf(pod), port), end });
     if ((type !== 'data' && type !== 'error') || !isPort(port)) {
       stream.writer.abort(new Error('invalid streamType or port header'));
       stream.reader.cancel();
