@@ -65,8 +65,8 @@ function describeLeftOut(): string {
   if (suites.includes('rest')) return 'Left out: kills, soaks, real tools and most browser tests (npm run test:long).';
   const count = findTestFiles().filter((file) => suiteOf(file) === 'rest').length;
   return (
-    `Left out: ${count} test files, among them the lessons beyond the core path, the puzzles, and the details of ` +
-    'tools and images; the extension host; the panels and typing in a browser. npm run test:all adds them.'
+    `Left out: ${count} test files, among them most lessons, the releases' stored data, the puzzles, and the details ` +
+    'of tools and images; the extension host; the panels and typing in a browser. npm run test:all adds them.'
   );
 }
 

@@ -24,15 +24,25 @@ const long = {
   pool: 'threads',
 };
 
+const slowFiles = findTestFiles().filter((file) => isInLongSuite(file) && !file.startsWith('test/long/'));
+
 /** With the settings of the main configuration that they rely on. */
 const slow = {
   ...common,
   name: 'slow',
-  include: findTestFiles().filter((file) => isInLongSuite(file) && !file.startsWith('test/long/')),
+  include: slowFiles.filter((file) => !hasTag(file, 'isolated')),
   env: { ...common.env, DRYDOCK_DOWNLOADS: 'off' },
   setupFiles: ['test/fixed-seed.ts', 'test/support/setup.ts'],
   expect: { poll: { timeout: 40_000, interval: 20 } },
   pool: 'forks',
+};
+
+const slowIsolated = {
+  ...slow,
+  name: 'slow-isolated',
+  include: slowFiles.filter((file) => hasTag(file, 'isolated')),
+  experimental: lessons.experimental,
+  setupFiles: [...lessons.setupFiles, 'test/fixed-seed.ts'],
 };
 
 export default defineConfig({
@@ -40,6 +50,6 @@ export default defineConfig({
   test: {
     tags: [...tags],
     globalSetup: ['test/generate-first.ts'],
-    projects: [{ test: lessons }, { test: long }, { test: slow }],
+    projects: [{ test: lessons }, { test: long }, { test: slow }, { test: slowIsolated }],
   },
 });

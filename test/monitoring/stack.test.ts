@@ -1,4 +1,3 @@
-// @module-tag core
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systemUse } from '../../src/base/index.ts';

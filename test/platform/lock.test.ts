@@ -1,3 +1,4 @@
+// @module-tag rest
 import { spawn } from 'node:child_process';
 import { openSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, symlink, writeFile } from 'node:fs/promises';

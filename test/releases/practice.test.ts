@@ -1,3 +1,4 @@
+// @module-tag rest
 /** test/long/released-data.test.ts records these files. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag mocks-vscode
 /** test/long/released-data.test.ts records these archives. */
 import { readFileSync } from 'node:fs';

@@ -44,8 +44,12 @@ it('has each file that mentions the variable of the long suite in that suite, so
   const projects = longConfig.test?.projects as { test: { include: string[] } }[];
   const included = glob(projects.flatMap(({ test }) => test.include));
   expect(listed.filter((name) => name.startsWith('test/'))).toEqual(included.sort());
-  const gated = glob(['test/**/*.ts']).filter((file) => /\bLONG\b/.test(readFileSync(path.join(root, file), 'utf8')));
-  expect(gated.filter((file) => !included.includes(file))).toEqual(['test/long/vitest.config.ts']);
+  const isGated = (file: string) => /\bLONG\b|gate-sample\.ts';/.test(readFileSync(path.join(root, file), 'utf8'));
+  const gated = glob(['test/**/*.ts']).filter(isGated);
+  expect(gated.filter((file) => !included.includes(file)).sort()).toEqual([
+    'test/long/vitest.config.ts',
+    'test/support/gate-sample.ts',
+  ]);
 });
 
 it('has the tag isolated on each file that calls for virtual time', () => {

@@ -4,7 +4,7 @@ import { scenarioOf, testSeeds } from './seeds.ts';
 import { simulate } from './simulate.ts';
 
 describe('A whole cluster in virtual time', () => {
-  testSeeds(10); // test/long/seeds.test.ts runs more
+  testSeeds(3); // test/long/seeds.test.ts runs more
 
   it('is decided by its seed alone', async () => {
     for (const seed of [2, 3, 5]) {

@@ -1,3 +1,4 @@
+// @module-tag rest
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { formatHandbook, readBook } from '../../../scripts/lesson/handbook.ts';

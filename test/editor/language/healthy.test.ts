@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag cpu-bound
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag cpu-bound
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag also-long
 // @module-tag rest
 // @module-tag isolated
 import { expect, it, vi } from 'vitest';
@@ -10,6 +11,7 @@ import { parseLearnerScript, readLearnerScript } from '../../../src/editor/exten
 import { act, answerStep, type Desk, solveStep, waitForStep } from '../../../src/editor/extension/replay/player.ts';
 import { needsInquiry } from '../../../src/editor/lessons/poll-checks.ts';
 import { buildProgram } from '../../support/program.ts';
+import { itIfLong } from '../../support/gate-sample.ts';
 
 vi.setConfig({ testTimeout: 600_000 });
 const program = await buildProgram();
@@ -65,23 +67,25 @@ function applyWeb(name: string, replicas: number, app = 'web'): readonly unknown
   return [{ file: 'files/web.yaml', text }, 'kubectl apply -f files/web.yaml'];
 }
 
-it('manifest: takes any valid name and label, but only from the file', () =>
+itIfLong('manifest: takes any valid name and label, but only from the file', () =>
   playWith('manifest', {
     'four-fields': {
       values: { name: 'my-web' },
       wrong: [{ do: ['kubectl create deployment other --image=nginx --replicas=2'], meets: 'file' }],
       first: applyWeb('my-web', 2, 'my-web'),
     },
-  }));
+  }),
+);
 
-it('manifest: counts only the pods of a renamed Deployment', () =>
+itIfLong('manifest: counts only the pods of a renamed Deployment', () =>
   playWith('manifest', {
     'four-fields': {
       wrong: [{ do: [...applyWeb('one', 1), ...applyWeb('two', 1)], meets: 'ready' }],
       first: applyWeb('shop', 2),
     },
     twice: { first: applyWeb('renamed', 2) },
-  }));
+  }),
+);
 
 it('rollout: the given undo passes after a rollback to revision 1', () =>
   playWith('rollout', {
@@ -94,7 +98,7 @@ const greetByUpgrade = {
 };
 const reinstall = ['helm uninstall web', 'helm install web ./files/greeter --set page.greeting=Welcome'];
 
-it('helm: rolls back to the revision that has the greeting', () =>
+itIfLong('helm: rolls back to the revision that has the greeting', () =>
   playWith('helm', {
     install: greetByUpgrade,
     rollback: { sees: ['Rollback to 2'] },
@@ -102,13 +106,16 @@ it('helm: rolls back to the revision that has the greeting', () =>
       wrong: [{ do: ['kubectl scale deployment web --replicas=3', { passed: 'three' }], meets: 'revision' }],
       first: reinstall,
     },
-  }));
+  }),
+);
 
-it('helm: rolls back to the first revision of a release that was installed again', () =>
-  playWith('helm', { install: greetByUpgrade, upgrade: { first: reinstall }, rollback: {} }));
+itIfLong('helm: rolls back to the first revision of a release that was installed again', () =>
+  playWith('helm', { install: greetByUpgrade, upgrade: { first: reinstall }, rollback: {} }),
+);
 
-it('web-service: the given rollback passes after two bad upgrades', () =>
-  playWith('web-service', { rollback: { first: ['helm upgrade shop ./files/chart --reuse-values --set tag=v8'] } }));
+itIfLong('web-service: the given rollback passes after two bad upgrades', () =>
+  playWith('web-service', { rollback: { first: ['helm upgrade shop ./files/chart --reuse-values --set tag=v8'] } }),
+);
 
 it('heal-and-scale: goes on after a renamed controller, and after scaling to 0', () =>
   playWith('heal-and-scale', {
@@ -125,7 +132,7 @@ it('heal-and-scale: goes on after a renamed controller, and after scaling to 0',
     },
   }));
 
-it('statefulset: says how to go on without the StatefulSet or the claim', () =>
+itIfLong('statefulset: says how to go on without the StatefulSet or the claim', () =>
   playWith('statefulset', {
     back: {
       wrong: [
@@ -134,9 +141,10 @@ it('statefulset: says how to go on without the StatefulSet or the claim', () =>
       ],
       more: ['kubectl exec web-1 -- sh -c "echo {{word}} > index.html"'],
     },
-  }));
+  }),
+);
 
-it('admission: says how to go on after the quota of the text’s example', () =>
+itIfLong('admission: says how to go on after the quota of the text’s example', () =>
   playWith('admission', {
     twelve: {
       values: { name: 'my-web' },
@@ -148,16 +156,19 @@ it('admission: says how to go on after the quota of the text’s example', () =>
         },
       ],
     },
-  }));
+  }),
+);
 
-it('network-policy: passes after the stranger was let in by its label', () =>
+itIfLong('network-policy: passes after the stranger was let in by its label', () =>
   playWith('network-policy', {
     egress: { first: ['kubectl label pod stranger -n street role=customer --overwrite'] },
     write: {},
-  }));
+  }),
+);
 
-it('docker-push: takes a user name with a hyphen', () =>
-  playWith('docker-push', { tag: { values: { user: 'my-name' } }, cluster: {} }));
+itIfLong('docker-push: takes a user name with a hyphen', () =>
+  playWith('docker-push', { tag: { values: { user: 'my-name' } }, cluster: {} }),
+);
 
 it('no check for an app’s new log line waits for a polled check, whose late tick would discard the line', async () => {
   const racing = (await readLessons('en')).flatMap((lesson) =>

@@ -1,4 +1,4 @@
-// @module-tag rest
+// @module-tag long
 import { execFile } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag isolated
 import { expect, it, vi } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';

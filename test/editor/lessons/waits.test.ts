@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src/base/index.ts';

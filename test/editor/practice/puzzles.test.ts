@@ -21,9 +21,11 @@ function draw(wanted: Fault | undefined, among = apps, salt = 0) {
 describe('the scripted learner', () => {
   for (const app of apps)
     it(`finds the app ${app.id} healthy without a fault`, () => playHealthy(lab, draw(undefined, [app])));
+  // test/long/practice.test.ts tries the short cut of each fault, in each of its places.
+  const tricked = faults.filter(({ shortCut }) => shortCut !== undefined).filter((_, index) => index % 10 === 0);
   for (const fault of faults) {
     it(`finds ${fault.id} broken, and repairs it`, () => playRepair(lab, draw(fault), fault.shortCut === undefined));
-    if (fault.shortCut !== undefined)
+    if (tricked.includes(fault))
       it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));
   }
 

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag isolated
 import { describe, expect, it, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/connection/session.ts';

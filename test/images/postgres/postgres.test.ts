@@ -1,4 +1,3 @@
-// @module-tag core
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import pg from 'pg';

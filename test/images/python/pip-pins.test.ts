@@ -1,9 +1,11 @@
+// @module-tag also-long
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { filesMount } from '../../nodes/containers/lab.ts';
 import { usePython } from './python-lab.ts';
+import { itIfLong } from '../../support/gate-sample.ts';
 
 /** The index only lists. What pip installs comes from a folder. */
 const listed = [
@@ -56,17 +58,17 @@ Would install idna-3.4 pydantic-2.14.0 pydantic_core-2.50.0 typing_extensions-4.
   );
 });
 
-it('names all pins without a working version at once', async () => {
+itIfLong('names all pins without a working version at once', async () => {
   expect(await install('bcrypt==4.0.1 idna==3.4 lxml==4.9.3')).toMatch(
     /^ERROR: bcrypt==4.0.1 has native code.*\nlxml==4.9.3 has native code.*\nIf your app does not use.*\n$/,
   );
 });
 
-it('names a native dependency, and builds no ancient release to avoid it', async () => {
+itIfLong('names a native dependency, and builds no ancient release to avoid it', async () => {
   expect(await install('-q flask-bcrypt')).toMatch(/^ERROR: bcrypt \(from flask-bcrypt\) has native code.*\n$/);
 });
 
-it('adds what a moved pin needs, but only names it with --no-deps', async () => {
+itIfLong('adds what a moved pin needs, but only names it with --no-deps', async () => {
   expect(await install('pydantic==2.5.2')).toContain('Would install idna-3.9 pydantic-2.14.0 pydantic_core-2.50.0');
   expect(await install('--no-deps pydantic==2.5.2')).toMatch(
     /--no-deps leaves out .*: pydantic-core==2.50.0\nWould install pydantic-2.14.0\n$/,

@@ -1,4 +1,3 @@
-// @module-tag core
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { filesMount, logHas } from '../../nodes/containers/lab.ts';

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag cpu-bound
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';

@@ -324,7 +324,7 @@ require(${JSON.stringify(program.cliPath)});`,
   }, 60_000);
 });
 
-const starts = process.env['LONG'] === '1' ? 50 : 8;
+const starts = process.env['LONG'] === '1' ? 50 : 3;
 
 it(`starts and stops ${starts} times and leaves no port, timer or process behind`, async () => {
   const folder = temporaryFolder();

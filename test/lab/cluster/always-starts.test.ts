@@ -1,4 +1,3 @@
-// @module-tag core
 // @module-tag also-long
 import { expect, it, onTestFinished } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
@@ -9,7 +8,7 @@ import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 import { type Damage, deletions, policy, quota, randomDamage, redirectedApi, webhook } from './cluster-damage.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] ? 100 : 4));
+const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] ? 100 : 2));
 const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
 
 async function openLab() {

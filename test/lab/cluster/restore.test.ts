@@ -1,4 +1,3 @@
-// @module-tag core
 // @module-tag isolated
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { folderGroup, foldersOf } from '../../../src/kubernetes/api/index.ts';

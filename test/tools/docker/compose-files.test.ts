@@ -1,4 +1,3 @@
-// @module-tag core
 import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
 import { canPlay, dockerTranscripts, playDocker } from './play-docker.ts';
+import { isSampled } from '../../support/gate-sample.ts';
 
 const transcriptMsMax = 180_000;
 
@@ -14,9 +15,8 @@ describe.skipIf(!canPlay).concurrent('our docker prints what the real one prints
   });
 
   for (const { name, exchanges } of dockerTranscripts) {
-    if (name.startsWith('real-')) continue;
-    it(name, { timeout: transcriptMsMax }, async ({ skip }) => {
-      skip(name.startsWith('slow-') && process.env['LONG'] !== '1', 'it is slow, so npm run test:long plays it');
+    if (name.startsWith('real-') || !isSampled(name, ['compose', 'kubia'])) continue;
+    it(name, { timeout: transcriptMsMax }, async () => {
       const expected = exchanges.map(({ command, output, outputByVersion }) => ({
         command,
         output: outputByVersion['ours'] ?? output,

@@ -1,3 +1,4 @@
+// @module-tag also-long
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,6 +8,7 @@ import { formatInvocations, type InvocationFile, parseInvocations, showResult } 
 import { startInvocationServer } from './invocation-server.ts';
 import { findKubectls, kubectlEnvironment } from './kubectl.ts';
 import { type Place, playOurs, playReal } from './play-invocation.ts';
+import { everyNth } from '../../support/gate-sample.ts';
 
 /** Asks the real kubectl anew and writes down what it says. */
 const isRecording = process.env['RECORD'] === '1';
@@ -15,7 +17,7 @@ const files = readdirSync(folder).filter((file) => file.endsWith('.txt'));
 const fileMsMax = 300_000;
 
 describe('our kubectl does what the real one does', () => {
-  for (const file of files) {
+  for (const file of everyNth(3, files)) {
     it(
       file.replace('.txt', ''),
       async () => {

@@ -13,6 +13,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { findKubectls, kubectlEnvironment, ourKubectl } from './kubectl.ts';
 import { runLineHere } from '../../support/run-here.ts';
 import { type Exchange, formatTranscript, normalise, parseTranscript, runCommand } from './transcript.ts';
+import { isSampled } from '../../support/gate-sample.ts';
 
 const testdata = fileURLToPath(new URL('testdata/', import.meta.url));
 const transcripts = readdirSync(testdata)
@@ -34,15 +35,14 @@ const playedAtLength = new Map([
     [...playedByReal, 'apply', 'auth', 'cluster', 'crd', 'describe', 'get', 'kinds', 'programs', 'set-rollouts'],
   ],
 ]);
-/** Ours plays these only in npm run test:long. They are slow, and invocations.test.ts has most of their commands. */
-const slow =
-  /^(change|crd|create|delete|describe|disruption|errors|generators|kinds|limits|nodes|programs|prune|rollout|set-rollouts|sets|wait)$/;
+/** Ours plays the others only in npm run test:long. invocations.test.ts has many of their commands. */
+const sample = ['apply', 'auth', 'get'];
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {
   if (wanted !== undefined) return wanted.includes(version);
-  if (version === 'ours') return isUpdate || process.env['LONG'] === '1' || !slow.test(name);
+  if (version === 'ours') return isSampled(name, sample);
   if (isUpdate || process.env['LONG'] === '1') return playedAtLength.get(version)?.includes(name) === true;
-  return version === newest && playedByReal.includes(name);
+  return version === newest && name === 'explain';
 };
 /** Such a command needs a process of its own, which has the time zone UTC. */
 const hasLocalTime = (command: string) => command.includes('describe netpol');

@@ -1,3 +1,4 @@
+// @module-tag also-long
 // @module-tag rest
 import { execFile, spawn } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
@@ -11,6 +12,7 @@ import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Door, openDoor, testCertificates, world } from './harness.ts';
 import { anyKubectl, findKubectls, kubectlCall } from '../../../tools/kubectl/kubectl.ts';
+import { countOf } from '../../../support/gate-sample.ts';
 
 const home = temporaryFolder();
 const found = findKubectls().filter(({ version }) => ['1.33', '1.31', '1.27'].includes(version));
@@ -117,32 +119,35 @@ describe('kubectl against the API server', () => {
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: NAME, labels: {app: x}}\nspec: {containers: [{name: a, image: nginx}]}\n';
 
-  it.each(binaries)('%s creates, lists, changes, explains and deletes', async (binary) => {
-    const name = `p${path.basename(binary).replace(/\D/g, '')}`;
-    expect(await kubectl(binary, ['create', '-f', '-'], pod.replace('NAME', name))).toMatchObject({
-      code: 0,
-      stdout: `pod/${name} created\n`,
-    });
-    expect(
-      (await kubectl(binary, ['get', 'pod', name, '--no-headers'])).stdout.trim().split(/\s+/).slice(0, 4),
-    ).toEqual([name, '0/1', 'Pending', '0']);
-    expect(await kubectl(binary, ['label', 'pod', name, 'a=b'])).toMatchObject({
-      code: 0,
-      stdout: `pod/${name} labeled\n`,
-    });
-    expect((await kubectl(binary, ['get', 'pod', name, '-o', 'jsonpath={.metadata.labels}'])).stdout).toBe(
-      '{"a":"b","app":"x"}',
-    );
-    expect(await kubectl(binary, ['get', 'pod', 'nothing'])).toEqual({
-      code: 1,
-      stdout: '',
-      stderr: 'Error from server (NotFound): pods "nothing" not found\n',
-    });
-    expect((await kubectl(binary, ['explain', 'pod.spec.nodeName'])).stdout).toContain('nodeName');
-    expect((await kubectl(binary, ['delete', 'pod', name, '--wait=true'])).stdout).toMatch(
-      new RegExp(`^pod "${name}" deleted`),
-    );
-  });
+  it.each(binaries.slice(-countOf(1, binaries.length)))(
+    '%s creates, lists, changes, explains and deletes',
+    async (binary) => {
+      const name = `p${path.basename(binary).replace(/\D/g, '')}`;
+      expect(await kubectl(binary, ['create', '-f', '-'], pod.replace('NAME', name))).toMatchObject({
+        code: 0,
+        stdout: `pod/${name} created\n`,
+      });
+      expect(
+        (await kubectl(binary, ['get', 'pod', name, '--no-headers'])).stdout.trim().split(/\s+/).slice(0, 4),
+      ).toEqual([name, '0/1', 'Pending', '0']);
+      expect(await kubectl(binary, ['label', 'pod', name, 'a=b'])).toMatchObject({
+        code: 0,
+        stdout: `pod/${name} labeled\n`,
+      });
+      expect((await kubectl(binary, ['get', 'pod', name, '-o', 'jsonpath={.metadata.labels}'])).stdout).toBe(
+        '{"a":"b","app":"x"}',
+      );
+      expect(await kubectl(binary, ['get', 'pod', 'nothing'])).toEqual({
+        code: 1,
+        stdout: '',
+        stderr: 'Error from server (NotFound): pods "nothing" not found\n',
+      });
+      expect((await kubectl(binary, ['explain', 'pod.spec.nodeName'])).stdout).toContain('nodeName');
+      expect((await kubectl(binary, ['delete', 'pod', name, '--wait=true'])).stdout).toMatch(
+        new RegExp(`^pod "${name}" deleted`),
+      );
+    },
+  );
 
   it('watches as a Table', async () => {
     const child = spawn(...kubectlCall(newest, ['get', 'pods', '-w', '-l', 'app=x', '--no-headers']), {

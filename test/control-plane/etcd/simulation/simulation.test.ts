@@ -1,3 +1,4 @@
+// @module-tag also-long
 // @module-tag rest
 // @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
@@ -6,6 +7,7 @@ import { mutatedCore, mutations } from './mutations.ts';
 import { testStorms } from './storms.ts';
 import { simulateCore } from './simulate-core.ts';
 import { simulateMembers } from './simulate-members.ts';
+import { everyNth } from '../../../support/gate-sample.ts';
 
 /** Each mistake shows within a few hundred seeds. The rest is room for changes of the core. */
 const seedsMax = 5000;
@@ -13,10 +15,10 @@ const promises =
   /^(election safety|log matching|leader completeness|state machine safety|nothing lost|fresh reads|at most once|progress): /;
 
 describe('Raft in a storm', () => {
-  testStorms('the core keeps its promises', 100, (seed) => simulateCore(Raft, seed));
-  testStorms('a whole etcd keeps its promises', 10, simulateMembers);
+  testStorms('the core keeps its promises', 40, (seed) => simulateCore(Raft, seed));
+  testStorms('a whole etcd keeps its promises', 3, simulateMembers);
 
-  it.each(mutations)('is found out if $name', async (mutation) => {
+  it.each(everyNth(5, mutations))('is found out if $name', async (mutation) => {
     const core = await mutatedCore(mutation);
     expect(() => {
       for (let seed = 1; seed <= seedsMax; seed++) simulateCore(core, seed);

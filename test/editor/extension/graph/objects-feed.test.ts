@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Emitter } from '../../../../src/base/index.ts';

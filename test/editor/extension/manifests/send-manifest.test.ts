@@ -1,3 +1,5 @@
+// @module-tag also-long
+// @module-tag rest
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -9,10 +11,11 @@ import { listRequests } from '../../../../src/editor/lessons/checks/request.ts';
 import { apply, configMap } from '../other-cluster/any-server.ts';
 import { startLabServer } from '../other-cluster/lab-server.ts';
 import { describeApply } from './apply-law.ts';
+import { countOf } from '../../../support/gate-sample.ts';
 
 const server = await startLabServer();
 
-describeApply(server, 30);
+describeApply(server, countOf(10, 100));
 
 async function connect() {
   const session = await connectSession(server.home.write('lab', server.host.kubeconfig), 30_000, () => undefined);

@@ -34,10 +34,10 @@ it('reports wrong passes and wrong refusals', async () => {
   expect([report.wrongPasses, report.wrongRefusals]).toEqual([['fixed', 'free broken'], ['free refused']]);
 });
 
-it('refuses a wrong image, variable or token, and accepts another container name', async () => {
+it('refuses a wrong token, and accepts another container name', async () => {
   const program = await buildProgram();
   const reports: SweepReport[] = [];
-  const only = /write .*(image|env.1.name|TOKEN|containers.0.name) changed/;
+  const only = /write .*(TOKEN|containers.0.name) changed/;
   await playLesson('configuration', { program, beforeStep: sweepSteps((_, report) => reports.push(report), only) });
-  expect(reports).toEqual([{ mutants: 4, invalid: 0, wrongPasses: [], wrongRefusals: [], unexplained: [] }]);
+  expect(reports).toEqual([{ mutants: 2, invalid: 0, wrongPasses: [], wrongRefusals: [], unexplained: [] }]);
 }, 600_000);

@@ -1,3 +1,4 @@
+// @module-tag rest
 // @module-tag isolated
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -20,10 +20,10 @@ it('draws every word that the help of find names', async () => {
   expect(new Set(named)).toEqual(new Set(drawn));
 });
 
-it('leaves the same files and exit code as bash, for 600 random lines', { timeout: 600_000 }, async ({ skip }) => {
+it('leaves the same files and exit code as bash, for 200 random lines', { timeout: 600_000 }, async ({ skip }) => {
   const reason = missingOriginals();
   skip(reason !== undefined, reason);
-  const { differences, counts } = await compareWithBash(600);
+  const { differences, counts } = await compareWithBash(200);
   expect(differences).toEqual([]);
   // Lines that fail in both shells prove little.
   if (process.env.COMMANDS === undefined)

@@ -1,19 +1,23 @@
+// @module-tag also-long
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { applicationDefinition } from '../../../../src/add-ons/argo-cd/controller/definition.ts';
 import { copyCharts, openHelmShell, play, testdata, withoutExtras } from './play.ts';
+import { everyNth } from '../../../support/gate-sample.ts';
 
 // UPDATE=1 npm run test:long helm records these with the real helm.
-it.each(readdirSync(testdata).filter((name) => name.endsWith('.txt')))(
-  'prints what Helm 4 prints: %s',
-  async (name) => {
-    const script = readFileSync(path.join(testdata, name), 'utf8');
-    const folder = copyCharts();
-    const shell = await openHelmShell(folder);
-    expect(await play(script, folder, (line) => shell.run(line).then(withoutExtras))).toBe(script);
-  },
-);
+it.each(
+  everyNth(
+    2,
+    readdirSync(testdata).filter((name) => name.endsWith('.txt')),
+  ),
+)('prints what Helm 4 prints: %s', async (name) => {
+  const script = readFileSync(path.join(testdata, name), 'utf8');
+  const folder = copyCharts();
+  const shell = await openHelmShell(folder);
+  expect(await play(script, folder, (line) => shell.run(line).then(withoutExtras))).toBe(script);
+});
 
 it.each([
   ['tells a way out after Ctrl-C and for what it lacks, and its starter chart runs', 'own-words.txt'],
