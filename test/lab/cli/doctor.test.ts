@@ -14,14 +14,20 @@ describe('the report of drydock doctor', () => {
   const check = (name: string, run: Check['run']): Check => ({ title: name, run });
   let isAborted = false;
   const checks = [
-    check('A', async () => ({ status: 'note', detail: message('in use') })),
+    check('A', async () => ({ status: 'note', detail: message('port not available'), more: [message('ok')] })),
     check('B', () => Promise.reject(new Error(`EACCES on ${hostname()}: mkdir '${homedir()}/lab'`))),
     check('C', ({ signal }) => new Promise(() => signal.addEventListener('abort', () => (isAborted = true)))),
   ];
 
   it.each([
-    ['en', '[note] A: in use\n[FAILED] B: EACCES on <name>: mkdir <path>\n[FAILED] C: no result in 0.01 s'],
-    ['ko', '[참고] A: 사용 중\n[실패] B: EACCES on <name>: mkdir <path>\n[실패] C: 0.01초 안에 끝나지 않았습니다'],
+    [
+      'en',
+      '[note] A: port not available\n  ok\n[FAILED] B: EACCES on <name>: mkdir <path>\n[FAILED] C: no result in 0.01 s',
+    ],
+    [
+      'ko',
+      '[참고] A: 포트 사용 불가\n  정상\n[실패] B: EACCES on <name>: mkdir <path>\n[실패] C: 0.01초 안에 끝나지 않았습니다',
+    ],
   ] as const)('has a line for each check, also for one that throws or hangs: %s', async (language, lines) => {
     const { text, hasFailed } = await runChecks(checks, context, language, 10);
     expect([text.split('\n\n')[1], hasFailed, isAborted]).toEqual([lines, true, true]);
