@@ -125,7 +125,7 @@ export async function replayWalk(walk: Walk): Promise<void> {
       await atStep('write');
       assert.equal(await lockHolder(lessonLab), pid);
     });
-    await walk.step('Start here in Read opens a step, whose panel names the lab that holds its port', async () => {
+    await walk.step('Start here in Read opens a step, which avoids the port that the user’s lab holds', async () => {
       panel = await openLesson(page, (await readLessonAt('service-types', 'ko')).title);
       await panel.locator('.option').first().click();
       await pressNext(panel);
@@ -135,12 +135,10 @@ export async function replayWalk(walk: Walk): Promise<void> {
       await picture('replay-read');
       await start.click();
       await answer('여기서 시작');
-      panel = await webviewWith(page, '.notice:has-text("8090")');
+      panel = await webviewWith(page, 'main blockquote:has-text("8090"):has-text("8091")');
       await picture('replay-port');
       assert.equal(await lockHolder(lessonLab), undefined);
-      await panel.getByRole('button', { name: '그 실습 환경 중지' }).click();
-      await panel.locator('.notice').waitFor({ state: 'hidden' });
-      assert.equal(await lockHolder(code.lab), undefined);
+      assert.notEqual(await lockHolder(code.lab), undefined);
     });
   } finally {
     await code.stop();

@@ -73,7 +73,8 @@ for (const lesson of withIngress.filter(isChosen))
       const shown = await playForProgress(lesson, {});
       const values = Object.values(shown.found).flatMap((object) => Object.values(object.values));
       expect(values).not.toEqual([]);
-      expect(values).not.toContain('80');
+      // The lab keeps 127.0.0.1 beside a program on ::1, and warns of it.
+      if (host !== '::1') expect(values).not.toContain('80');
     });
 
     if (isReplayable({ ...lesson, ownLab: true }))

@@ -44,9 +44,9 @@ export interface LessonReach {
    * that follows a save would seem to have come first.
    */
   readFile?(path: string): string | undefined;
-  /** Reads a page from this machine. Rejects if nothing answers. isOwn: the lab is known to have its port. */
-  readPage(url: string, isOwn?: boolean): Promise<string>;
-  /** True if a program could listen on this port of the computer now. Never rejects. */
+  /** Reads a page from this machine. Rejects if nothing answers. */
+  readPage(url: string): Promise<string>;
+  /** True if a program could have this port of the computer for itself now. Never rejects. */
   isPortFree(port: number): Promise<boolean>;
   /** Asks the Prometheus of a namespace how many series a query finds now. Rejects if it does not answer. */
   countSeries(namespace: string, query: string): Promise<number>;

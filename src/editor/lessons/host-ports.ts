@@ -1,4 +1,5 @@
 // The ports of the computer that a lesson names, and how to read which one is in use.
+import { isPortClosed } from '../../base/index.ts';
 import { readTypedLine } from '../../formats/index.ts';
 import type { DockerContainer, KubernetesObject, Service } from '../../kubernetes/api/index.ts';
 import { resourceAt } from './check-fields.ts';
@@ -112,8 +113,11 @@ const openerOf = ({ resource, group }: LessonResource): PortOpener<KubernetesObj
   objectOpeners.get(`${resource}.${group}`);
 
 function readPublishedPorts(container: KubernetesObject): readonly PortMapping[] {
-  const { state, ports } = (container as DockerContainer).status;
-  return state === 'running' ? ports.flatMap(parsePortMapping) : [];
+  const { status, report } = container as DockerContainer;
+  // After a restart of the lab, a container may run while another program has its port.
+  const closedPort = isPortClosed(report?.portProblem) ? report?.portProblem?.port : undefined;
+  const mappings = status.state === 'running' ? status.ports.flatMap(parsePortMapping) : [];
+  return mappings.filter(({ hostPort }) => hostPort !== closedPort);
 }
 
 function readLoadBalancerPorts(service: KubernetesObject): readonly PortMapping[] {

@@ -7,7 +7,7 @@ import { standInsFor } from '../../../src/editor/book/stand-ins.ts';
 import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
 import { createLessonReach } from '../../../src/editor/extension/lessons/lesson-reach.ts';
 import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
-import { mappingsOfLine } from '../../../src/editor/lessons/host-ports.ts';
+import { mappingsOfLine, mappingsOfObjects } from '../../../src/editor/lessons/host-ports.ts';
 import {
   hostPortsOf,
   type Lesson,
@@ -174,6 +174,18 @@ it.each([
   ['port-forward', 'kubectl port-forward web :80 70000:80', []],
 ])('reads the ports of %s in: %s', (command, line, ports) => {
   expect(mappingsOfLine(command, line).map(({ hostPort }) => hostPort)).toEqual(ports);
+});
+
+it.each([
+  ['Program', []],
+  ['SharedIpv6', [4100]],
+])('reads the ports of a running container whose port has the problem %s', (cause, ports) => {
+  const kind = { group: 'lab.drydock.dev', resource: 'dockercontainers', name: 'web', labelSelector: undefined };
+  const container = {
+    status: { state: 'running', ports: ['4100:80'] },
+    report: { portProblem: { port: 4100, cause } },
+  };
+  expect(mappingsOfObjects(kind, [container as never]).map(({ hostPort }) => hostPort)).toEqual(ports);
 });
 
 it.each([

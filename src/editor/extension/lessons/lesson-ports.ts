@@ -47,8 +47,8 @@ export function withOwnPages(tools: Workplace, lesson: Lesson, reach: LessonReac
     (!library.isBuiltIn(lesson) && (await findPortConflict(tools, [port])) === undefined);
   return {
     ...reach,
-    async readPage(url, isOwn) {
-      if (!isOwn && !(await isOwnPort(portOfUrl(url)))) throw new Error(`this lab does not serve ${url}`);
+    async readPage(url) {
+      if (!(await isOwnPort(portOfUrl(url)))) throw new Error(`this lab does not serve ${url}`);
       return reach.readPage(url);
     },
   };

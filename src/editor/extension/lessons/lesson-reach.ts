@@ -3,7 +3,7 @@ import path from 'node:path';
 import { createMutex } from '../../../base/index.ts';
 import { checkParameter, decodeTextFile } from '../../../formats/index.ts';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
-import type { Sockets } from '../../../platform/index.ts';
+import { checkPort, type PortNeighbours, type Sockets } from '../../../platform/index.ts';
 import { realSockets } from '../../../platform/real/index.ts';
 import type { LessonReach } from '../../lessons/index.ts';
 import { openExec } from '../connection/exec-channel.ts';
@@ -15,6 +15,8 @@ import { readLocalPage } from './local-page.ts';
 const answerBytesMax = 64 * 1024;
 /** Two probes of one port would each take the other for its holder. */
 const probeMutex = createMutex();
+/** A lesson avoids a port whoever has it. */
+const anyHolder: PortNeighbours = { hasPrivilegedPorts: false, findLab: async () => undefined };
 
 /** How the checks of a lesson reach logs, pages on this machine, Prometheus, programs in pods, and the files of `folder`. */
 export function createLessonReach(
@@ -43,7 +45,7 @@ export function createLessonReach(
       );
     },
     readPage: (url) => readLocalPage({ clock, sockets }, url, answerBytesMax),
-    isPortFree: (port) => probeMutex(() => isPortFree(sockets, port)),
+    isPortFree: (port) => probeMutex(async () => (await checkPort(sockets, anyHolder, port)) === undefined),
     async countSeries(namespace, query) {
       const service = { namespace, name: 'prometheus', port: 9090 };
       const answer = await askPrometheus(transport, service, 'query', `query=${encodeURIComponent(query)}`);
@@ -52,13 +54,6 @@ export function createLessonReach(
     runInPod: createPodRunner({ transport }, true),
     runOnNode: (node, line, secondsMax) => runOnNode({ transport }, node, line, secondsMax, true),
   };
-}
-
-/** Only listening tells a port that Windows has reserved from a free one. */
-async function isPortFree(sockets: Sockets, port: number): Promise<boolean> {
-  const listener = await sockets.listen(port, () => undefined).catch(() => undefined);
-  listener?.dispose();
-  return listener !== undefined;
 }
 
 /** Runs commands in pods. The lab records their traffic, unless they are those of a check. */

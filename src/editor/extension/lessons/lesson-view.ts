@@ -214,7 +214,7 @@ function toStepView(
     type: step.type,
     ...(step.isOptional && { isOptional: true, isHalfway: isHalfway(state) }),
     title: step.title,
-    body: state.reopenedStep === step.id && !isDone ? `> ${reopenedNotice()}\n\n${body}` : body,
+    body: [...(isDone ? [] : noticesOf(state)).map((notice) => `> ${notice}`), body].join('\n\n'),
     task: text.slice(taskAt).trim() || undefined,
     figures: step.figures.map(toPictureView),
     isDone,
@@ -290,8 +290,15 @@ const driftNotice = ({ file, object, field }: DriftedFile): string =>
     field,
   );
 
-const reopenedNotice = (): string =>
-  t('This step is open again: the next one needs its objects, and they were deleted.');
+/** What the learner reads before the text of an open step. */
+function noticesOf({ step, reopenedStep, replacedPort }: LessonState): readonly string[] {
+  const notices: string[] = [];
+  if (reopenedStep === step.id)
+    notices.push(t('This step is open again: the next one needs its objects, and they were deleted.'));
+  if (replacedPort !== undefined)
+    notices.push(t('Port {0} is not free on your computer, so use {1}.', replacedPort.taken, replacedPort.offered));
+  return notices;
+}
 
 /**
  * If the learner has something to do before the answer, the text's last question moves to its options, so that it is

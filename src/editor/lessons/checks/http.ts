@@ -48,9 +48,8 @@ export const portOfUrl = (url: string): number => Number(new URL(url).port || 80
 
 async function readPage(check: HttpCheck, { view, reach }: PollContext): Promise<string> {
   if (check.from === undefined) {
-    const isOwn = view.isOwnPort?.(portOfUrl(check.url));
-    if (isOwn === false) throw new Error(`this lab does not serve ${check.url}`);
-    return reach.readPage(check.url, isOwn);
+    if (view.isOwnPort?.(portOfUrl(check.url)) === false) throw new Error(`this lab does not serve ${check.url}`);
+    return reach.readPage(check.url);
   }
   const pod = podsOf(view, check.namespace, check.from).find(isPodReady);
   if (pod === undefined) throw new Error('no pod can ask');
