@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { chromium, type Browser, type Frame, type Page } from 'playwright-core';
+import { waitFactor } from './wait-limits.ts';
 
 const disabledFeatures = [
   // Each context would load two hidden pages for its address bar, which takes a second of CPU time.
@@ -90,7 +91,7 @@ export async function openFile(page: Page, name: string): Promise<void> {
 
 /** Opens a list with a key, types into it, and chooses the line. Tries again if the list loses the focus. */
 async function pick(page: Page, key: string, text: string, line: string): Promise<void> {
-  const timeout = 10_000;
+  const timeout = 10_000 * waitFactor();
   for (let triesLeft = 2; ; triesLeft--) {
     await page.keyboard.press(key);
     try {
@@ -111,7 +112,7 @@ export function activeWebview(page: Page) {
 
 /** Finds the visible webview that contains an element. Waits for it; rejects after limitMs. */
 export async function webviewWith(page: Page, selector: string, limitMs = 60_000): Promise<Frame> {
-  const deadline = Date.now() + limitMs;
+  const deadline = Date.now() + limitMs * waitFactor();
   for (;;) {
     for (const frame of page.frames()) {
       // a frame that is being replaced has no elements
@@ -123,7 +124,7 @@ export async function webviewWith(page: Page, selector: string, limitMs = 60_000
       )
         return frame;
     }
-    if (Date.now() > deadline) throw new Error(`no webview with ${selector} within ${limitMs} ms`);
+    if (Date.now() > deadline) throw new Error(`no webview with ${selector} within ${limitMs * waitFactor()} ms`);
     await page.waitForTimeout(100);
   }
 }

@@ -1,12 +1,13 @@
-import { spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn, type SpawnOptions, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import http from 'node:http';
 import net from 'node:net';
 import path from 'node:path';
 import { system } from '../src/platform/real/systems/index.ts';
 import { ended, spawnCommand, waitFor } from './command.ts';
 import { root } from './root.ts';
+import { waitFactor } from './wait-limits.ts';
 
 /** A real VS Code (workbench, extension host, webviews) for machines without a desktop one. It embeds VS Code 1.139. */
 const version = '4.139.1';
@@ -18,6 +19,15 @@ export interface CodeServer {
   readonly folder: string;
   readonly node: string;
   readonly entry: string;
+  /** Where it runs, if that is not this process's system. `node` and `entry` are then paths of that system. */
+  readonly otherSystem?: OtherSystem;
+}
+
+/** A system that shares folders and 127.0.0.1 with this one, such as Wine. Its methods take this system's paths. */
+export interface OtherSystem {
+  spawn(program: string, args: readonly string[], options: SpawnOptions): ChildProcess;
+  /** The path in a file's URI, such as `/c:/users`. */
+  uriPathOf(file: string): string;
 }
 
 /** Finds code-server. The first time, installs it into a git-ignored folder. Throws if this fails. */
@@ -28,7 +38,9 @@ export async function ensureCodeServer(log: (line: string) => void): Promise<Cod
   const entry = path.join(own, 'out', 'node', 'entry.js');
   if (!existsSync(entry)) await installCodeServer(folder, log);
   const logger = path.join(own, 'lib', 'vscode', 'node_modules', '@vscode', 'spdlog', 'index.js');
-  await copyFile(path.join(root, 'scripts', 'code-server-logger.cjs'), logger);
+  const ownLogger = await readFile(path.join(root, 'scripts', 'code-server-logger.cjs'));
+  // Another test's server may be reading it.
+  if (!ownLogger.equals(await readFile(logger))) await writeFile(logger, ownLogger);
   return { folder: own, node, entry };
 }
 
@@ -104,7 +116,8 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     CODE_SERVER_COOKIE_SUFFIX: String(port), // all ports of a host share their cookies
     ...options.environment,
   };
-  const child = spawn(
+  const start = server.otherSystem?.spawn ?? spawn;
+  const child = start(
     server.node,
     [
       server.entry,
@@ -131,7 +144,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     kill(); // also ends extension hosts that are still running
     process.off('exit', kill);
   };
-  const deadline = Date.now() + 30_000;
+  const deadline = Date.now() + 30_000 * waitFactor();
   while (!(await answers(`http://${host}/healthz`))) {
     if (Date.now() > deadline || child.exitCode !== null) {
       await stop();
@@ -142,7 +155,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
   try {
     if (options.vsix !== undefined) {
       const args = [server.entry, ...folders, '--install-extension', await options.vsix, '--force'];
-      const install = spawn(server.node, args, {
+      const install = start(server.node, args, {
         env: environment,
         stdio: ['ignore', options.logFile, options.logFile],
       });

@@ -100,7 +100,9 @@ function walkPart(walk: string, script: string, ...args: readonly string[]): Par
       packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
       await packaged;
       // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.
-      const timeout = AbortSignal.timeout(['whole-course', 'real-node'].includes(walk) ? 10_800_000 : 1_800_000);
+      const timeout = AbortSignal.timeout(
+        ['whole-course', 'real-node', 'wine'].includes(walk) ? 10_800_000 : 1_800_000,
+      );
       return runSuite(name, script, args, { signal: AbortSignal.any([signal, timeout]) });
     },
   };

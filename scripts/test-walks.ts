@@ -69,6 +69,7 @@ const walks: Readonly<Record<string, readonly [file: string, exported: string, s
   ways: ['ways.ts', 'waysWalk'],
   'whole-course': ['whole-course.ts', 'wholeCourseWalk'],
   'why-files': ['why-files.ts', 'whyFilesWalk'],
+  wine: ['wine.ts', 'wineWalk'],
   workflow: ['workflow.ts', 'workflowWalk'],
 };
 

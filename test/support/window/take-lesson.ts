@@ -116,6 +116,7 @@ export async function takeLesson(
   id: string,
   language: 'en' | 'ko',
   done: readonly string[] = [],
+  atStepStart?: (stepId: string, panel: Frame) => Promise<void>,
 ): Promise<Frame> {
   await webviewWith(page, '.summary', 180_000); // a busy machine starts slowly
   const lessons = await readLessons(language, (other) => done.includes(other.id));
@@ -134,7 +135,10 @@ export async function takeLesson(
     }
     if ('file' in action) {
       const file = path.join(lab, '..', 'lessons', id, action.file);
-      await panel.locator('.link', { hasText: path.basename(file) }).click();
+      await panel
+        .locator('.link', { hasText: path.basename(file) })
+        .first()
+        .click();
       await page.locator(`.monaco-editor.focused[data-uri$="/${path.basename(file)}"]`).waitFor();
       const text = textAfter(action, path.join(lessonsFolder, id), path.join(lab, '..', 'lessons', id));
       writeFileSync(file, fillInKnown(text, ports));
@@ -149,14 +153,17 @@ export async function takeLesson(
       await panel.locator('h1', { hasText: step.title }).waitFor();
       for (const value of values?.values() ?? []) await panel.locator('.ask input').fill(value);
       if (step.checks.length > 0) await untilBaseline(page, lab, id, step.id);
-      if (step.type === 'repair') {
+      await atStepStart?.(step.id, panel);
+      const hasButtons = step.commands.length > 0 && step.commands.every(({ shown }) => shown !== '');
+      const isTypedRepair = step.type === 'repair' && !hasButtons;
+      if (isTypedRepair) {
         await panel.locator('main .row .button').first().click(); // opens the terminal
         await terminalOf(page).shows(/[$#]$/);
       } else if (step.commands.length > 0) await panel.locator('.command').first().waitFor();
       for (const action of [
-        ...first.filter((one) => 'file' in one || step.type === 'repair'),
+        ...first.filter((one) => 'file' in one || isTypedRepair),
         ...instead.filter((one) => 'file' in one), // the buttons run its commands
-        ...(step.type === 'repair' ? step.commands : []),
+        ...(isTypedRepair ? step.commands : []),
       ])
         await act(action);
       for (const button of await panel.locator('.command button').all()) {

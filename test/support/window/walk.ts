@@ -3,9 +3,10 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import manifest from '../../../package.json' with { type: 'json' };
 import { plainFiles } from '../../../scripts/browser.ts';
-import { ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
+import { type CodeServer, ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
 import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
 import { root } from '../../../scripts/root.ts';
+import { waitFactor } from '../../../scripts/wait-limits.ts';
 import { type DesktopOptions, desktopPages, prepareDesktop, type Windows } from './desktop.ts';
 
 /** Each step leaves a picture here. Git ignores the folder. */
@@ -45,6 +46,8 @@ export interface Walk {
   /** A folder of its own, short, since a unix socket lives below it. */
   readonly scratch: string;
   readonly step: Step;
+  /** The VS Code to use in place of the usual one. */
+  readonly codeServer?: CodeServer;
 }
 
 /** A VS Code with Drydock and a profile of its own. */
@@ -64,7 +67,7 @@ interface Profile {
  * extension is installed once for all profiles.
  */
 export async function startVsCode(
-  { browser, vsix, scratch }: Omit<Walk, 'step'>,
+  { browser, vsix, scratch, codeServer }: Omit<Walk, 'step'>,
   name: string,
   profile: Profile = {},
 ): Promise<VsCode> {
@@ -78,13 +81,16 @@ export async function startVsCode(
     extraArgs: profile.asksForTrust ? [] : ['--disable-workspace-trust'],
     environment: { HOME: scratch, DRYDOCK_DOWNLOADS: 'off', ...profile.environment },
   };
-  const windows = await (namedDesktopCode ? prepareDesktop(namedDesktopCode, options) : serveTo(browser, options));
+  const windows =
+    namedDesktopCode && codeServer === undefined
+      ? await prepareDesktop(namedDesktopCode, options)
+      : await serveTo(browser, codeServer ?? (await ensureCodeServer(console.error)), options);
   return {
     lab: path.join(userDataFolder, 'User', 'globalStorage', 'drydock.drydock', 'lab'),
     async open(folder) {
       mkdirSync(folder, { recursive: true });
       const page = await windows.open(folder);
-      page.context().setDefaultTimeout(waitMsMax);
+      page.context().setDefaultTimeout(waitMsMax * waitFactor());
       await page.setViewportSize(viewport);
       return page;
     },
@@ -101,16 +107,17 @@ function writeMachineSettings({ userDataFolder, settings }: DesktopOptions): voi
   writeFileSync(path.join(userDataFolder, 'Machine', 'settings.json'), JSON.stringify(Object.fromEntries(ofMachine)));
 }
 
-async function serveTo(browser: Browser, options: DesktopOptions): Promise<Windows> {
+async function serveTo(browser: Browser, server: CodeServer, options: DesktopOptions): Promise<Windows> {
   writeMachineSettings(options);
   const logFile = openSync(`${options.userDataFolder}.log`, 'w');
-  const running = await startCodeServer(await ensureCodeServer(console.error), { ...options, logFile });
+  const running = await startCodeServer(server, { ...options, logFile });
   const context = await browser.newContext({ viewport, ...plainFiles });
-  context.setDefaultTimeout(waitMsMax);
+  context.setDefaultTimeout(waitMsMax * waitFactor());
   return {
     async open(folder) {
       const page = await context.newPage();
-      await page.goto(`${running.url}?folder=${folder}`, { waitUntil: 'commit' });
+      const uriPath = server.otherSystem?.uriPathOf(folder) ?? folder;
+      await page.goto(`${running.url}?folder=${encodeURIComponent(uriPath)}`, { waitUntil: 'commit' });
       return page;
     },
     async stop() {
