@@ -26,6 +26,7 @@ const walks: Readonly<Record<string, readonly [file: string, exported: string, s
   first: ['first-minute.ts', 'firstMinuteWalk', 'core'],
   gitops: ['gitops.ts', 'gitopsWalk'],
   hints: ['hints.ts', 'hintsWalk'],
+  'host-ports': ['host-ports.ts', 'hostPortsWalk'],
   'extension-page': ['installed.ts', 'extensionPageWalk'],
   quit: ['installed.ts', 'quitWalk'],
   layout: ['layout.ts', 'layoutWalk'],
