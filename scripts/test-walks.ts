@@ -27,6 +27,7 @@ const walks: Readonly<Record<string, readonly [file: string, exported: string, s
   gitops: ['gitops.ts', 'gitopsWalk'],
   hints: ['hints.ts', 'hintsWalk'],
   'host-ports': ['host-ports.ts', 'hostPortsWalk'],
+  'kept-work': ['kept-work.ts', 'keptWorkWalk'],
   'extension-page': ['installed.ts', 'extensionPageWalk'],
   quit: ['installed.ts', 'quitWalk'],
   layout: ['layout.ts', 'layoutWalk'],
