@@ -41,6 +41,7 @@ const walks: Readonly<Record<string, readonly [file: string, exported: string, s
   'beside-red-hat': ['other-extensions.ts', 'besideRedHatWalk'],
   'beside-helpers': ['other-extensions.ts', 'besideHelpersWalk'],
   'beside-modal-keys': ['other-extensions.ts', 'besideModalKeysWalk'],
+  'own-ports': ['own-ports.ts', 'ownPortsWalk'],
   'own-work': ['own-work.ts', 'ownWorkWalk'],
   'packet-pictures': ['packet-pictures.ts', 'packetPicturesWalk'],
   panels: ['panels.ts', 'panelsWalk', 'rest'],
