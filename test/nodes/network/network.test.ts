@@ -185,6 +185,7 @@ describe('Services', () => {
 
   /** A client of the machine that sends nothing is connected after a moment. */
   async function greetingAt(port: number): Promise<string> {
+    await world.clock.advance(0); // a node port opens after a look for other programs
     const connection = await world.sockets.connect(port);
     await world.clock.advance(100);
     return readAll(connection);
