@@ -6,7 +6,7 @@ export * from './store.ts';
 export type * from './commands.ts';
 export type * from './members.ts';
 export { onlyMember } from './only-member.ts';
-export { removeStoreFiles } from './remove-files.ts';
+export { listMemberFolders, removeMemberFiles, removeStoreFiles } from './remove-files.ts';
 export { writeStoreFiles } from './wal/salvage.ts';
 export { newestFormatOf } from './wal/file-names.ts';
 export { convertFirstFormat, strayFirstFormatFiles } from './convert-first-format.ts';

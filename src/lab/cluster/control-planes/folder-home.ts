@@ -4,8 +4,10 @@ import {
   type Contents,
   convertFirstFormat,
   type DiskStoreOptions,
+  listMemberFolders,
   onlyMember,
   openDiskStore,
+  removeMemberFiles,
   removeStoreFiles,
   StoreError,
   writeStoreFiles,
@@ -64,7 +66,7 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
   };
   /** Writes etcd/ anew. Its past stays if it leads up to the contents. */
   const writeStore = async (contents: Contents, keepsPast: boolean) => {
-    if (!keepsPast) await removeStoreFiles(disk, storeFolder);
+    if (!keepsPast) for (const folder of [pastFolder, storeFolder]) await removeStoreFiles(disk, folder);
     await writeStoreFiles(subDisk(disk, storeFolder), contents);
   };
   let archive: Archive | undefined;
@@ -114,7 +116,7 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
   };
   const leaveRaft = async (world: EtcdWorld) => {
     await use(storeFolder);
-    await removeStoreFiles(disk, raftFolder).catch(() => undefined); // the next move tries again
+    await removeMemberFiles(disk, raftFolder).catch(() => undefined); // the next move tries again
     return openOne(world);
   };
   const openOrGiveUp = (world: EtcdWorld) =>
@@ -127,7 +129,7 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
     async open(world) {
       const inUse = await disk.read(inUseFile);
       // A lab that never had Raft has no such file.
-      if (inUse === undefined && (await listMembers(disk)).length === 0) return openOne(world);
+      if (inUse === undefined && (await listMemberFolders(disk, raftFolder)).length === 0) return openOne(world);
       const folder = inUse && decodeText(inUse).trim();
       if (folder === storeFolder) return openOne(world);
       if (folder === raftFolder) return openOrGiveUp(world);
@@ -144,9 +146,9 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
         return leaveRaft(world);
       }
       await use(storeFolder); // from now on, raft/ without this file is damage
-      await removeStoreFiles(disk, raftFolder);
+      await removeMemberFiles(disk, raftFolder);
       const members = await openSeveral(world, count, contents).catch(async (error: unknown) => {
-        await removeStoreFiles(disk, raftFolder); // it may have filled the disk
+        await removeMemberFiles(disk, raftFolder); // it may have filled the disk
         throw error;
       });
       await use(raftFolder).catch(async (error: unknown) => {
@@ -174,16 +176,13 @@ async function copyAside(disk: Disk): Promise<string | undefined> {
   let number = 1;
   while (taken.includes(`${raftFolder}-${number}`)) number++;
   const aside = `${asideFolder}/${raftFolder}-${number}`;
-  for (const member of await listMembers(disk))
+  for (const member of await listMemberFolders(disk, raftFolder))
     for (const file of await disk.list(`${raftFolder}/${member}`)) {
       const bytes = await disk.read(`${raftFolder}/${member}/${file}`);
       if (bytes !== undefined) await disk.writeAtomic(`${aside}/${member}/${file}`, bytes);
     }
   return (await disk.list(aside)).length > 0 ? aside : undefined;
 }
-
-const listMembers = async (disk: Disk): Promise<readonly string[]> =>
-  (await disk.list(raftFolder)).filter((name) => /^etcd-\d$/.test(name));
 
 /** Handles the report of damaged files, and throws any other error. */
 const ifDamaged =

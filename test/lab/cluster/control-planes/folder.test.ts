@@ -55,7 +55,9 @@ describe("the lab's folder", () => {
       'etcd/notes.md',
       'etcd/log-rotation.md',
       'etcd/past/2026.txt',
-      'etcd/mine/snapshot',
+      'etcd/snapshot/db',
+      'etcd/snapshot-20270103',
+      'raft/log-1',
       'raft/paper.pdf',
     ];
     for (const file of files) await lab.disk.writeAtomic(file, encodeText('mine'));
@@ -67,7 +69,7 @@ describe("the lab's folder", () => {
     expect(await read()).toBe('value');
     for (const file of files) expect(await lab.disk.read(file), file).toEqual(encodeText('mine'));
     expect([await lab.disk.list('raft'), await lab.disk.list('raft/etcd-3')]).toEqual([
-      ['etcd-3', 'paper.pdf'],
+      ['etcd-3', 'log-1', 'paper.pdf'],
       ['notes.md'],
     ]);
   });

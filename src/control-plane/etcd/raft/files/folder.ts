@@ -1,5 +1,5 @@
 import type { AppendFile, Clock, Disk } from '../../../../platform/index.ts';
-import { isStoreFileName } from '../../remove-files.ts';
+import { isMemberFileName } from '../../remove-files.ts';
 import { type LastPosition, openLastPosition } from '../../wal/last-position.ts';
 import { RecordWriter } from '../../wal/record-writer.ts';
 import type { HardState, Snapshot, Write } from '../core/index.ts';
@@ -31,7 +31,7 @@ export async function createFolder(disk: Disk, id: string, snapshot: Snapshot): 
 
 /** Deletes a member's files. The logs go last, so that a crash leaves a whole folder or one that counts as empty. */
 export async function emptyFolder(disk: Disk): Promise<void> {
-  const names = (await disk.list('')).filter(isStoreFileName);
+  const names = (await disk.list('')).filter(isMemberFileName);
   for (const name of ['revision', snapshotName]) if (names.includes(name)) await disk.remove(name);
   for (const name of names) await disk.remove(name);
 }
