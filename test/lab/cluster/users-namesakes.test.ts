@@ -99,27 +99,31 @@ it("keeps the settings that the user has applied over the addon's ConfigMap", as
 });
 
 it.each([
-  ['the addon is disabled', label(`${ingressAddon.label}-`)],
+  ['the addon is disabled', 'apply', label(`${ingressAddon.label}-`)],
   [
     'ingress-nginx is installed',
+    'apply --server-side --force-conflicts',
     withManifest(
       'create',
       deployment('mine', 'ingress', { image: 'registry.k8s.io/ingress-nginx/controller:v1.15.1' }),
     ),
   ],
-])("serves through a Service that the user has applied over the addon's, and keeps it when %s", async (_, end) => {
-  const lab = await startNetworkLab();
-  onTestFinished(() => lab.stop());
-  const { namespace, name } = ingressAddon;
-  await lab.run(`kubectl create namespace ${namespace}\n${label(`${ingressAddon.label}=on`)}\nsleep 3s`);
-  const port = { name: 'http', port: 80, targetPort: 'http', nodePort: 30_080 };
-  await lab.apply(service(namespace, name, port, { type: 'LoadBalancer' }));
-  await lab.run('kubectl create ingress web --rule=/*=web:80\nsleep 5s');
-  const read = (fields: string) => lab.run(`kubectl get service ${name} -n ${namespace} -o 'jsonpath=${fields}'`);
-  const own = '{.spec.type} {.spec.ports[0].name} {.spec.ports[0].nodePort}';
-  expect(await read(own)).toBe('LoadBalancer http 30080\n');
-  expect(await lab.get(lab.cluster.network.nodes[0]?.internalIp ?? '', 30_080)).toContain('Welcome to nginx');
+])(
+  "serves through a Service that the user has applied over the addon's, and keeps it when %s",
+  async (_, verb, end) => {
+    const lab = await startNetworkLab();
+    onTestFinished(() => lab.stop());
+    const { namespace, name } = ingressAddon;
+    await lab.run(`kubectl create namespace ${namespace}\n${label(`${ingressAddon.label}=on`)}\nsleep 3s`);
+    const port = { name: 'http', port: 80, targetPort: 'http', nodePort: 30_080 };
+    await lab.run(`${withManifest(verb, service(namespace, name, port, { type: 'LoadBalancer' }))}\nsleep 3s`);
+    await lab.run('kubectl create ingress web --rule=/*=web:80\nsleep 5s');
+    const read = (fields: string) => lab.run(`kubectl get service ${name} -n ${namespace} -o 'jsonpath=${fields}'`);
+    const own = '{.spec.type} {.spec.ports[0].name} {.spec.ports[0].nodePort}';
+    expect(await read(own)).toBe('LoadBalancer http 30080\n');
+    expect(await lab.get(lab.cluster.network.nodes[0]?.internalIp ?? '', 30_080)).toContain('Welcome to nginx');
 
-  await lab.run(`${end}\nsleep 3s`);
-  expect(await read(`${own} {.spec.selector}`)).toBe(`LoadBalancer http 30080 {"app":"${name}"}\n`);
-});
+    await lab.run(`${end}\nsleep 3s`);
+    expect(await read(`${own} {.spec.selector}`)).toBe(`LoadBalancer http 30080 {"app":"${name}"}\n`);
+  },
+);

@@ -7,11 +7,18 @@ import type { Client } from '../../../kubernetes/client/index.ts';
  * only creates it, and keeps its selector on the addon's pod.
  */
 
-/** Points a Service at other pods, and leaves the rest as the user has made it. */
-export async function selectPods(client: Client, service: Service, selector: object): Promise<Service> {
-  if (sameValue(service.spec.selector, selector)) return service;
-  const patch = [{ op: 'add', path: '/spec/selector', value: selector }];
-  return client.resource(services).patch(service.metadata, patch, { type: 'application/json-patch+json' });
+type Selector = Readonly<Record<string, string>>;
+
+/** Has the selector that the lab has replaced, as JSON. */
+const usersSelectorAnnotation = 'lab.drydock.dev/replaced-selector';
+
+/** Points a Service at the addon's pod, and leaves the rest as the user has made it. */
+export async function selectAddon(client: Client, service: Service, addonLabels: Selector): Promise<Service> {
+  const { selector = {} } = service.spec;
+  if (sameValue(selector, addonLabels)) return service;
+  // kubectl merges the user's selector into the addon's.
+  const own = Object.entries(selector).filter(([key, value]) => addonLabels[key] !== value);
+  return setSelector(client, service, addonLabels, JSON.stringify(Object.fromEntries(own)));
 }
 
 /** True if a user has applied a manifest over a Service of this field manager. */
@@ -22,13 +29,22 @@ export function isAppliedOver({ metadata }: Service, fieldManager: string): bool
   return isAppliedOnServer === true || metadata.annotations?.[annotationLastApplied] !== undefined;
 }
 
-/** Gives a Service the selector of the user's last `kubectl apply` back, if that is known. */
+/** Gives a Service the selector back that `selectAddon` has replaced, if there was one. */
 export async function restoreSelector(client: Client, service: Service): Promise<void> {
-  let applied: unknown;
+  let selector: object;
   try {
-    applied = JSON.parse(service.metadata.annotations?.[annotationLastApplied] ?? '');
+    selector = fieldsOf(JSON.parse(service.metadata.annotations?.[usersSelectorAnnotation] ?? ''));
   } catch {
-    return; // a server-side apply leaves no record
+    return;
   }
-  await selectPods(client, service, fieldsOf(applied, 'spec', 'selector'));
+  await setSelector(client, service, selector, null);
+}
+
+function setSelector(client: Client, service: Service, selector: object, replaced: string | null): Promise<Service> {
+  const removed = Object.fromEntries(Object.keys(service.spec.selector ?? {}).map((key) => [key, null]));
+  const { resourceVersion } = service.metadata;
+  return client.resource(services).patch(service.metadata, {
+    metadata: { resourceVersion, annotations: { [usersSelectorAnnotation]: replaced } },
+    spec: { selector: { ...removed, ...selector } },
+  });
 }

@@ -18,7 +18,7 @@ import { crc32 } from '../../../platform/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import type { ControlLoop } from '../shared/control-loop.ts';
 import { newControllerReference } from '../shared/owners.ts';
-import { isAppliedOver, restoreSelector, selectPods } from './addon-service.ts';
+import { isAppliedOver, restoreSelector, selectAddon } from './addon-service.ts';
 import { nginxConfig, type OutsidePort } from './nginx-config.ts';
 import { bytesOfRoutes, configBytesMax, filesFolder, type Site } from './route.ts';
 
@@ -75,7 +75,7 @@ export async function applyNginx(
   const service = informers.informer(services).lister.get(namespace, name);
   const served = servedAt(
     isAddon && service !== undefined && isOfLabNginx(service)
-      ? await selectPods(client, service, labels)
+      ? await selectAddon(client, service, labels)
       : await apply(services, 'v1', { spec: { type, selector: labels, ports } }),
   );
   if (served === undefined) return undefined;
