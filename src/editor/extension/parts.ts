@@ -33,6 +33,7 @@ import { createPractice } from './practice/practice.ts';
 import { createPracticeStore } from './practice/practice-store.ts';
 import { withQuietExercises } from './practice/quiet-reasons.ts';
 import { readSettings } from './settings.ts';
+import { draftsFolderOf } from './terminal/rescued-drafts.ts';
 import { Terminals } from './terminal/terminals.ts';
 import { createClusterTree } from './tree/cluster-tree.ts';
 import type { TreeEntry } from './tree/tree-entry.ts';
@@ -147,6 +148,7 @@ function createActions(core: Core) {
   const objects = createObjectActions(
     texts,
     forwards,
+    draftsFolderOf(core.context),
     async (session, ref) =>
       reasons.of(ref) ??
       (await answerQuestion({ type: 'object', ref }, whySourcesOf(session, { reasons, practiceStore }))).reasons[0],

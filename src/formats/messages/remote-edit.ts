@@ -11,16 +11,16 @@ export const remoteEditBytesMax = 1024 * 1024;
 /**
  * The program says `hello` with a title, and after `ready` it says `open` with the content. It answers each `save` with
  * `saved`, which holds the error if there was one. Either side may say `close`.
- * `part` and `draft` are those of `encodeDraft`.
+ * `part` and `draft` are those of `encodeDraft`. `begin` comes before the first draft of each `vi`.
  */
 export interface RemoteEditMessage {
-  readonly type: 'hello' | 'ready' | 'open' | 'save' | 'saved' | 'close' | 'part' | 'draft';
+  readonly type: 'hello' | 'ready' | 'open' | 'save' | 'saved' | 'close' | 'begin' | 'part' | 'draft';
   readonly body: Uint8Array;
 }
 
 /** An operating system command (OSC) with a private number. Other terminals ignore it. */
 const introducer = '\x1b]7717;';
-const wholeMessage = /\x1b\]7717;(hello|ready|open|saved?|close|part|draft);([A-Za-z\d+/=]*)\x07/g;
+const wholeMessage = /\x1b\]7717;(hello|ready|open|saved?|close|begin|part|draft);([A-Za-z\d+/=]*)\x07/g;
 
 /** A message as it is written to the terminal. It has no newline, so a shell that gets it runs nothing. */
 export function encodeRemoteEdit(type: RemoteEditMessage['type'], body: Uint8Array | string = ''): string {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../src/base/index.ts';
-import { encodeDraft } from '../../../src/formats/messages/index.ts';
+import { encodeDraft, encodeRemoteEdit } from '../../../src/formats/messages/index.ts';
 import { createSimulatedLab, filesMount } from '../../nodes/containers/lab.ts';
 
 /** A command on a terminal of 60 × 5, in a busybox container that runs a script. */
@@ -100,7 +100,7 @@ describe('vi', () => {
   it('draws what has changed, says why it cannot save, and saves elsewhere', async () => {
     const user = await onTerminal(['vi', '/config/a']);
     await user.type('A');
-    const draft = encodeDraft('/config/a', encodeText('one한\n'));
+    const draft = encodeRemoteEdit('begin') + encodeDraft('/config/a', encodeText('one한\n'));
     expect((await user.type('한')).replace(draft, '')).toBe(
       '\x1b[1;1Hone한\x1b[K\x1b[5;1H-- INSERT -- /config/a [Modified] 1/1\x1b[K\x1b[1;6H',
     );

@@ -44,6 +44,7 @@ const visibleBelowSpec = 5;
 export function createObjectActions(
   texts: Texts,
   forwards: Forwards,
+  draftsFolder: string,
   reasonOf: (session: ClusterSession, ref: ObjectRef) => Promise<Reason | undefined>,
 ): ObjectActions {
   return {
@@ -82,7 +83,9 @@ export function createObjectActions(
       if (target === undefined) return;
       const notice = trustQuestionNotice();
       if (notice === undefined || (await agrees({ message: notice, yes: t('Shell') })))
-        await (target === 'node' ? openNodeShell(session, ref.name) : openShell(session, target));
+        await (target === 'node'
+          ? openNodeShell(session, ref.name, draftsFolder)
+          : openShell(session, target, draftsFolder));
     },
     showFiles: (session, ref) =>
       session.asOneAction(

@@ -1,10 +1,12 @@
 import * as vscode from 'vscode';
 import { messageOf } from '../../../base/index.ts';
+import type { Draft } from '../../../formats/messages/index.ts';
 import { resourceRefs } from '../../../kubernetes/api/index.ts';
 import { realClock } from '../../../platform/real/index.ts';
 import { type ExecChannel, openExec } from '../connection/exec-channel.ts';
 import { podPath, type ClusterSession } from '../connection/session.ts';
 import { RemoteEdits } from '../terminal/remote-edits.ts';
+import { rescueDraft } from '../terminal/rescued-drafts.ts';
 import { createTerminal } from '../terminal/terminal-dock.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import type { PodContainer } from './pick-pod.ts';
@@ -14,13 +16,14 @@ import { dim, terminalName } from './pod-logs.ts';
 const killedCodes: ReadonlySet<number | undefined> = new Set([137, 143]);
 const terminalStreams = { stdin: 'true', stdout: 'true', tty: 'true' };
 
-/** Opens a terminal with a shell in a container. */
-export function openShell(session: ClusterSession, target: PodContainer): Promise<void> {
+/** Opens a terminal with a shell in a container. Text that its vi leaves unsaved goes to `draftsFolder`. */
+export function openShell(session: ClusterSession, target: PodContainer, draftsFolder: string): Promise<void> {
   const query = new URLSearchParams({ container: target.container, ...terminalStreams });
   for (const word of ['sh', '-c', 'exec $(command -v bash || echo sh)']) query.append('command', word);
   const killedText = t('The pod or its container has ended, or the shell was killed.');
   return openRemoteTerminal(
     session,
+    draftsFolder,
     terminalName(session, target),
     `${podPath(target.pod.metadata)}/exec?${query}`,
     killedText,
@@ -28,11 +31,12 @@ export function openShell(session: ClusterSession, target: PodContainer): Promis
 }
 
 /** Opens a terminal with the shell that `ssh` gives on a node of the lab. */
-export function openNodeShell(session: ClusterSession, node: string): Promise<void> {
+export function openNodeShell(session: ClusterSession, node: string, draftsFolder: string): Promise<void> {
   const { group, version, resource } = resourceRefs.Machine;
   const query = new URLSearchParams({ language: currentLanguage().language, ...terminalStreams });
   return openRemoteTerminal(
     session,
+    draftsFolder,
     node,
     `/apis/${group}/${version}/${resource}/${encodeURIComponent(node)}/exec?${query}`,
   );
@@ -40,6 +44,7 @@ export function openNodeShell(session: ClusterSession, node: string): Promise<vo
 
 async function openRemoteTerminal(
   session: ClusterSession,
+  draftsFolder: string,
   name: string,
   execPath: string,
   killedText?: string,
@@ -53,7 +58,13 @@ async function openRemoteTerminal(
   let isOver = false;
   let isClosed = false;
   let latestSize: vscode.TerminalDimensions | undefined;
-  const edits = new RemoteEdits({ type: (text) => channel?.write(text), show: (text) => write.fire(text) }, realClock);
+  const rescue = (draft: Draft | undefined): void => {
+    if (draft !== undefined) rescueDraft(draftsFolder, draft);
+  };
+  const edits = new RemoteEdits(
+    { type: (text) => channel?.write(text), show: (text) => write.fire(text), rescue },
+    realClock,
+  );
   const explain = (reason: string) =>
     write.fire(`\r\n${dim(reason)}${dim(t('Press any key to close this terminal.'))}`);
   const pty: vscode.Pseudoterminal = {
@@ -64,6 +75,7 @@ async function openRemoteTerminal(
       const onClose = (message: string | undefined, exitCode?: number) => {
         isOver = true;
         edits.end();
+        rescue(edits.takeDraft());
         if (killedText !== undefined && killedCodes.has(exitCode)) explain(killedText);
         else if (message !== undefined && (exitCode === undefined || !hasTyped)) explain(message);
         else close.fire(); // `exit` passes on the last command's code, which VS Code would report as a failure
@@ -94,6 +106,7 @@ async function openRemoteTerminal(
     close() {
       isClosed = true;
       edits.end();
+      rescue(edits.takeDraft());
       channel?.dispose();
       write.dispose();
       close.dispose();

@@ -80,6 +80,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.remoteEdits = window.createRemoteEdits({
       type: (text) => this.shell?.send({ type: 'keys', text }),
       show: (text) => this.written.fire(text),
+      rescue: (draft) => window.rescueDraft(draft),
     });
   }
 

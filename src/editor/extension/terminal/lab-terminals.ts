@@ -17,7 +17,7 @@ import { openForEditing } from './edit-file.ts';
 import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.ts';
 import { prepareLab } from './prepare-lab.ts';
 import { RemoteEdits } from './remote-edits.ts';
-import { announceUnseenDrafts, rescueDraft } from './rescued-drafts.ts';
+import { announceUnseenDrafts, draftsFolderOf, rescueDraft } from './rescued-drafts.ts';
 import { createTerminal, reportRows } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
@@ -121,9 +121,6 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     },
   };
 }
-
-const draftsFolderOf = ({ globalStorageUri }: vscode.ExtensionContext): string =>
-  path.join(globalStorageUri.fsPath, 'unsaved');
 
 function describeWindow({
   context,

@@ -26,6 +26,8 @@ export interface EditingTerminal {
   type(text: string): void;
   /** Writes to its screen. */
   show(text: string): void;
+  /** Saves the text of a vi that was cut off, because another one has begun in the same command. */
+  rescue(draft: Draft): void;
 }
 
 const saveWaitMs = 15_000;
@@ -45,6 +47,10 @@ export class RemoteEdits {
   /** Resolves with the error of the save that is under way, or with an empty string. */
   private saving: Deferred<string> | undefined;
   private draft: Draft | undefined;
+  /** A container's log has the messages of its vi, and repeats them each time it is shown. */
+  private lastTaken: Draft | undefined;
+  /** Like `mayOpen`, it keeps a program from making a file with each message. */
+  private mayRescue = true;
   /** The parts of the next draft. */
   private parts: Uint8Array[] = [];
   private partBytes = 0;
@@ -64,6 +70,7 @@ export class RemoteEdits {
   /** Call it with all input. A terminal's own answers have no Enter. */
   noteInput(text: string): void {
     this.mayOpen ||= text.includes('\r');
+    this.mayRescue ||= text.includes('\r');
   }
 
   /** The program has ended, so its file can't be saved any more. */
@@ -75,10 +82,20 @@ export class RemoteEdits {
 
   /** Call it when the command has ended, or its shell. Returns the text that vi has left unsaved, once. */
   takeDraft(): Draft | undefined {
-    const { draft } = this;
+    const { draft, lastTaken } = this;
     this.draft = undefined;
     this.takeParts();
-    return draft;
+    if (draft === undefined) return undefined;
+    this.lastTaken = draft;
+    const isRepeated = draft.name === lastTaken?.name && Buffer.compare(draft.content, lastTaken.content) === 0;
+    return isRepeated ? undefined : draft;
+  }
+
+  private rescueEarlierDraft(): void {
+    const draft = this.mayRescue ? this.takeDraft() : undefined;
+    if (draft === undefined) return;
+    this.mayRescue = false;
+    this.terminal.rescue(draft);
   }
 
   private takeParts(): Uint8Array {
@@ -93,7 +110,8 @@ export class RemoteEdits {
     } else if (type === 'draft') {
       const content = this.takeParts();
       this.draft = content.length === 0 ? undefined : { name: decodeText(body), content };
-    } else if (type === 'close') this.end();
+    } else if (type === 'begin') this.rescueEarlierDraft();
+    else if (type === 'close') this.end();
     else if (type === 'saved') this.saving?.resolve(plainWords(decodeText(body)));
     else if (type === 'open' && this.title !== undefined) void this.edit(this.title, body);
     else if (type === 'hello' && this.mayOpen) {

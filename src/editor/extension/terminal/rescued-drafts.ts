@@ -15,6 +15,9 @@ const unseenSuffix = '~unseen';
 const seenAfterMs = 3000;
 const nameLengthMax = 60;
 
+export const draftsFolderOf = ({ globalStorageUri }: vscode.ExtensionContext): string =>
+  path.join(globalStorageUri.fsPath, 'unsaved');
+
 /**
  * Saves a draft in a new file, and notifies the user. Returns a line for the terminal. It is synchronous, because the
  * window may be closing.

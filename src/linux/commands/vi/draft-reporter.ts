@@ -1,5 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
-import { encodeDraft } from '../../../formats/messages/index.ts';
+import { encodeDraft, encodeRemoteEdit } from '../../../formats/messages/index.ts';
 import { encodeOutput } from '../../kernel/process/byte-text.ts';
 import type { Process } from '../../kernel/process/process.ts';
 import type { ViState } from './state.ts';
@@ -17,6 +17,7 @@ export class DraftReporter {
   private readonly vi: ViState;
   /** What the terminal has. Undefined: no draft. */
   private sent: { readonly buffer: TextBuffer; readonly version: number } | undefined;
+  private hasBegun = false;
   private pause: Disposable | undefined;
   private writing: Promise<void> = Promise.resolve();
 
@@ -41,7 +42,9 @@ export class DraftReporter {
       this.pause = undefined;
       void this.report();
     });
-    return this.write(encodeDraft(file.name, content));
+    const begin = this.hasBegun ? '' : encodeRemoteEdit('begin');
+    this.hasBegun = true;
+    return this.write(begin + encodeDraft(file.name, content));
   }
 
   /** Tells the terminal that the text is saved, or that the user has discarded it. Never rejects. */

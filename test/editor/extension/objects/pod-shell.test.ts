@@ -1,9 +1,14 @@
 // @module-tag mocks-vscode
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import type * as vscode from 'vscode';
+import { encodeText } from '../../../../src/base/index.ts';
 import { openExec } from '../../../../src/editor/extension/connection/exec-channel.ts';
 import { openShell } from '../../../../src/editor/extension/objects/pod-shell.ts';
 import { createTerminal } from '../../../../src/editor/extension/terminal/terminal-dock.ts';
+import { encodeDraft } from '../../../../src/formats/messages/index.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => import('../../../support/fake-vscode.ts'));
 vi.mock('../../../../src/editor/extension/connection/exec-channel.ts', () => ({ openExec: vi.fn() }));
@@ -18,7 +23,11 @@ it.each([
   [127, /^$/, [undefined]],
   [130, /^$/, [undefined]],
 ])('a shell that ends with %s gives VS Code no exit code to report', async (exitCode, text, expected) => {
-  await openShell({} as never, { pod: { metadata: { name: 'web', namespace: 'default' } }, container: 'web' } as never);
+  await openShell(
+    {} as never,
+    { pod: { metadata: { name: 'web', namespace: 'default' } }, container: 'web' } as never,
+    '',
+  );
   const options = vi.mocked(createTerminal).mock.lastCall?.[0];
   const { pty } = options as vscode.ExtensionTerminalOptions;
   await pty.open(undefined);
@@ -31,4 +40,15 @@ it.each([
   sink?.onClose('the cause', exitCode);
   expect(written.join('')).toMatch(text);
   expect(closes).toEqual(expected);
+});
+
+it('keeps the text that vi had not saved when its pod ends', async () => {
+  const folder = temporaryFolder();
+  await openShell({} as never, { pod: { metadata: { name: 'web' } }, container: 'web' } as never, folder);
+  const options = vi.mocked(createTerminal).mock.lastCall?.[0];
+  await (options as vscode.ExtensionTerminalOptions).pty.open(undefined);
+  const sink = vi.mocked(openExec).mock.lastCall?.[2];
+  sink?.onOutput(encodeText(encodeDraft('a.conf', encodeText('unsaved'))));
+  sink?.onClose(undefined, 137);
+  expect(readFileSync(path.join(folder, '1-a.conf'), 'utf8')).toBe('unsaved');
 });

@@ -31,7 +31,7 @@ async function nano(path: string, hasWindow = true) {
   const input = createBytePipe();
   const screen: string[] = [];
   const type = (text: string) => void input.writer.write(encodeText(text));
-  const edits = new RemoteEdits({ type, show: (text) => screen.push(text) }, lab.clock);
+  const edits = new RemoteEdits({ type, show: (text) => screen.push(text), rescue() {} }, lab.clock);
   const write = async (chunk: Uint8Array) => {
     for (const character of decodeText(chunk)) hasWindow ? edits.receive(character) : screen.push(character);
   };

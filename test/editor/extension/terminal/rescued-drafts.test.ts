@@ -5,7 +5,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../../src/base/index.ts';
 import { RemoteEdits } from '../../../../src/editor/extension/terminal/remote-edits.ts';
 import { announceUnseenDrafts, rescueDraft } from '../../../../src/editor/extension/terminal/rescued-drafts.ts';
-import { draftBytesMax, encodeDraft } from '../../../../src/formats/messages/index.ts';
+import { draftBytesMax, encodeDraft, encodeRemoteEdit } from '../../../../src/formats/messages/index.ts';
 import { vi as viCommand } from '../../../../src/linux/commands/vi/vi.ts';
 import { runWithStreams } from '../../../../src/nodes/containers/run-command.ts';
 import { createSimulatedLab } from '../../../nodes/containers/lab.ts';
@@ -25,7 +25,15 @@ async function typeIntoVi(text: string, ...batches: string[]) {
   system.files.writeFile('/a.yaml', encodeText(text));
   const input = createBytePipe();
   const traffic = { shown: '', bytes: 0 };
-  const edits = new RemoteEdits({ type() {}, show: (shown) => (traffic.shown += shown) }, lab.clock);
+  const rescued: string[] = [];
+  const edits = new RemoteEdits(
+    {
+      type() {},
+      show: (shown) => (traffic.shown += shown),
+      rescue: ({ content }) => rescued.push(decodeText(content)),
+    },
+    lab.clock,
+  );
   const write = async (chunk: Uint8Array): Promise<void> => {
     traffic.bytes += chunk.length;
     edits.receive(decodeText(chunk));
@@ -46,7 +54,7 @@ async function typeIntoVi(text: string, ...batches: string[]) {
     const draft = edits.takeDraft();
     return draft && `${draft.name}: ${decodeText(draft.content)}`;
   };
-  return { take, input, traffic, edits };
+  return { take, input, traffic, edits, rescued };
 }
 
 describe('the window has vi’s text', () => {
@@ -78,6 +86,23 @@ describe('the window has vi’s text', () => {
     expect(await take()).toBe(`a.yaml: 0123456789${text}`);
     expect(traffic.bytes).toBeLessThan(4 * text.length);
   });
+});
+
+const nextVi = (text: string) => encodeRemoteEdit('begin') + encodeDraft('a.yaml', encodeText(text));
+
+it('rescues a draft when the next vi of the same command begins, once for each Enter', async () => {
+  const { edits, rescued, take } = await typeIntoVi('a\n', 'Ab');
+  edits.receive(nextVi('second'));
+  edits.noteInput('vi a.yaml\r');
+  edits.receive(nextVi('third') + nextVi('flood') + nextVi('last'));
+  expect([rescued, await take()]).toEqual([['ab\n', 'second'], 'a.yaml: last']);
+});
+
+it('takes no draft again that a container’s log repeats', async () => {
+  const { edits, take } = await typeIntoVi('a\n', 'Ab');
+  expect(await take()).toBe('a.yaml: ab\n');
+  edits.receive(nextVi('ab\n'));
+  expect(await take()).toBeUndefined();
 });
 
 it('holds a limited draft of a program that only pretends to be vi', async () => {
