@@ -25,5 +25,3 @@ export async function deleteIdleLab(dataDir: string): Promise<boolean> {
   await emptyTrash().catch(() => undefined); // the lab is gone, and the next deletion tries again
   return true;
 }
-
-export { readOpenPorts } from '../../../platform/real/index.ts';

@@ -16,8 +16,8 @@ const generated = /^(?:\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
  * true: then they go to `backupFolder`. The lesson's own folders always stay, because a terminal may be open in one: it
- * would lose its folder, and Windows refuses to delete it. Resolves with the new backup, if there is one. If it rejects,
- * as when another program holds a file, the learner's files are still in their places.
+ * would lose its folder, and Windows refuses to delete it. Resolves with the new backup, if there is one. If another
+ * program keeps a file open, it rejects, and the learner's files are still in their places.
  */
 export async function copyLessonFiles(
   lesson: string,

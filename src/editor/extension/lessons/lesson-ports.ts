@@ -1,5 +1,5 @@
+import { readOpenPorts } from '../../../platform/real/index.ts';
 import { type Lesson, type LessonReach, portOfUrl } from '../../lessons/index.ts';
-import { readOpenPorts } from '../lab/lab-folder.ts';
 import { isReplayable, ownLabIdOf } from '../lab/lab-ids.ts';
 import { labNameOf } from '../lab/lab-name.ts';
 import { t } from '../ui/l10n.ts';

@@ -297,6 +297,14 @@ function noticesOf({ step, reopenedStep, replacedPort }: LessonState): readonly 
     notices.push(t('This step is open again: the next one needs its objects, and they were deleted.'));
   if (replacedPort !== undefined)
     notices.push(t('Port {0} is not free on your computer, so use {1}.', replacedPort.taken, replacedPort.offered));
+  if (replacedPort !== undefined && !step.hostPorts?.some(({ id }) => id === replacedPort.id))
+    notices.push(
+      t(
+        'What you started earlier still asks for port {0}. Free that port, or start it again with port {1}. “Retry this step” does that for you.',
+        replacedPort.taken,
+        replacedPort.offered,
+      ),
+    );
   return notices;
 }
 

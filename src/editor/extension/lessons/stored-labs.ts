@@ -80,7 +80,9 @@ function mayDelete(lessons: readonly LessonLab[], exerciseIds: readonly string[]
   const paragraphs = [
     t('This deletes all objects, containers, images and volumes in these labs, also those that you made yourself.'),
     ...(titles.length === 0 ? [] : [t('Finished lessons: {0}', listNames(titles))]),
-    ...(exerciseIds.length === 0 ? [] : [t('Earlier exercises: {0}', listNames(exerciseIds.flatMap(exerciseCodeOf)))]),
+    ...(exerciseIds.length === 0
+      ? []
+      : [t('Earlier exercises, solved or not: {0}', listNames(exerciseIds.flatMap(exerciseCodeOf)))]),
     t('Your own lab, the project, unfinished lessons, your files and your notes stay.'),
   ];
   return agrees({ message: t('Delete the finished labs?'), detail: paragraphs.join('\n\n'), yes: t('Delete') });

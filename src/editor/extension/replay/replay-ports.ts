@@ -1,6 +1,5 @@
-import { realClock, realSockets } from '../../../platform/real/index.ts';
+import { readOpenPorts, realClock, realSockets } from '../../../platform/real/index.ts';
 import { type LessonStep, portsOf } from '../../lessons/index.ts';
-import { readOpenPorts } from '../lab/lab-folder.ts';
 import { findPortConflict } from '../lessons/lesson-ports.ts';
 import type { Workplace } from '../lessons/lesson-workplace.ts';
 import { agrees } from '../ui/ask.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt, readPracticeCatalog } from '../../../../scripts/lesson/course.ts';
 import { Emitter } from '../../../../src/base/index.ts';
-import { isLocked, readOpenPorts } from '../../../../src/editor/extension/lab/lab-folder.ts';
+import { isLocked } from '../../../../src/editor/extension/lab/lab-folder.ts';
 import { labIdOf, projectLabId } from '../../../../src/editor/extension/lab/lab-ids.ts';
 import { createWindowLabs } from '../../../../src/editor/extension/lab/window-labs.ts';
 import { OpenLessonLab } from '../../../../src/editor/extension/lessons/open-lesson-lab.ts';
@@ -22,7 +22,7 @@ import {
 import { formatProgressFile } from '../../../../src/editor/lessons/progress-file.ts';
 import { makeExercise, readPupil, taskInExam } from '../../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
-import { lockFolder, realClock, realSockets } from '../../../../src/platform/real/index.ts';
+import { lockFolder, readOpenPorts, realClock, realSockets } from '../../../../src/platform/real/index.ts';
 import { buildProgram } from '../../../support/program.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { screen } from '../../../support/fake-vscode.ts';
