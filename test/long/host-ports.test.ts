@@ -5,7 +5,13 @@ import { type PlayOptions, playLesson } from '../../scripts/lesson/play-lesson.t
 import { retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { codeOf } from '../../src/base/index.ts';
 import { isReplayable } from '../../src/editor/extension/lab/lab-ids.ts';
-import { hostPortsOf, type Lesson, type LessonProgress, noProgress } from '../../src/editor/lessons/index.ts';
+import {
+  hostPortsOf,
+  type Lesson,
+  type LessonProgress,
+  type LessonSession,
+  noProgress,
+} from '../../src/editor/lessons/index.ts';
 import { buildProgram } from '../support/program.ts';
 import { reservePorts, takePort } from '../support/taken-ports.ts';
 
@@ -98,10 +104,10 @@ async function playForPorts(lesson: Lesson, options: Pick<PlayOptions, 'ownPorts
 }
 
 async function playForProgress({ id }: Lesson, options: Pick<PlayOptions, 'ownPorts'>): Promise<LessonProgress> {
-  let progress = noProgress;
+  let lastSession: LessonSession | undefined;
   const beforeStep: PlayOptions['beforeStep'] = async ({ sessions }) => {
-    ({ progress } = sessions[0].state);
+    [lastSession] = sessions;
   };
   await playLesson(id, { program, ...options, beforeStep });
-  return progress;
+  return lastSession?.state.progress ?? noProgress;
 }
