@@ -10,7 +10,7 @@ import { deployment, edited, ingress, object, openProject, type Project, policy,
 import { type Pick, rightObjects, withMistake, writeProject } from './random-projects.ts';
 import { fileSlips, goodFiles, lineSlips } from './slips.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] === '1' ? 5000 : 20));
+const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] === '1' ? 5000 : 40));
 const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
 
 interface Difference {

@@ -4,12 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it, vi } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
+import { readLessons } from '../../../scripts/lesson/course.ts';
 import { root } from '../../../scripts/root.ts';
 import { applyEdits, createLanguageWorkspace, toolOfFile } from '../../../src/editor/language/index.ts';
 import { runTool } from '../../../src/editor/language/tool-files/node/run-tool.ts';
 import { createToolRunner } from '../../../src/editor/language/tool-files/node/tool-runner.ts';
 import { OpenToolFiles } from '../../../src/editor/language/tool-files/open-tool-files.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
+import { fillInKnown, hostPortsOf } from '../../../src/editor/lessons/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const web = 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n';
@@ -130,7 +132,13 @@ it('finds nothing in the files of the lessons', async () => {
     path.join(root, file),
   );
   expect(files.length).toBeGreaterThan(5);
-  for (const file of files) expect((await open(file, readFileSync(file, 'utf8'))).problems, file).toEqual([]);
+  const ports = (await readLessons('en')).flatMap(hostPortsOf).map(({ id, defaultPort }) => [id, String(defaultPort)]);
+  for (const file of files) {
+    const written = readFileSync(file, 'utf8');
+    // Only a solution may have a port's placeholder.
+    const text = file.split(path.sep).includes('solutions') ? fillInKnown(written, Object.fromEntries(ports)) : written;
+    expect((await open(file, text)).problems, file).toEqual([]);
+  }
 });
 
 it.each([

@@ -22,7 +22,7 @@ async function open(id: string, progress: Partial<LessonProgress>, keepsValues =
     progress: { ...noProgress, sceneId: 'old', ...progress },
     client: { resource: () => ({ get: async () => ({ metadata: {} }) }) },
     scene: { set: async () => 'new', informerOf: () => ({ addEventHandler: idle, waitForSync() {} }) },
-    clock: { schedule: idle } as never,
+    clock: { schedule: idle, nowMs: () => 0 } as never,
     keepsValues,
   } as unknown as LessonSessionOptions);
   onTestFinished(() => session.dispose());
