@@ -134,7 +134,7 @@ export async function replayWalk(walk: Walk): Promise<void> {
       await picture('replay-read');
       await start.click();
       await answer('여기서 시작');
-      panel = await webviewWith(page, 'main blockquote:has-text("8090"):has-text("8091")');
+      panel = await webviewWith(page, '.command:has-text("--port=8091")');
       await picture('replay-port');
       assert.equal(await lockHolder(lessonLab), undefined);
       assert.notEqual(await lockHolder(code.lab), undefined);
