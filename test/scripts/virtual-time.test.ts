@@ -102,9 +102,9 @@ it('is not much faster than real time beside a program with timers of its own', 
 });
 
 it.each([
-  ['only an age changes', (count: number) => `Pending ${count}s`, 62_000],
-  ['progress stops after 100 s', (count: number) => 'x'.repeat(Math.min(count, 100)), 161_000],
-  ['progress never stops', (count: number) => 'x'.repeat(count), 301_000],
+  ['only an age changes', (count: number) => `Pending ${count}s`, 61_000],
+  ['progress stops after 100 s', (count: number) => 'x'.repeat(Math.min(count, 100)), 160_000],
+  ['progress never stops', (count: number) => 'x'.repeat(count), 300_000],
 ])('ends a wait in which %s', async (_, lineAt, endMs) => {
   let count = 0;
   const holds = (): boolean => {

@@ -260,8 +260,8 @@ describe('drydock up', () => {
     await writeFile(
       refusing,
       `const fs = require('node:fs');
-const remove = fs.rmSync;
-fs.rmSync = (file, options) => {
+const remove = fs.rmdirSync;
+fs.rmdirSync = (file, options) => {
   if (file.endsWith('-stuck')) throw Object.assign(new Error('EBUSY: resource busy or locked'), { code: 'EBUSY' });
   remove(file, options);
 };
