@@ -38,7 +38,8 @@ export function computerPortPath(
     nodePort === undefined || nodePort === url.port || goesToIpv6
       ? message('The request does not reach the lab.')
       : message('The lab could not open this port on your computer. Use port {0}.', nodePort);
-  const cause = object && { ...computerPortFinding(problem), object, fixes: [] };
+  const isPortForward = object?.kind === 'Pod'; // it does not open its port later
+  const cause = object && !isPortForward ? { ...computerPortFinding(problem), object, fixes: [] } : undefined;
   return [
     { type: 'Client' },
     { type: 'Port', detail: String(url.port), failure: cause ? failure : portProblemMessage(problem), cause },

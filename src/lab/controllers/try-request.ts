@@ -1,5 +1,12 @@
 // Sends the request of a PacketTrace with a URL. It uses the simulated network alone, and never a socket of the computer.
-import { type ByteDuplex, createDeferred, DisposableStore, shortText, toDisposable } from '../../base/index.ts';
+import {
+  type ByteDuplex,
+  createDeferred,
+  DisposableStore,
+  shortText,
+  toDisposable,
+  type PortProblem,
+} from '../../base/index.ts';
 import {
   type CallPod,
   type ObservedCall,
@@ -26,6 +33,8 @@ export interface LocalPort {
   readonly container?: string;
   readonly pod?: Pod;
   readonly port: number;
+  /** Of a port-forward, whose port is kubectl's and not the lab's. */
+  readonly portProblem?: PortProblem | undefined;
   dial(): Promise<ByteDuplex>;
 }
 
@@ -95,7 +104,9 @@ export async function tryRequest(
   const answer = await Promise.race([send().catch((): Answer => ({ error: 'NoConnection' })), stopped.promise]);
   store.dispose();
   if (client !== undefined && address === undefined) note({ pod: client.pod, lookup: { name: url.host } });
-  const portProblem = isThroughLoopback ? await network.computerPorts.findProblem(url.port) : undefined;
+  const portProblem = isThroughLoopback
+    ? ((await network.computerPorts.findProblem(url.port)) ?? local?.portProblem)
+    : undefined;
   const result = { ...answer, ...(portProblem && { portProblem }) };
   if (local?.container === undefined) return { calls: [...calls.values()], ...result };
   await tools.clock.sleep(reportWaitMs);

@@ -532,6 +532,21 @@ it('makes a crash a note for a named namespace, and everywhere after a restart o
   expect(await why('', 'The container db is not running')).toMatch('[exit 1]');
 });
 
+it('does not follow a port-forward whose port leads to another program', async ({ skip }) => {
+  await run('kubectl run web --image=nginx');
+  await run('kubectl wait pod/web --for=condition=Ready');
+  const other = await realSockets.listen(Number(port), ({ writer }) => writer.end());
+  onTestFinished(() => other.dispose());
+  const forward = spawn(process.execPath, [program.cliPath, ...wordsOf('kubectl port-forward web 8888:80')], {
+    env,
+  });
+  onTestFinished(() => void forward.kill());
+  const [first] = await Promise.race([once(forward.stdout, 'data'), once(forward, 'exit')]);
+  skip(!String(first).includes('[::1]'), 'this computer has no IPv6 loopback');
+  const holder = `Port ${port} of this computer is used by another program.`;
+  expect(await why('127.0.0.1:8888', holder)).toMatch('[exit 1]');
+});
+
 it('names the program that has a published port, and opens the port of a resumed container once it is free', async () => {
   await run('docker run -d --name web -p 8888:80 nginx');
   await lab.stop();
@@ -540,7 +555,7 @@ it('names the program that has a published port, and opens the port of a resumed
   lab = await startLab();
   const holder = `Port ${port} of this computer is used by another program.`;
   expect(await run('docker run -d --name late -p 8888:80 nginx')).toContain(`port is already allocated\n${holder}`);
-  await why('dockercontainer/late', `${holder} Publish another port.`);
+  await why('dockercontainer/late', `At its last start: ${holder} Once the port is free, docker start works.`);
   await why('dockercontainer/web', `${holder}\n  The lab opens the port as soon as it is free.`);
   expect(await why('localhost:8888', holder)).toMatch('[exit 1]');
   other.dispose();

@@ -1,5 +1,5 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import type { ByteDuplex } from '../../../base/index.ts';
+import type { ByteDuplex, PortProblem } from '../../../base/index.ts';
 import type { ClusterDialer, KubeletConnector } from '../../../kubernetes/client/index.ts';
 import type { Clock, World } from '../../../platform/index.ts';
 import type { ApiServer } from '../server.ts';
@@ -33,7 +33,14 @@ export type DialFromComputer = (ip: string, port: number) => Promise<ByteDuplex 
 /** The open port-forwards of the built-in kubectl, by their port on the computer. */
 export type PortForwards = Map<
   number,
-  { readonly pod: Pod; readonly port: number; dial(): Promise<ByteDuplex>; end(): void }
+  {
+    readonly pod: Pod;
+    readonly port: number;
+    /** Set if another program has one of the local port's addresses. */
+    readonly portProblem: PortProblem | undefined;
+    dial(): Promise<ByteDuplex>;
+    end(): void;
+  }
 >;
 
 /** What all HTTP handlers need. */

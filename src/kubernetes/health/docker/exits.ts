@@ -96,7 +96,11 @@ function inDocker(mistake: Mistake | undefined): Omit<Finding, 'id'> | undefined
 
 function explainStartError({ image, portProblem }: ReportedContainer, error: string): Message | undefined {
   if (portProblem !== undefined && isPortClosed(portProblem))
-    return message('{0} Publish another port.', portProblemMessage(portProblem));
+    return message(
+      'At its last start: {0} Once the port is free, {1} works. Or publish another port.',
+      portProblemMessage(portProblem),
+      'docker start',
+    );
   if (error.includes('exec: "-')) return message('Options of {0} belong before the name of the image.', 'docker run');
   if (/exec: ".*permission denied/.test(error)) return explainExitCode(126, message('cannot start'))?.more;
   return /exec: ".*(not found|no such file)/.test(error)

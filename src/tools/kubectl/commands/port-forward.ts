@@ -64,7 +64,7 @@ async function forward(
           const listener = await listen(kubectl, connections, address, { local: port, remote });
           listeners.push(listener);
           port = listener.port;
-          if (kubectl.config.isLab) connections.announce(port, remote);
+          if (kubectl.config.isLab) connections.announce(port, remote, conflict);
           await kubectl.print(
             `Forwarding from ${address.includes(':') ? `[${address}]` : address}:${port} -> ${remote}`,
           );

@@ -1,4 +1,4 @@
-import { concatBytes, decodeText, encodeText } from '../../../base/index.ts';
+import { concatBytes, decodeText, encodeText, type PortProblem } from '../../../base/index.ts';
 import type { Api } from './api.ts';
 import type { ByteStream } from '../../shared/index.ts';
 
@@ -13,7 +13,7 @@ export interface PodConnections {
   /** Carries one connection until it ends. Rejects with the pod's error. */
   forward(connection: ByteStream, port: number): Promise<void>;
   /** Tells the lab which port of the computer leads to a port of the pod, so that Why? can follow it. */
-  announce(localPort: number, port: number): void;
+  announce(localPort: number, port: number, problem: PortProblem | undefined): void;
   /** Resolves when the connection to the server ends, and all streams with it. */
   readonly lost: Promise<void>;
   close(): void;
@@ -74,8 +74,12 @@ export async function connectToPod(api: Api, path: string): Promise<PodConnectio
   return {
     lost: read(),
     close: () => socket.close(),
-    announce(localPort, port) {
-      open({ 'drydock-local-port': String(localPort), port: String(port) }, { onData() {}, onEnd() {} });
+    announce(localPort, port, problem) {
+      const local = {
+        'drydock-local-port': String(localPort),
+        ...(problem && { 'drydock-port-problem': problem.cause }),
+      };
+      open({ ...local, port: String(port) }, { onData() {}, onEnd() {} });
     },
     async forward(connection, port) {
       const pair = { port: String(port), requestid: String(lastId) };

@@ -7,6 +7,7 @@ import {
   messageOf,
   pipeBytes,
   StreamClosedError,
+  type PortProblem,
 } from '../../../../base/index.ts';
 import type { Pod } from '../../../../kubernetes/api/index.ts';
 import type { KubeletConnection } from '../../../../kubernetes/client/index.ts';
@@ -98,6 +99,12 @@ function closeAll(target: Target): void {
   target.open.clear();
 }
 
+/** kubectl names only the cause, so another lab counts as a program. */
+function parsePortProblem(port: number, cause: string | undefined): PortProblem | undefined {
+  if (cause === undefined) return undefined;
+  return { port, cause: cause === 'SharedIpv6' || cause === 'SharedIpv4' ? cause : 'Program' };
+}
+
 async function forwardSpdy(deps: HttpDeps, transport: ByteDuplex, target: Target): Promise<void> {
   const { kubelet } = target;
   const pod = { ...target.pod }; // its identity marks the port-forwards of this connection
@@ -112,7 +119,13 @@ async function forwardSpdy(deps: HttpDeps, transport: ByteDuplex, target: Target
     // Only the built-in kubectl sends this header, on a stream that is refused below.
     const localPort = Number(stream.headers.get('drydock-local-port'));
     if (isPort(localPort) && isPort(port))
-      deps.portForwards?.set(localPort, { pod, port, dial: () => kubelet.portForward(podNameOf(pod), port), end });
+      deps.portForwards?.set(localPort, {
+        pod,
+        port,
+        portProblem: parsePortProblem(localPort, stream.headers.get('drydock-port-problem')),
+        dial: () => kubelet.portForward(podNameOf(pod), port),
+        end,
+      });
     if ((type !== 'data' && type !== 'error') || !isPort(port)) {
       stream.writer.abort(new Error('invalid streamType or port header'));
       stream.reader.cancel();
