@@ -14,7 +14,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { constants, Script } from 'node:vm';
 import { crc32 } from 'node:zlib';
-import { removeSync, renameSync, retryWhileBusySync } from '../../platform/real/systems/index.ts';
+import { removeFileSync, renameSync, retryWhileBusySync } from '../../platform/real/systems/index.ts';
 
 /** A running program. Its compiled code can be kept for the next run. */
 export interface CachedProgram {
@@ -104,7 +104,7 @@ function compile(file: string, cacheFolder: string, isCacheGood = false): Compil
       renameSync(unfinished, target); // another start never sees a half-written file
       for (const name of readdirSync(cacheFolder)) {
         const other = path.join(cacheFolder, name);
-        if (name.startsWith(start) && name.endsWith(end) && other !== target) removeSync(other); // of an earlier version
+        if (name.startsWith(start) && name.endsWith(end) && other !== target) removeFileSync(other); // of an earlier version
       }
     } catch {
       // The folder can't be written to. The next start is as slow as this one.

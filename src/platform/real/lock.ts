@@ -3,7 +3,7 @@ import { type Disposable, toDisposable } from '../../base/index.ts';
 import { DiskError } from '../world.ts';
 import { realClock } from './clock.ts';
 import { system } from './systems/index.ts';
-import { mkdir, readFile, removeSync, stat, writeFile } from './systems/retrying-fs.ts';
+import { mkdir, readFile, removeFileSync, stat, writeFile } from './systems/retrying-fs.ts';
 
 /** This file names the process that has the lock. Other processes need it to join that process, or to end it. */
 const holderName = 'lock';
@@ -42,7 +42,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
   let isLost = false;
   const removeFile = () => {
     try {
-      if (!isLost) removeSync(file);
+      if (!isLost) removeFileSync(file);
     } catch {
       // another program reads it; the next holder replaces it
     }

@@ -6,7 +6,7 @@ import { isAlive } from './is-alive.ts';
 import { lockHolder } from './lock.ts';
 import { realSockets } from './sockets.ts';
 import { cacheFolder, platform } from './systems/index.ts';
-import { mkdir, readdir, readFile, removeSync, rm, writeFile } from './systems/retrying-fs.ts';
+import { mkdir, readdir, readFile, removeFileSync, rm, writeFile } from './systems/retrying-fs.ts';
 
 const nameLengthMax = 120;
 
@@ -54,7 +54,7 @@ export async function readOpenPorts(dataDir: string): Promise<readonly number[]>
 
 function removeEntry(entry: string): void {
   try {
-    removeSync(entry);
+    removeFileSync(entry);
   } catch {
     // the next lab removes it
   }

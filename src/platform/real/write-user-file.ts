@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { codeOf } from '../../base/index.ts';
 import { realRandom } from './random.ts';
-import { platform, removeSync, system } from './systems/index.ts';
+import { platform, removeFileSync, system } from './systems/index.ts';
 
 /** Names of open descriptors and of Windows' devices. They may look like files, but must not be renamed over. */
 const streamPath = /^\/dev\/(std(in|out|err)$|fd\/)|^\/proc\/|^\\\\\.\\|\\(nul|con)$/i;
@@ -42,7 +42,7 @@ export async function writeUserFile(
     if (old === undefined || !['EACCES', 'EPERM', 'EBUSY', 'EROFS'].includes(codeOf(error))) throw error;
     overwrite(target, data);
   } finally {
-    if (fs.existsSync(temporary)) removeSync(temporary);
+    if (fs.existsSync(temporary)) removeFileSync(temporary);
   }
 }
 

@@ -4,7 +4,7 @@ import { finished } from 'node:stream/promises';
 import { formatMicroTime } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
-import { removeSync, system } from '../../../platform/real/systems/index.ts';
+import { removeFileSync, system } from '../../../platform/real/systems/index.ts';
 import type { AuditSink } from '../audit/index.ts';
 
 /** When the log is larger than this, a new file starts. Kubernetes: --audit-log-maxsize. */
@@ -86,5 +86,5 @@ function dropOldBackups(file: string): void {
   const backups = readdirSync(dir)
     .filter((each) => each.startsWith(`${name}-`) && each.endsWith(ext))
     .sort();
-  for (const old of backups.slice(0, -backupsMax)) removeSync(path.join(dir, old));
+  for (const old of backups.slice(0, -backupsMax)) removeFileSync(path.join(dir, old));
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../base/index.ts';
 import type { ClusterState } from '../../protocol/index.ts';
 import { isAlive, realClock } from '../../../platform/real/index.ts';
-import { removeSync, rm } from '../../../platform/real/systems/index.ts';
+import { removeFileSync, rm } from '../../../platform/real/systems/index.ts';
 import { createBackoff } from '../connection/backoff.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../ui/l10n.ts';
@@ -115,7 +115,7 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
 
   /** Uses the cluster host that this window has started. */
   const run = (lab: OpenLab, process: ClusterProcess): LabSession => {
-    removeSync(places().stopMark); // now other windows can use it too
+    removeFileSync(places().stopMark); // now other windows can use it too
     const own = new DisposableStore();
     const startMs = Date.now();
     own.add(lab.session);

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { removeSync } from '../../../platform/real/systems/index.ts';
+import { removeFileSync } from '../../../platform/real/systems/index.ts';
 import { t } from '../ui/l10n.ts';
 import { showError } from '../ui/notifications.ts';
 
@@ -20,7 +20,7 @@ export const recordFailedStop = (dataDir: string): Promise<void> => writeFile(ma
 /** Tells the user, once, of the stop that `recordFailedStop` has recorded. */
 export function showRecordedFailedStop(dataDir: string): void {
   if (!existsSync(markerIn(dataDir))) return;
-  removeSync(markerIn(dataDir));
+  removeFileSync(markerIn(dataDir));
   void showWithLog(
     t(
       'The cluster could not save everything when it last stopped. The disk may have been full. Check your latest files on nodes, in volumes and in Docker.',

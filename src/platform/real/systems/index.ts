@@ -17,4 +17,4 @@ export const system: System =
   platform === 'win32' ? windows : platform === 'linux' || platform === 'android' ? linux : macos;
 
 export { isBusyError, retryWhileBusy, retryWhileBusySync } from './busy-files.ts';
-export { cp, removeSync, renameSync, rm, rmdir } from './retrying-fs.ts';
+export { cp, removeFileSync, removeSync, renameSync, rm, rmdir } from './retrying-fs.ts';

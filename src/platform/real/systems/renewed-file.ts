@@ -3,7 +3,7 @@ import type { FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { codeOf, type Disposable, toDisposable } from '../../../base/index.ts';
 import { realClock } from '../clock.ts';
-import { open, readFile, removeSync, rm, stat } from './retrying-fs.ts';
+import { open, readFile, removeFileSync, rm, stat } from './retrying-fs.ts';
 
 const fileName = 'lock.held';
 const renewMs = 1_000;
@@ -41,7 +41,7 @@ export async function tryRenewFile(folder: string, place: string): Promise<Dispo
     clearInterval(timer);
     handle.close().catch(() => undefined);
     try {
-      if (statSync(file).ino === ino) removeSync(file);
+      if (statSync(file).ino === ino) removeFileSync(file);
     } catch {
       // the folder has another name now, or is gone
     }

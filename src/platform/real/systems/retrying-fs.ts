@@ -29,6 +29,15 @@ export const rename = (from: string, to: string, codes?: readonly string[]): Pro
 export const renameSync = (from: PathLike, to: PathLike, codes?: readonly string[]): void =>
   retryBriefly(() => blocking.renameSync(from, to), codes);
 
+/** Deletes a file or a link, if it exists. Throws for a folder, which is not ours if we expect a file. */
+export function removeFileSync(file: string): void {
+  try {
+    retryBriefly(() => blocking.unlinkSync(file));
+  } catch (error) {
+    if (codeOf(error) !== 'ENOENT') throw error;
+  }
+}
+
 /** Deletes a file, a link or an empty folder. */
 export function removeEntrySync(file: PathLike, codes?: readonly string[]): void {
   retryBriefly(() => (blocking.lstatSync(file).isDirectory() ? blocking.rmdirSync : blocking.unlinkSync)(file), codes);
