@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
