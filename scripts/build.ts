@@ -80,7 +80,7 @@ export const bundles: readonly BuildOptions[] = [
     ...node,
     entryPoints: {
       'extension-main': 'src/editor/extension/main.ts',
-      'extension-terminal': 'src/editor/extension/terminal/lab-pseudoterminal.ts',
+      'extension-terminal': 'src/editor/extension/views/terminal/lab-pseudoterminal.ts',
     },
     external: ['vscode', './extension-terminal.js', './handbook.js'],
     outdir: 'dist',
@@ -128,7 +128,7 @@ export const bundles: readonly BuildOptions[] = [
   { ...node, entryPoints: { korean: 'src/base/korean.ts' }, charset: 'utf8', outdir: 'dist' },
   { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' }, outdir: 'dist' },
   { ...node, entryPoints: { re2js: 'node_modules/re2js/build/index.js' }, outdir: 'dist' },
-  { ...node, entryPoints: { edit: 'src/editor/extension/terminal/kubectl-editor.ts' }, outdir: 'dist' },
+  { ...node, entryPoints: { edit: 'src/editor/extension/views/terminal/kubectl-editor.ts' }, outdir: 'dist' },
   // It also runs in the older versions of Node.js that images name.
   {
     ...node,

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { deployments, nodes } from '../../src/kubernetes/api/index.ts';
-import { type ClusterSession, connectSession } from '../../src/editor/extension/connection/session.ts';
+import { type ClusterSession, connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { goOn, openLesson } from '../../test/support/window/take-lesson.ts';
 import { partsOf, startVsCode } from '../../test/support/window/walk.ts';
 import { closeTab, closeWelcome, launchChromium, openFile, runCommand, systemKeys, webviewWith } from '../browser.ts';

@@ -1,6 +1,6 @@
 import { gatewayApiLabel } from '../../src/base/index.ts';
-import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
+import { setSpeed } from '../../src/editor/extension/cluster/break/break-choices.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { valueAt } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { inquiryMs } from './learner.ts';

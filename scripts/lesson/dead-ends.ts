@@ -11,12 +11,12 @@ import {
   noProgress,
   prerequisitesOf,
 } from '../../src/editor/lessons/index.ts';
-import { isInferable, withTypedValues } from '../../src/editor/lessons/infer-values.ts';
-import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/shown-text.ts';
+import { isInferable, withTypedValues } from '../../src/editor/lessons/session/infer-values.ts';
+import { fileButtonsOf, hiddenPathsOf, terminalPathOf } from '../../src/editor/lessons/parse/shown-text.ts';
 import { decodeTextFile } from '../../src/formats/index.ts';
 import { lessonsFolder } from './course.ts';
 import { findMarkupMistakes } from './markup-mistakes.ts';
-import type { StepScript } from '../../src/editor/extension/replay/learner-script.ts';
+import type { StepScript } from '../../src/editor/extension/course/player/learner-script.ts';
 
 type Rule = (step: LessonStep, lesson: Lesson, read: (file: string) => string) => readonly string[];
 

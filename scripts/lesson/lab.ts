@@ -1,7 +1,7 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { connectSession, type LabSession } from '../../src/editor/extension/connection/session.ts';
+import { connectSession, type LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { spawnLab } from '../../test/support/spawned-lab.ts';
 import type { Program } from '../../test/support/program.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { StepScript } from '../../src/editor/extension/replay/learner-script.ts';
+import type { StepScript } from '../../src/editor/extension/course/player/learner-script.ts';
 import {
   act,
   answerStep,
@@ -9,7 +9,7 @@ import {
   solveStep,
   waitFor,
   waitForStep,
-} from '../../src/editor/extension/replay/player.ts';
+} from '../../src/editor/extension/course/player/player.ts';
 import { adviceOf } from '../../src/editor/lessons/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 

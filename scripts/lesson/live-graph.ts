@@ -1,9 +1,9 @@
 import { type Disposable, DisposableStore } from '../../src/base/index.ts';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
-import { sendDocker } from '../../src/editor/extension/graph/docker-feed.ts';
-import { GraphFeed } from '../../src/editor/extension/graph/graph-feed.ts';
-import { feedFromWatches } from '../../src/editor/extension/graph/graph-watches.ts';
-import { ObjectsFeed } from '../../src/editor/extension/graph/objects-feed.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { sendDocker } from '../../src/editor/extension/views/graph/docker-feed.ts';
+import { GraphFeed } from '../../src/editor/extension/views/graph/graph-feed.ts';
+import { feedFromWatches } from '../../src/editor/extension/views/graph/graph-watches.ts';
+import { ObjectsFeed } from '../../src/editor/extension/views/graph/objects-feed.ts';
 import {
   appOfSubject,
   type Box,

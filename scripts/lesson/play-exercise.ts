@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { DisposableStore, inEnglish, messageOf, say } from '../../src/base/index.ts';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
-import { lessonKubeconfig } from '../../src/editor/extension/lessons/lesson-files.ts';
-import { createLessonReach, runOnNode } from '../../src/editor/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { lessonKubeconfig } from '../../src/editor/extension/course/scene/lesson-files.ts';
+import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
+import { createLessonScene } from '../../src/editor/extension/course/scene/lesson-scene.ts';
 import {
   adviceOf,
   hasNoOpenStep,
@@ -20,6 +20,7 @@ import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practi
 import { readManifestDocuments, readTypedLine, toYaml } from '../../src/formats/index.ts';
 import { runHere } from '../../test/support/run-here.ts';
 import { until } from './until.ts';
+import { runOnNode } from '../../src/editor/extension/cluster/connection/run-command.ts';
 
 /** An exercise that is open in a lab, as its learner has it. */
 export interface Attempt {

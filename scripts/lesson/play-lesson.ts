@@ -5,11 +5,11 @@ import {
   copyLessonFiles,
   lessonKubeconfig,
   terminalFolderOf,
-} from '../../src/editor/extension/lessons/lesson-files.ts';
-import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
-import { copyProjectFiles } from '../../src/editor/extension/project/project-files.ts';
-import { createScene } from '../../src/editor/extension/project/project-scene.ts';
-import { startShellProcess } from '../../src/editor/extension/terminal/shell-process.ts';
+} from '../../src/editor/extension/course/scene/lesson-files.ts';
+import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
+import { copyProjectFiles } from '../../src/editor/extension/course/project/project-files.ts';
+import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
+import { startShellProcess } from '../../src/editor/extension/views/terminal/shell-process.ts';
 import {
   flawsOfDiagrams,
   isBrokenCluster,
@@ -29,16 +29,16 @@ import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
 import { findHiddenOutput } from './hidden-output.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
-import type { LabShellOptions } from '../../src/editor/extension/replay/lab-shell.ts';
-import { PlayerTerminals } from '../../src/editor/extension/replay/player-terminals.ts';
+import type { LabShellOptions } from '../../src/editor/extension/course/player/lab-shell.ts';
+import { PlayerTerminals } from '../../src/editor/extension/course/player/player-terminals.ts';
 import {
   killsTheCluster,
   parseLearnerScript,
   readLearnerScript,
   scriptsOf,
   type StepScript,
-} from '../../src/editor/extension/replay/learner-script.ts';
-import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/replay/player.ts';
+} from '../../src/editor/extension/course/player/learner-script.ts';
+import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/course/player/player.ts';
 import { takeStep } from './learner.ts';
 import { LiveGraph } from './live-graph.ts';
 import { openLessonOutput } from './output/lesson-output.ts';

@@ -2,16 +2,20 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { messageOf } from '../../src/base/index.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
-import { isReplayable } from '../../src/editor/extension/lab/lab-ids.ts';
-import { copyLessonFiles } from '../../src/editor/extension/lessons/lesson-files.ts';
-import { createScene } from '../../src/editor/extension/project/project-scene.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { isReplayable } from '../../src/editor/extension/cluster/lab/lab-ids.ts';
+import { copyLessonFiles } from '../../src/editor/extension/course/scene/lesson-files.ts';
+import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
 import {
   parseLearnerScript,
   readLearnerScript,
   type StepScript,
-} from '../../src/editor/extension/replay/learner-script.ts';
-import { type ReplayOptions, replayLanguage, replayLesson } from '../../src/editor/extension/replay/replay-lesson.ts';
+} from '../../src/editor/extension/course/player/learner-script.ts';
+import {
+  type ReplayOptions,
+  replayLanguage,
+  replayLesson,
+} from '../../src/editor/extension/course/player/replay-lesson.ts';
 import type { Lesson, LessonProgress } from '../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';

@@ -3,11 +3,18 @@ import { globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { messageOf } from '../../src/base/index.ts';
-import { copyLessonFiles } from '../../src/editor/extension/lessons/lesson-files.ts';
-import type { StepScript } from '../../src/editor/extension/replay/learner-script.ts';
-import { act, answerStep, type Desk, isDone, waitFor, waitForStep } from '../../src/editor/extension/replay/player.ts';
-import { PlayerTerminals } from '../../src/editor/extension/replay/player-terminals.ts';
-import { readingMs } from '../../src/editor/extension/replay/replay-lesson.ts';
+import { copyLessonFiles } from '../../src/editor/extension/course/scene/lesson-files.ts';
+import type { StepScript } from '../../src/editor/extension/course/player/learner-script.ts';
+import {
+  act,
+  answerStep,
+  type Desk,
+  isDone,
+  waitFor,
+  waitForStep,
+} from '../../src/editor/extension/course/player/player.ts';
+import { PlayerTerminals } from '../../src/editor/extension/course/player/player-terminals.ts';
+import { readingMs } from '../../src/editor/extension/course/player/replay-lesson.ts';
 import {
   commandsAfterReplay,
   type Lesson,

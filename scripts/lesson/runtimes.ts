@@ -6,7 +6,7 @@ import { buildParts, type Program } from '../../test/support/program.ts';
 import { lessonsFolder, readLessonAt } from './course.ts';
 import { rulesFile } from './output/rules.ts';
 import { recordingFile } from '../../src/editor/book/index.ts';
-import { killsTheCluster } from '../../src/editor/extension/replay/learner-script.ts';
+import { killsTheCluster } from '../../src/editor/extension/course/player/learner-script.ts';
 
 /** By the name of their image and their folder. They are large, so a program for tests begins without them. */
 const runtimes = {

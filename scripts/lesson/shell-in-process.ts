@@ -1,8 +1,8 @@
 import { EventEmitter } from 'node:events';
 import { korean } from '../../src/base/korean.ts';
 import { messageOf } from '../../src/base/index.ts';
-import { parseShellEvent } from '../../src/editor/extension/terminal/parse-shell-event.ts';
-import type { ShellProcess, ShellProcessOptions } from '../../src/editor/extension/terminal/shell-process.ts';
+import { parseShellEvent } from '../../src/editor/extension/views/terminal/parse-shell-event.ts';
+import type { ShellProcess, ShellProcessOptions } from '../../src/editor/extension/views/terminal/shell-process.ts';
 import type { ShellEvent } from '../../src/formats/messages/index.ts';
 import { serveTools } from '../../src/lab/terminal/tools/serve-tools.ts';
 import type { ToolThread } from '../../src/lab/terminal/tools/tool-pool.ts';

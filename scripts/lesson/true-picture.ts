@@ -1,8 +1,8 @@
 // Compares what the graph and Why? show at a step with the cluster, and with what the step declares.
 import { inEnglish, say } from '../../src/base/index.ts';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
-import { lessonNamespaces } from '../../src/editor/extension/lessons/lesson-namespaces.ts';
-import { checkedObjects, pointNowhere, stageOf } from '../../src/editor/extension/lessons/lesson-pointer.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { lessonNamespaces } from '../../src/editor/extension/course/scene/lesson-namespaces.ts';
+import { checkedObjects, pointNowhere, stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.ts';
 import type { LessonState } from '../../src/editor/lessons/index.ts';
 import type { GraphPoint } from '../../src/editor/protocol/index.ts';
 import { isSystemNamespace, type Pod, resourceRefs } from '../../src/kubernetes/api/index.ts';

@@ -1,9 +1,9 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { createWaiter, type Waiter } from '../../src/editor/extension/replay/waiter.ts';
+import { createWaiter, type Waiter } from '../../src/editor/extension/course/player/waiter.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { waitFactor } from '../wait-limits.ts';
 
-export { waitMsMax } from '../../src/editor/extension/replay/waiter.ts';
+export { waitMsMax } from '../../src/editor/extension/course/player/waiter.ts';
 
 /** What has happened so far in the lab of the caller. */
 const progress = new AsyncLocalStorage<Set<string>>();

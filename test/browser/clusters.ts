@@ -5,9 +5,9 @@ import { parse } from 'yaml';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
-import { createHome } from '../editor/extension/other-cluster/home.ts';
-import { addRestrictedUser } from '../editor/extension/other-cluster/restricted-user.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
+import { addRestrictedUser } from '../editor/extension/cluster/other-cluster/restricted-user.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { partsOf, setTheme, startVsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 

@@ -3,8 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { setSpeed } from '../../src/editor/extension/cluster/break/break-choices.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { untilSeries } from './until-series.ts';
 import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 

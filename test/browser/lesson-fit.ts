@@ -4,9 +4,9 @@ import { registerHooks } from 'node:module';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { readCourse, readCourseFile, readGlossary, readLessons } from '../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../src/editor/extension/replay/learner-script.ts';
+import { parseLearnerScript } from '../../src/editor/extension/course/player/learner-script.ts';
 import { root } from '../../scripts/root.ts';
-import type { ClusterView } from '../../src/editor/lessons/cluster-view.ts';
+import type { ClusterView } from '../../src/editor/lessons/checks/shared/cluster-view.ts';
 import { evaluateStep, takeBaseline } from '../../src/editor/lessons/evaluate-step.ts';
 import {
   keyOf,
@@ -125,7 +125,7 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
   const hooks = registerHooks({
     resolve: (name, context, next) => (name === 'vscode' ? { url, shortCircuit: true } : next(name, context)),
   });
-  const { toLessonView } = await import('../../src/editor/extension/lessons/lesson-view.ts');
+  const { toLessonView } = await import('../../src/editor/extension/course/panel/lesson-view.ts');
   const { currentLanguage, initialiseLanguage } = await import('../../src/editor/extension/ui/l10n.ts');
   hooks.deregister();
   initialiseLanguage(root, language);

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/editor/extension/break/break-choices.ts';
+import { setSpeed } from '../../src/editor/extension/cluster/break/break-choices.ts';
 import { connectToLab, lessonLabOf } from '../support/window/lesson-labs.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { untilSeries } from './until-series.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { openLesson, pressNext } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';

@@ -6,7 +6,7 @@ import { until } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { apiVersionOf, type KubernetesObject, type ResourceRef, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { withParticles } from '../../src/base/index.ts';
-import { toGraphPacket } from '../../src/editor/extension/graph/graph-packet.ts';
+import { toGraphPacket } from '../../src/editor/extension/views/why/graph-packet.ts';
 import { type GraphItem, toGraphItem } from '../../src/editor/graph/index.ts';
 import { startPacketScene } from '../editor/traces/packet-scene.ts';
 import { openGraphPage } from './graph-page.ts';

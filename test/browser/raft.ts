@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { partsOf, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
 
 /** The new version waits for a label on a node. So its rollout can't be over before the leader has died. */

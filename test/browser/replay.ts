@@ -5,7 +5,7 @@ import type { Frame } from 'playwright-core';
 import { closeWelcome, openFile, reloadWindow, webviewWith } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { lockHolder, readOpenPorts } from '../../src/platform/real/index.ts';
 import { openLesson, pressNext } from '../support/window/take-lesson.ts';

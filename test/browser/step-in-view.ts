@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Frame, Page } from 'playwright-core';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
-import { stageOf } from '../../src/editor/extension/lessons/lesson-pointer.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.ts';
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { crowdedSteps, findHiddenParts, hiddenQuestion, visibleShare } from './lesson-parts.ts';

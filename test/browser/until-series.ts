@@ -1,6 +1,6 @@
 import { until } from '../../scripts/lesson/until.ts';
-import type { ClusterSession } from '../../src/editor/extension/connection/session.ts';
-import { proxyPath } from '../../src/editor/extension/monitoring/prometheus-services.ts';
+import type { ClusterSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { proxyPath } from '../../src/editor/extension/views/monitoring/prometheus-services.ts';
 
 /** Waits until the Prometheus of a namespace is up, and has a series for the query. */
 export function untilSeries({ transport }: ClusterSession, namespace: string, query: string): Promise<void> {

@@ -5,7 +5,7 @@ import type { Frame } from 'playwright-core';
 import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { root } from '../../scripts/root.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { buildRelease } from '../releases/build-release.ts';
 import { untilBaseline } from '../support/window/stored-state.ts';

@@ -4,18 +4,18 @@ import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { lessonsFolder, readCourse, readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../src/editor/extension/replay/learner-script.ts';
-import type { Desk } from '../../src/editor/extension/replay/player.ts';
+import { parseLearnerScript } from '../../src/editor/extension/course/player/learner-script.ts';
+import type { Desk } from '../../src/editor/extension/course/player/player.ts';
 import { inquiryMs, takeStep } from '../../scripts/lesson/learner.ts';
 import { until, waiter } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
-import type { LabSession } from '../../src/editor/extension/connection/session.ts';
-import { secondKubeconfigIn } from '../../src/editor/extension/lessons/lesson-files.ts';
-import { readNodeMark } from '../../src/editor/extension/lessons/lesson-nodes.ts';
-import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../src/editor/extension/lessons/lesson-scene.ts';
-import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { secondKubeconfigIn } from '../../src/editor/extension/course/scene/lesson-files.ts';
+import { readNodeMark } from '../../src/editor/extension/cluster/break/lesson-nodes.ts';
+import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
+import { createLessonScene } from '../../src/editor/extension/course/scene/lesson-scene.ts';
+import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';
 import {
   type Lesson,
   type LessonSession,

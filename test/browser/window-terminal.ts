@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, JSHandle, Page } from 'playwright-core';
 import { closeTab, runCommand } from '../../scripts/browser.ts';
-import type { Command } from '../../src/editor/extension/replay/learner-script.ts';
+import type { Command } from '../../src/editor/extension/course/player/learner-script.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import type { Terminal } from '../../scripts/lesson/terminal.ts';
 import { endsWithPrompt, readXterm, terminalOf, type Xterm } from '../support/window/terminal-parts.ts';

@@ -1,7 +1,7 @@
 import { afterAll, describe, it } from 'vitest';
-import { describeApply } from '../editor/extension/manifests/apply-law.ts';
-import { createHome } from '../editor/extension/other-cluster/home.ts';
-import { startLabServer } from '../editor/extension/other-cluster/lab-server.ts';
+import { describeApply } from '../editor/extension/cluster/apply/apply-law.ts';
+import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
+import { startLabServer } from '../editor/extension/cluster/other-cluster/lab-server.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { terminalShell } from '../../src/editor/extension/terminal/terminal-shell.ts';
+import { terminalShell } from '../../src/editor/extension/views/terminal/terminal-shell.ts';
 import { writeStandIn } from '../electron/stand-in.ts';
 import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';

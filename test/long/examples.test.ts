@@ -4,7 +4,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';
 import { anyKubectl, kubectlEnvironment } from '../tools/kubectl/kubectl.ts';
 import { type LongLab, startLab } from './lab.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';
 import { playRepositories, repositoryScript, serveRepository } from '../tools/helm/commands/chart-server.ts';
 import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
 import { firstTurns, releasesIn, saveLine, starterObjects } from '../tools/helm/commands/stored.ts';

@@ -4,7 +4,7 @@ import { readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
 import { type PlayOptions, playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { codeOf } from '../../src/base/index.ts';
-import { isReplayable } from '../../src/editor/extension/lab/lab-ids.ts';
+import { isReplayable } from '../../src/editor/extension/cluster/lab/lab-ids.ts';
 import {
   hostPortsOf,
   type Lesson,

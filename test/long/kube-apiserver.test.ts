@@ -2,12 +2,18 @@ import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { Emitter } from '../../src/base/index.ts';
-import type { ClusterChange } from '../../src/editor/extension/lab/cluster-lifecycle.ts';
-import { createChosenCluster } from '../../src/editor/extension/other-cluster/chosen-cluster.ts';
-import { createReasons } from '../../src/editor/extension/why/reasons.ts';
+import type { ClusterChange } from '../../src/editor/extension/cluster/lab/cluster-lifecycle.ts';
+import { createChosenCluster } from '../../src/editor/extension/cluster/other-cluster/chosen-cluster.ts';
+import { createReasons } from '../../src/editor/extension/views/why/reasons.ts';
 import { describeObject } from '../../src/tools/kubectl/index.ts';
-import { apply, configMap, describeAnyServer, open, treeOf } from '../editor/extension/other-cluster/any-server.ts';
-import { createHome } from '../editor/extension/other-cluster/home.ts';
+import {
+  apply,
+  configMap,
+  describeAnyServer,
+  open,
+  treeOf,
+} from '../editor/extension/cluster/other-cluster/any-server.ts';
+import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
 vi.mock('vscode', () => import('../support/fake-vscode.ts'));

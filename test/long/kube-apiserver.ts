@@ -5,11 +5,11 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createCertificates } from '../../src/control-plane/apiserver/http/crypto/certificates.ts';
-import { createHttpsTransport } from '../../src/editor/extension/connection/https-transport.ts';
+import { createHttpsTransport } from '../../src/editor/extension/cluster/connection/https-transport.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
-import { base64, type Entry, kubeconfigOf } from '../editor/extension/other-cluster/home.ts';
+import { base64, type Entry, kubeconfigOf } from '../editor/extension/cluster/other-cluster/home.ts';
 import { freePorts, hasEtcd, startRealEtcd } from './etcd-members.ts';
 
 const programs = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];

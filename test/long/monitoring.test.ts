@@ -8,15 +8,15 @@ import { root } from '../../scripts/root.ts';
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import { DisposableStore } from '../../src/base/index.ts';
 import { type Ask, loadPanel, readNowMs, resolveVariables } from '../../src/editor/dashboard/index.ts';
-import { createHttpsTransport } from '../../src/editor/extension/connection/https-transport.ts';
+import { createHttpsTransport } from '../../src/editor/extension/cluster/connection/https-transport.ts';
 import {
   federateLines,
   grafanaLines,
   grantAccess,
   prometheusLines,
-} from '../../src/editor/extension/monitoring/outside-monitoring.ts';
-import { sendManifest, targetIn } from '../../src/editor/extension/manifests/send-manifest.ts';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
+} from '../../src/editor/extension/views/monitoring/outside-monitoring.ts';
+import { sendManifest, targetIn } from '../../src/editor/extension/cluster/apply/send-manifest.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { builtInDashboards } from '../../src/editor/protocol/index.ts';
 import { dashboardOf } from '../editor/dashboard/small-prometheus.ts';
 import { spawnLab } from '../support/spawned-lab.ts';

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { apply, open } from '../editor/extension/other-cluster/any-server.ts';
-import { startLabServer } from '../editor/extension/other-cluster/lab-server.ts';
-import { describeAnyTarget } from '../editor/extension/real-cluster/any-target.ts';
+import { apply, open } from '../editor/extension/cluster/other-cluster/any-server.ts';
+import { startLabServer } from '../editor/extension/cluster/other-cluster/lab-server.ts';
+import { describeAnyTarget } from '../editor/extension/views/real-cluster/any-target.ts';
 import { buildProgram } from '../support/program.ts';
 import { addNode, hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { findProgram } from '../../src/editor/extension/terminal/find-program.ts';
+import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';
 import { canPlay, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
 import { buildProgram, type Program } from '../support/program.ts';

@@ -9,11 +9,12 @@ import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import type { Lesson } from '../../src/editor/lessons/index.ts';
-import type { LessonLibrary } from '../../src/editor/extension/lessons/lesson-library.ts';
+import type { LessonLibrary } from '../../src/editor/extension/course/library/lesson-library.ts';
 import type { Program } from '../support/program.ts';
 import { buildRelease } from './build-release.ts';
 import type { Release } from './releases.ts';
 import { StoredLab } from './stored-lab.ts';
+import { importFromExtension } from './extension-module.ts';
 
 interface BegunInWindow {
   readonly release: Release;
@@ -75,7 +76,7 @@ async function openWindow(version: Version, lab: StoredLab, { name, owner, labFo
   });
   onTestFinished(() => hooks.deregister());
   const { installSmallCourse, openLibrary } = await load('test/editor/extension/open-library');
-  const { labIdOf } = await load('src/editor/extension/lab/lab-ids');
+  const { labIdOf } = await importFromExtension(version.checkout, 'lab-ids');
 
   const ofCourse = path.join(version.checkout, 'lessons', name);
   const course = installSmallCourse(lab.home);
@@ -92,9 +93,9 @@ async function openWindow(version: Version, lab: StoredLab, { name, owner, labFo
   async function takeSteps(end: number): Promise<void> {
     const { openDesk, shellOptionsOf } = await load('scripts/lesson/play-lesson');
     const { takeStep } = await load('scripts/lesson/learner');
-    const { connectSession } = await load('src/editor/extension/connection/session');
-    const { parseLearnerScript, readLearnerScript } = await load('src/editor/extension/replay/learner-script');
-    const { PlayerTerminals } = await load('src/editor/extension/replay/player-terminals');
+    const { connectSession } = await importFromExtension(version.checkout, 'session');
+    const { parseLearnerScript, readLearnerScript } = await importFromExtension(version.checkout, 'learner-script');
+    const { PlayerTerminals } = await importFromExtension(version.checkout, 'player-terminals');
 
     mkdirSync(lab.file(labFolder), { recursive: true });
     const { kubeconfig } = await lab.start(version, lab.file(labFolder));

@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { NewerLabError } from '../../src/editor/extension/lab/cluster-process.ts';
-import { openOrSalvageLab } from '../../src/editor/extension/lab/salvage-lab.ts';
+import { NewerLabError } from '../../src/editor/extension/cluster/lab/cluster-process.ts';
+import { openOrSalvageLab } from '../../src/editor/extension/cluster/lab/salvage-lab.ts';
 import { formatProgressFile, NewerLessonError, parseProgressFile, readLesson } from '../../src/editor/lessons/index.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildParts } from '../support/program.ts';

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type * as vscode from 'vscode';
 import { readPracticeCatalog } from '../../scripts/lesson/course.ts';
-import { createPracticeStore } from '../../src/editor/extension/practice/practice-store.ts';
+import { createPracticeStore } from '../../src/editor/extension/course/library/practice-store.ts';
 import { practiceInFile } from '../../src/editor/lessons/index.ts';
 import {
   kindOfTask,

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type * as Practice from '../../src/editor/practice/index.ts';
 import { createSeededRandom } from '../../src/platform/simulated/index.ts';
+import { importFromExtension } from './extension-module.ts';
 
 /** One line for an exercise: its code, its faults or its task, its namespace, and a checksum of its manifests. */
 export function describeExercise({ code, kind, skills, lesson, files }: Practice.Exercise): string {
@@ -20,7 +21,7 @@ export async function practiseIn(
   const load = (file: string) => import(pathToFileURL(path.join(checkout, file)).href);
   const practice: typeof Practice = await load('src/editor/practice/index.ts');
   const catalog: Practice.Catalog = await (await load('scripts/lesson/course.ts')).readPracticeCatalog();
-  const { createPracticeStore } = await load('src/editor/extension/practice/practice-store.ts');
+  const { createPracticeStore } = await importFromExtension(checkout, 'practice-store');
   const { apps, faults, tasks } = catalog;
   const random = createSeededRandom(1);
   const next = () => random.next();

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { createHttpsTransport } from '../../src/editor/extension/connection/https-transport.ts';
-import { parseCredentials } from '../../src/editor/extension/connection/kubeconfig.ts';
+import { createHttpsTransport } from '../../src/editor/extension/cluster/connection/https-transport.ts';
+import { parseCredentials } from '../../src/editor/extension/cluster/connection/kubeconfig.ts';
 
 /** Names by the thing that has them, such as the flags by a command. */
 export type Surface = ReadonlyMap<string, readonly string[]>;

@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { connectSession } from '../../src/editor/extension/connection/session.ts';
-import { labIdOf } from '../../src/editor/extension/lab/lab-ids.ts';
-import { createLessonReach } from '../../src/editor/extension/lessons/lesson-reach.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { labIdOf } from '../../src/editor/extension/cluster/lab/lab-ids.ts';
+import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
 import { type Lesson, noProgress, startLessonSession } from '../../src/editor/lessons/index.ts';
 import { installSmallCourse, openLibrary } from '../editor/extension/open-library.ts';
 import { buildProgram } from '../support/program.ts';

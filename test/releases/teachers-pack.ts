@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import { buildRelease } from './build-release.ts';
 import type { Release } from './releases.ts';
 import type { StoredLab } from './stored-lab.ts';
+import { importFromExtension } from './extension-module.ts';
 
 interface BegunLesson {
   readonly release: Release;
@@ -33,10 +34,10 @@ export async function beginLesson(
   const load = (file: string) => import(pathToFileURL(path.join(old.checkout, `${file}.ts`)).href);
   const { readLessonAt } = await load('scripts/lesson/course');
   const { noProgress, startLessonSession } = await load('src/editor/lessons/index');
-  const { connectSession } = await load('src/editor/extension/connection/session');
-  const { copyLessonFiles } = await load('src/editor/extension/lessons/lesson-files');
-  const { createLessonReach } = await load('src/editor/extension/lessons/lesson-reach');
-  const { createLessonScene } = await load('src/editor/extension/lessons/lesson-scene');
+  const { connectSession } = await importFromExtension(old.checkout, 'session');
+  const { copyLessonFiles } = await importFromExtension(old.checkout, 'lesson-files');
+  const { createLessonReach } = await importFromExtension(old.checkout, 'lesson-reach');
+  const { createLessonScene } = await importFromExtension(old.checkout, 'lesson-scene');
 
   const source = lab.file('.drydock', 'lessons', name);
   const folder = lab.file('lessons', name);

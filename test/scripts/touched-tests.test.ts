@@ -36,7 +36,7 @@ it.each([
   ['lessons/pods/en.md', 'editor/lessons/voice'],
   ['lessons/practice/apps/shop.yaml', 'editor/practice/puzzles'],
   ['webview/lesson/footer.tsx', 'editor/extension/korean'],
-  ['src/editor/lessons/parse-check.ts', 'tidy/messages'],
+  ['src/editor/lessons/parse/parse-check.ts', 'tidy/messages'],
   ['media/l10n/bundle.l10n.ko.json', 'editor/lessons/voice'],
 ])('a change of %s runs %s, but does not play the whole course', (file, test) => {
   const touched = touchedTests([file], realTests);

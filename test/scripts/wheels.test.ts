@@ -8,7 +8,7 @@ import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { lessonsFolder } from '../../scripts/lesson/course.ts';
 import { fetchWheels } from '../../scripts/python/fetch-wheels.ts';
-import { packagesMissingFor } from '../../src/editor/extension/lessons/lesson-packages.ts';
+import { packagesMissingFor } from '../../src/editor/extension/course/library/lesson-packages.ts';
 import { pythonCheck } from '../../src/lab/cli/doctor/python-check.ts';
 import { runChecks } from '../../src/lab/cli/doctor/report.ts';
 import { makeCertificate, makeKey } from '../../src/platform/real/certificates.ts';

@@ -1,5 +1,5 @@
 import { until } from '../../scripts/lesson/until.ts';
-import { type ClusterSession, podPath } from '../../src/editor/extension/connection/session.ts';
+import { type ClusterSession, podPath } from '../../src/editor/extension/cluster/connection/session.ts';
 import { type Event, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { isProblem, type Reason } from '../../src/kubernetes/health/index.ts';
 import { type FindOptions, findOutage, findReasons } from '../../src/kubernetes/health/keeper/index.ts';

@@ -13,7 +13,7 @@ const wholes = [
 const functionLinesMax = 150;
 
 /** Functions that are modules: they hold the state that the small functions inside them share. */
-const modules = ['src/editor/extension/lab/cluster-lifecycle.ts: createCluster'];
+const modules = ['src/editor/extension/cluster/lab/cluster-lifecycle.ts: createCluster'];
 
 const sources = readSourceFiles('src', 'webview');
 

@@ -167,10 +167,22 @@ describe('the code keeps to its own rules', () => {
   });
 
   it('lets lessons wait only on the clock that they are given', () => {
-    const layer =
-      /^src\/editor\/(lessons|practice|extension\/(lessons|project|connection\/object-store|manifests\/install-kind|terminal\/(edit-file|prepare-lab)))\b/;
+    const inExtension = [
+      ...['scene', 'project', 'library', 'layout', 'workplace', 'panel', 'map'].map((folder) => `course/${folder}/`),
+      'cluster/connection/object-store.ts',
+      'cluster/apply/install-kind.ts',
+      'views/terminal/edit-file.ts',
+      'views/terminal/prepare-lab.ts',
+    ];
+    const places = ['lessons/', 'practice/', ...inExtension.map((place) => `extension/${place}`)].map(
+      (place) => `src/editor/${place}`,
+    );
+    expect(places.filter((place) => !existsSync(path.join(root, place)))).toEqual([]);
+    // An exam's end and another window's lock are in real time.
+    const exempt = /\/(exercise-view|replay-marker)\.ts$/;
+    const isInLayer = (file: string) => places.some((place) => file.startsWith(place)) && !exempt.test(file);
     const realTime = /\b(realClock|Date\.now|performance\.now|AbortSignal\.timeout|set(Timeout|Interval|Immediate))\b/;
-    const wrong = sources.filter((source) => layer.test(source.path) && realTime.test(source.code));
+    const wrong = sources.filter((source) => isInLayer(source.path) && realTime.test(source.code));
     expect(wrong.map((source) => source.path)).toEqual([]);
   });
 

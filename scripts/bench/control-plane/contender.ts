@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ClusterCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import type { ClusterCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
 
 /** How many nodes both clusters have. Each takes 110 pods. */
 export const nodeCount = 4;

@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
 import { type Contender, endAll, nodeCount } from './contender.ts';
 
 /** `drydock up` with its data on disk. It keeps its compiled code in `home`. */

@@ -1,4 +1,4 @@
-import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
+import { createHttpsTransport } from '../../../src/editor/extension/cluster/connection/https-transport.ts';
 import { configMaps, deployments, isPodReady, pods } from '../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../src/kubernetes/client/index.ts';
 import { type Contender, untilAccepted } from './contender.ts';

@@ -5,7 +5,7 @@ import {
   type RecordedLine,
   type Recording,
 } from '../../../src/editor/book/index.ts';
-import type { StepScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import type { StepScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import {
   type CommandRun,
   currentValues,
@@ -14,7 +14,7 @@ import {
   settleMs,
   waitForStep,
   writtenStep,
-} from '../../../src/editor/extension/replay/player.ts';
+} from '../../../src/editor/extension/course/player/player.ts';
 import { fillIn, type Lesson, type LessonCommand, type LessonStep } from '../../../src/editor/lessons/index.ts';
 import { diffOutput, maskLine } from './compare.ts';
 import { findChangedSteps } from './recording-file.ts';

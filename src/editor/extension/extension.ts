@@ -4,14 +4,14 @@
  */
 import * as vscode from 'vscode';
 import { commandIds } from './command-ids.ts';
-import { ownLayoutKey } from './lessons/layout-key.ts';
-import type { LessonEntry } from './lessons/lesson-tree.ts';
+import { ownLayoutKey } from './course/layout/layout-key.ts';
+import type { LessonEntry } from './course/map/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
-import { looksLikeManifest } from './manifests/looks-like-manifest.ts';
-import { isFailedKubectl, offeredKey } from './terminal/failed-kubectl.ts';
-import { panelTerminalKey } from './terminal/panel-key.ts';
-import type { TreeEntry } from './tree/tree-entry.ts';
-import { welcomedKey } from './welcome/welcomed-key.ts';
+import { looksLikeManifest } from './editing/documents/looks-like-manifest.ts';
+import { isFailedKubectl, offeredKey } from './views/terminal/failed-kubectl.ts';
+import { panelTerminalKey } from './views/terminal/panel-key.ts';
+import type { TreeEntry } from './views/tree/tree-entry.ts';
+import { welcomedKey } from './course/welcome/welcomed-key.ts';
 
 /** Measured as early as possible in this module. */
 const moduleAtMs = performance.now();

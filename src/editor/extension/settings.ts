@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { controlPlaneCounts } from '../../kubernetes/api/index.ts';
 import type { Disposable } from '../../base/index.ts';
-import { proxyVariables } from './connection/proxy-variables.ts';
+import { proxyVariables } from './proxy-variables.ts';
 
 /** The user's settings, or their default values. */
 export interface Settings {

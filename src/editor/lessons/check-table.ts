@@ -1,4 +1,4 @@
-import type { CheckKind } from './check-kind.ts';
+import type { CheckKind } from './checks/shared/check-kind.ts';
 import { absentCheck } from './checks/absent.ts';
 import { accessCheck } from './checks/access.ts';
 import { answerCheck } from './checks/answer.ts';

@@ -1,6 +1,6 @@
-import { missing, passed, pending } from './check-result.ts';
+import { missing, passed, pending } from './checks/shared/check-result.ts';
 import { checkKindOf, kindsWatchedBy, type LessonCheck } from './check-table.ts';
-import type { ClusterView } from './cluster-view.ts';
+import type { ClusterView } from './checks/shared/cluster-view.ts';
 import { findPreferenceError, namesBefore, objectKey } from './found-object.ts';
 import type { Baseline, CheckResult } from './lesson-check.ts';
 import { allChecksOf, type LessonStep } from './lesson.ts';

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
-import { evaluateExpression } from './cel-expression.ts';
-import { type ClusterView, objectsOf, valueAt } from './cluster-view.ts';
+import { evaluateExpression } from './checks/shared/cel-expression.ts';
+import { type ClusterView, objectsOf, valueAt } from './checks/shared/cluster-view.ts';
 import type { LessonObject } from './lesson.ts';
 
 /** A live object that the lesson's texts name. Plain JSON, because it is kept with the progress. */

@@ -2,9 +2,9 @@
 import { isPortClosed } from '../../base/index.ts';
 import { readTypedLine } from '../../formats/index.ts';
 import type { DockerContainer, KubernetesObject, Service } from '../../kubernetes/api/index.ts';
-import { resourceAt } from './check-fields.ts';
+import { resourceAt } from './checks/shared/check-fields.ts';
 import type { LessonResource } from './lesson-check.ts';
-import { fields } from './lesson-fields.ts';
+import { fields } from './parse/lesson-fields.ts';
 import type { Place } from './place.ts';
 
 /** A port of the computer. Texts, commands and checks contain it as `{{id}}`, which stands for the port in use. */

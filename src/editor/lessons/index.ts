@@ -1,6 +1,6 @@
-export { evaluateExpression, loadCel } from './cel-expression.ts';
+export { evaluateExpression, loadCel } from './checks/shared/cel-expression.ts';
 export { evaluateCheck, takeBaseline } from './evaluate-step.ts';
-export { type ClusterView, type LessonReach, valueAt } from './cluster-view.ts';
+export { type ClusterView, type LessonReach, valueAt } from './checks/shared/cluster-view.ts';
 export {
   type Course,
   type CourseGroup,
@@ -11,14 +11,14 @@ export {
 } from './course.ts';
 export { type DocumentSection, parseDocuments } from './documents.ts';
 export { keywordsOf, lessonOfField, parseTopics, type Topics } from './topics.ts';
-export { isInferable } from './infer-values.ts';
+export { isInferable } from './session/infer-values.ts';
 export {
   commandsAfterReplay,
   playedStepsOf,
   portsOf,
   type ReplayTarget,
   withReplay,
-} from './replayed-progress.ts';
+} from './progress/replayed-progress.ts';
 export { type FoundObject, wordsOfFound } from './found-object.ts';
 export { checkKindOf, type CheckOf, type LessonCheck, targetOf } from './check-table.ts';
 export { portOfUrl } from './checks/http.ts';
@@ -26,11 +26,11 @@ export { rightAnswersOf } from './checks/answer.ts';
 export * from './lesson.ts';
 export type * from './lesson-check.ts';
 export { facts } from '../graph/index.ts';
-export { fieldsAt } from './lesson-fields.ts';
+export { fieldsAt } from './parse/lesson-fields.ts';
 export { parseGlossary, type Term, termsIn, withTerms } from './glossary.ts';
-export { readLesson, type LessonFolder } from './read-lesson.ts';
+export { readLesson, type LessonFolder } from './parse/read-lesson.ts';
 export { readTeachersLesson } from './teachers-lesson.ts';
-export { parseLesson } from './parse-lesson.ts';
+export { parseLesson } from './parse/parse-lesson.ts';
 export { LessonError, parsePlaces, type Place } from './place.ts';
 export {
   carryOver,
@@ -39,9 +39,15 @@ export {
   noProgress,
   parseProgress,
   mergeProgress,
-} from './progress.ts';
-export { formatProgressFile, parseProgressFile, practiceInFile } from './progress-file.ts';
-export { assignProgress, isSecondCopy, isUnclaimed, ownerOfRecord, toProgressRecord } from './progress-owners.ts';
+} from './progress/progress.ts';
+export { formatProgressFile, parseProgressFile, practiceInFile } from './progress/progress-file.ts';
+export {
+  assignProgress,
+  isSecondCopy,
+  isUnclaimed,
+  ownerOfRecord,
+  toProgressRecord,
+} from './progress/progress-owners.ts';
 export {
   formerOwnerOf,
   lessonNameOf,
@@ -51,18 +57,18 @@ export {
 } from './lesson-ids.ts';
 export { milestoneId, type ProjectState, type TrialReport } from './project.ts';
 export { parseTrialName, type TrialName } from './trial-names.ts';
-export { isInputFor, isOnlyInput } from './program-input.ts';
-export { readSceneManifests, type SceneManifest } from './scene-manifests.ts';
-export { listedIn, usualVariantOf, variantsOf, withOwnVariants } from './variants.ts';
-export { type LessonSummary, readSummary } from './summary.ts';
-export { isFinished, isLookingBack, newStepsOf } from './new-steps.ts';
-export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './optional-steps.ts';
-export { recalledQuestionId, withRecall } from './recap.ts';
+export { isInputFor, isOnlyInput } from './session/program-input.ts';
+export { readSceneManifests, type SceneManifest } from './parse/scene-manifests.ts';
+export { listedIn, usualVariantOf, variantsOf, withOwnVariants } from './progress/variants.ts';
+export { type LessonSummary, readSummary } from './parse/summary.ts';
+export { isFinished, isLookingBack, newStepsOf } from './progress/new-steps.ts';
+export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './progress/optional-steps.ts';
+export { recalledQuestionId, withRecall } from './progress/recap.ts';
 export { fillIn, fillInKnown, placeholder } from './fill-in.ts';
-export { isCoreLesson, lessonsToContinue } from './next-lesson.ts';
-export { type LessonSession, startLessonSession } from './lesson-session.ts';
-export type { LessonScene, LessonSessionOptions } from './session-options.ts';
-export { type LessonState, stateWithoutCluster } from './session-state.ts';
+export { isCoreLesson, lessonsToContinue } from './progress/next-lesson.ts';
+export { type LessonSession, startLessonSession } from './session/lesson-session.ts';
+export type { LessonScene, LessonSessionOptions } from './session/session-options.ts';
+export { type LessonState, stateWithoutCluster } from './session/session-state.ts';
 export {
   adviceOf,
   isHeldByInvariant,
@@ -74,15 +80,15 @@ export {
   mayOpen,
   type StepGap,
   wordsOfPorts,
-} from './step-goals.ts';
+} from './progress/step-goals.ts';
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { findMark } from './file-mark.ts';
-export { fileButtonsOf } from './shown-text.ts';
-export { hasOwnWords } from './own-words.ts';
-export { NewerLessonError } from './format-version.ts';
+export { fileButtonsOf } from './parse/shown-text.ts';
+export { hasOwnWords } from './session/own-words.ts';
+export { NewerLessonError } from './parse/format-version.ts';
 export { byLesson } from './own-commands.ts';
 export { ownersCheck } from './checks/request.ts';
-export { isApiDown, isApiOutage } from './api-outage.ts';
+export { isApiDown, isApiOutage } from './session/api-outage.ts';
 export { checkDiagrams, drawPicture, flawsOfDiagrams, picturesOf } from './pictures.ts';
-export { doneStepsOf, readingsBefore } from './readings.ts';
-export { watchedKinds } from './watched-objects.ts';
+export { doneStepsOf, readingsBefore } from './progress/readings.ts';
+export { watchedKinds } from './session/watched-objects.ts';

@@ -1,7 +1,7 @@
 import { closestName, type Message, message } from '../../base/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type LessonCheck, targetOf } from './check-table.ts';
-import { type ClusterView, objectsOf } from './cluster-view.ts';
+import { type ClusterView, objectsOf } from './checks/shared/cluster-view.ts';
 
 /** While a check's object is missing: those with a similar name, and the one with its name in `default`. */
 export function findNearMisses(check: LessonCheck, view: ClusterView): readonly KubernetesObject[] {

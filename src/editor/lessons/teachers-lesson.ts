@@ -1,7 +1,7 @@
 import { teacherLessonId } from './lesson-ids.ts';
 import type { Lesson } from './lesson.ts';
 import { checkDiagrams } from './pictures.ts';
-import { type LessonFolder, readLesson } from './read-lesson.ts';
+import { type LessonFolder, readLesson } from './parse/read-lesson.ts';
 
 /** The key `lab.drydock.dev/lesson`, also in a path such as `metadata.labels.lab\.drydock\.dev/lesson`. */
 const labelKey = /drydock\\*\.dev\/lesson/;

@@ -1,6 +1,6 @@
 // Checks with `inOrder`. Work is judged once, when it is first seen, and again only after it is undone or recreated.
 import { checkKindOf, type LessonCheck, targetOf } from './check-table.ts';
-import { type ClusterView, objectsOf } from './cluster-view.ts';
+import { type ClusterView, objectsOf } from './checks/shared/cluster-view.ts';
 import type { Baseline, CheckResult } from './lesson-check.ts';
 
 /** For a check whose goal is reached: true if that happened before its turn. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import { readBook } from '../../../scripts/lesson/handbook.ts';
 import { findPassage, passageText } from '../../../src/editor/book/index.ts';
-import { readLessonTitles } from '../../../src/editor/extension/graph/lesson-titles.ts';
+import { readLessonTitles } from '../../../src/editor/extension/views/graph/lesson-titles.ts';
 import type { Explanation } from '../../../src/editor/lessons/index.ts';
 import { makeExercise } from '../../../src/editor/practice/index.ts';
 import type { DocumentSectionView } from '../../../src/editor/protocol/index.ts';

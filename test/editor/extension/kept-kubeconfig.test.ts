@@ -1,8 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { labKubeconfigText, parseCredentials, withName } from '../../../src/editor/extension/connection/kubeconfig.ts';
-import { lessonKubeconfig, secondKubeconfigIn } from '../../../src/editor/extension/lessons/lesson-files.ts';
+import {
+  labKubeconfigText,
+  parseCredentials,
+  withName,
+} from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
+import { lessonKubeconfig, secondKubeconfigIn } from '../../../src/editor/extension/course/scene/lesson-files.ts';
 import {
   contextCluster,
   type Kubeconfig,

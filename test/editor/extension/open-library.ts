@@ -2,7 +2,10 @@ import { cpSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { root } from '../../../scripts/root.ts';
-import { createLessonLibrary, type LessonLibrary } from '../../../src/editor/extension/lessons/lesson-library.ts';
+import {
+  createLessonLibrary,
+  type LessonLibrary,
+} from '../../../src/editor/extension/course/library/lesson-library.ts';
 import { workspace } from '../../support/fake-vscode.ts';
 
 interface WindowPlaces {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { proxyVariables } from '../../../src/editor/extension/connection/proxy-variables.ts';
+import { proxyVariables } from '../../../src/editor/extension/proxy-variables.ts';
 import { findProxy } from '../../../src/platform/real/outbound/index.ts';
 
 it.each([

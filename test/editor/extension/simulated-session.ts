@@ -1,6 +1,6 @@
 import { onTestFinished } from 'vitest';
-import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
-import type { LabSession } from '../../../src/editor/extension/connection/session.ts';
+import { createObjectStore } from '../../../src/editor/extension/cluster/connection/object-store.ts';
+import type { LabSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import type { startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 

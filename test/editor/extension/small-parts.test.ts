@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
-import { createBackoff } from '../../../src/editor/extension/connection/backoff.ts';
-import { discover } from '../../../src/editor/extension/connection/discovery.ts';
-import { lessonNamespaces } from '../../../src/editor/extension/lessons/lesson-namespaces.ts';
-import { conflictDetail } from '../../../src/editor/extension/manifests/conflict-detail.ts';
-import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
-import { GraphQueue } from '../../../src/editor/extension/graph/graph-objects.ts';
-import { inNamespace, parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
-import { objectPath, parseObjectPath } from '../../../src/editor/extension/live-files/object-path.ts';
+import { createBackoff } from '../../../src/editor/extension/cluster/connection/backoff.ts';
+import { discover } from '../../../src/editor/extension/cluster/connection/discovery.ts';
+import { lessonNamespaces } from '../../../src/editor/extension/course/scene/lesson-namespaces.ts';
+import { conflictDetail } from '../../../src/editor/extension/editing/manifests/conflict-detail.ts';
+import { looksLikeManifest } from '../../../src/editor/extension/editing/documents/looks-like-manifest.ts';
+import { GraphQueue } from '../../../src/editor/extension/views/graph/graph-objects.ts';
+import { inNamespace, parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
+import { objectPath, parseObjectPath } from '../../../src/editor/extension/editing/live-files/object-path.ts';
 
 describe('the path of a live object', () => {
   it('goes there and back', () => {

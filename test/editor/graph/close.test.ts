@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { GraphQueue } from '../../../src/editor/extension/graph/graph-objects.ts';
+import { GraphQueue } from '../../../src/editor/extension/views/graph/graph-objects.ts';
 import {
   Census,
   findFailingCalls,

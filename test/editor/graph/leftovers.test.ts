@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { namesInDefault } from '../../../src/editor/extension/lessons/lesson-namespaces.ts';
+import { namesInDefault } from '../../../src/editor/extension/course/scene/lesson-namespaces.ts';
 import { Census } from '../../../src/editor/graph/index.ts';
 import type { GraphPoint } from '../../../src/editor/protocol/index.ts';
 import { LessonFilter } from '../../../webview/graph/lesson-filter.ts';

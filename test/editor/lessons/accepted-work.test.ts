@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
-import { loadCel } from '../../../src/editor/lessons/cel-expression.ts';
+import { loadCel } from '../../../src/editor/lessons/checks/shared/cel-expression.ts';
 import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
 import {
   adviceOf,
@@ -11,7 +11,7 @@ import {
   noProgress,
   parseLesson,
 } from '../../../src/editor/lessons/index.ts';
-import { withEmptyBoxes } from '../../../src/editor/lessons/infer-values.ts';
+import { withEmptyBoxes } from '../../../src/editor/lessons/session/infer-values.ts';
 import type { CheckOf } from '../../../src/editor/lessons/check-table.ts';
 import type { Baseline, CheckResult } from '../../../src/editor/lessons/lesson-check.ts';
 import { listRequests } from '../../../src/editor/lessons/checks/request.ts';

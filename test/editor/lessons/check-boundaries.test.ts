@@ -9,8 +9,8 @@ import {
   parseLesson,
   stateWithoutCluster,
 } from '../../../src/editor/lessons/index.ts';
-import { reduce } from '../../../src/editor/lessons/session-state.ts';
-import { isStepDone } from '../../../src/editor/lessons/step-goals.ts';
+import { reduce } from '../../../src/editor/lessons/session/session-state.ts';
+import { isStepDone } from '../../../src/editor/lessons/progress/step-goals.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 
 function lessonOf(step: object, lines: readonly string[]): Lesson {

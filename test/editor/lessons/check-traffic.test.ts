@@ -3,10 +3,11 @@
 import { expect, it, vi } from 'vitest';
 import { type Lab, withLab } from '../../../scripts/lesson/lab.ts';
 import { shellOptionsOf } from '../../../scripts/lesson/play-lesson.ts';
-import { createLessonReach, runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
-import { PlayerTerminals } from '../../../src/editor/extension/replay/player-terminals.ts';
+import { createLessonReach } from '../../../src/editor/extension/course/scene/lesson-reach.ts';
+import { PlayerTerminals } from '../../../src/editor/extension/course/player/player-terminals.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { buildProgram } from '../../support/program.ts';
+import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 const program = await buildProgram();

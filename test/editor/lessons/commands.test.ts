@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { isEndless } from '../../../src/editor/lessons/command-line.ts';
-import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/exit-codes.ts';
+import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/session/exit-codes.ts';
 import { isInputFor, isOnlyInput, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
 const lessonWith = (commands: readonly unknown[], request: object = { command: 'kubectl top pod' }): Lesson =>

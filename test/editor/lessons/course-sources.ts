@@ -1,6 +1,6 @@
 import { inEnglish } from '../../../src/base/index.ts';
 import { readCourse, readCourseFile, readGlossary, readLessons } from '../../../scripts/lesson/course.ts';
-import { type CourseSources, toCourseView } from '../../../src/editor/extension/lessons/course-view.ts';
+import { type CourseSources, toCourseView } from '../../../src/editor/extension/course/map/course-view.ts';
 import { noProgress, parseDocuments, parseTopics, withOwnVariants } from '../../../src/editor/lessons/index.ts';
 import type { CourseView } from '../../../src/editor/protocol/index.ts';
 

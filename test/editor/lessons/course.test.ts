@@ -7,7 +7,7 @@ import {
   readSummaryAt,
 } from '../../../scripts/lesson/course.ts';
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
-import { shuffleOptions } from '../../../src/editor/extension/lessons/option-order.ts';
+import { shuffleOptions } from '../../../src/editor/extension/course/panel/option-order.ts';
 import {
   isBrokenCluster,
   type Lesson,

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../scripts/lesson/course.ts';
 import { findDeadEnds, findOtherValues, reportDeadEnds } from '../../../scripts/lesson/dead-ends.ts';
 import { findHiddenOutput } from '../../../scripts/lesson/hidden-output.ts';
-import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { inEnglish, say } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { fillIn } from '../../../src/editor/lessons/fill-in.ts';
@@ -23,10 +23,10 @@ import {
   withClusterValues,
   withEmptyBoxes,
   withTypedValues,
-} from '../../../src/editor/lessons/infer-values.ts';
-import { withText } from '../../../src/editor/lessons/learner-input.ts';
+} from '../../../src/editor/lessons/session/infer-values.ts';
+import { withText } from '../../../src/editor/lessons/session/learner-input.ts';
 import { matchCommand, slot } from '../../../src/editor/lessons/match-command.ts';
-import { toShownText } from '../../../src/editor/lessons/shown-text.ts';
+import { toShownText } from '../../../src/editor/lessons/parse/shown-text.ts';
 
 const course = await readLessons('en');
 const korean = await readLessons('ko');

@@ -7,9 +7,15 @@ import { readLessons } from '../../../scripts/lesson/course.ts';
 import { takeStep } from '../../../scripts/lesson/learner.ts';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { etcdRequestMark } from '../../../src/base/index.ts';
-import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
-import { act, answerStep, type Desk, solveStep, waitForStep } from '../../../src/editor/extension/replay/player.ts';
-import { needsInquiry } from '../../../src/editor/lessons/poll-checks.ts';
+import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
+import {
+  act,
+  answerStep,
+  type Desk,
+  solveStep,
+  waitForStep,
+} from '../../../src/editor/extension/course/player/player.ts';
+import { needsInquiry } from '../../../src/editor/lessons/session/poll-checks.ts';
 import { buildProgram } from '../../support/program.ts';
 import { itIfLong } from '../../support/gate-sample.ts';
 

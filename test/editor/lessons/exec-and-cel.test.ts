@@ -7,7 +7,7 @@ import {
   loadCel,
   parseLesson,
 } from '../../../src/editor/lessons/index.ts';
-import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
+import { createInquiry } from '../../../src/editor/lessons/session/poll-checks.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
 const podOf = (name: string, metadata = {}) => ({

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { lessonsFolder, readCourseFile } from '../../../scripts/lesson/course.ts';
-import { hoverContents } from '../../../src/editor/extension/lessons/glossary-hover.ts';
-import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';
-import { readManifestLine } from '../../../src/editor/extension/lessons/manifest-line.ts';
+import { hoverContents } from '../../../src/editor/extension/course/book/glossary-hover.ts';
+import { toLessonView } from '../../../src/editor/extension/course/panel/lesson-view.ts';
+import { readManifestLine } from '../../../src/editor/extension/course/book/manifest-line.ts';
 import { commandLink } from '../../../src/editor/extension/ui/command-link.ts';
 import { isBrokenCluster, noProgress, parseTopics, stateWithoutCluster } from '../../../src/editor/lessons/index.ts';
 import type { CourseView, DocumentSectionView } from '../../../src/editor/protocol/index.ts';

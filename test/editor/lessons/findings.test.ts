@@ -2,7 +2,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { type ClusterView, type LessonReach, loadCel, parseLesson } from '../../../src/editor/lessons/index.ts';
-import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
+import { createInquiry } from '../../../src/editor/lessons/session/poll-checks.ts';
 import type { PacketTrace } from '../../../src/kubernetes/api/index.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type CheckOf, type ClusterView, evaluateCheck, loadCel } from '../../../src/editor/lessons/index.ts';
-import { selectedPods } from '../../../src/editor/lessons/container-check.ts';
-import { parseCheck } from '../../../src/editor/lessons/parse-check.ts';
+import { selectedPods } from '../../../src/editor/lessons/checks/shared/container-check.ts';
+import { parseCheck } from '../../../src/editor/lessons/parse/parse-check.ts';
 import { parsePlaces } from '../../../src/editor/lessons/place.ts';
 import { listRequests } from '../../../src/editor/lessons/checks/request.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
-import { hiddenCauseOf } from '../../../src/editor/extension/lessons/hidden-cause.ts';
-import { hiddenFactsOf } from '../../../src/editor/extension/lessons/hidden-facts.ts';
+import { hiddenCauseOf } from '../../../src/editor/extension/editing/documents/hidden-cause.ts';
+import { hiddenFactsOf } from '../../../src/editor/extension/course/workplace/hidden-facts.ts';
 import { causeFacts } from '../../../src/editor/graph/index.ts';
 import { isAboutGraph, layoutOf, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 

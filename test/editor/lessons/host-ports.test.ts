@@ -4,9 +4,9 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readCourseFile, readLessons } from '../../../scripts/lesson/course.ts';
 import { DisposableStore } from '../../../src/base/index.ts';
 import { standInsFor } from '../../../src/editor/book/stand-ins.ts';
-import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
-import { createLessonReach } from '../../../src/editor/extension/lessons/lesson-reach.ts';
-import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { createObjectStore } from '../../../src/editor/extension/cluster/connection/object-store.ts';
+import { createLessonReach } from '../../../src/editor/extension/course/scene/lesson-reach.ts';
+import { parseLearnerScript, readLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { mappingsOfLine, mappingsOfObjects } from '../../../src/editor/lessons/host-ports.ts';
 import {
   hostPortsOf,

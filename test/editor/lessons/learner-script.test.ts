@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { applyEdit, parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { applyEdit, parseLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { parseLesson } from '../../../src/editor/lessons/index.ts';
 
 const lesson = parseLesson('{ id: a, minutes: 1, steps: [{ id: s, type: read }] }', '# A\n\nB.\n\n## s: S\n\nText.');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { inEnglish, say } from '../../../src/base/index.ts';
-import { loadCel } from '../../../src/editor/lessons/cel-expression.ts';
+import { loadCel } from '../../../src/editor/lessons/checks/shared/cel-expression.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { findObject } from '../../../src/editor/lessons/found-object.ts';
 import { type ClusterView, type Lesson, type LessonStep, parseLesson } from '../../../src/editor/lessons/index.ts';

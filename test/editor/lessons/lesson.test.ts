@@ -3,7 +3,7 @@ import { readCourseFile as read, readGlossary, readLessons } from '../../../scri
 import { inEnglish, type Message, say } from '../../../src/base/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { evaluateStep, renewBaseline } from '../../../src/editor/lessons/evaluate-step.ts';
-import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
+import { createInquiry } from '../../../src/editor/lessons/session/poll-checks.ts';
 import {
   allChecksOf,
   type ClusterView,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readCourseFile, readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
-import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { isFinished, mayOpen, newStepsOf, noProgress } from '../../../src/editor/lessons/index.ts';
-import { isLookingBack, withNewStepsReopened } from '../../../src/editor/lessons/new-steps.ts';
+import { isLookingBack, withNewStepsReopened } from '../../../src/editor/lessons/progress/new-steps.ts';
 
 const jobs = await readLessonAt('jobs', 'en');
 const released = ['guess', 'wrong-home', 'job', 'parallel', 'failing', 'cron', 'recap'];

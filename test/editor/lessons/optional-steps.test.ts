@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
+import { createObjectStore } from '../../../src/editor/extension/cluster/connection/object-store.ts';
 import {
   countedStepsOf,
   doneStepsOf,
@@ -17,7 +17,7 @@ import {
   stateWithoutCluster,
   withReplay,
 } from '../../../src/editor/lessons/index.ts';
-import { isHalfBuilt } from '../../../src/editor/lessons/new-steps.ts';
+import { isHalfBuilt } from '../../../src/editor/lessons/progress/new-steps.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 

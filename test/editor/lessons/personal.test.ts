@@ -8,7 +8,7 @@ import {
   noProgress,
   parseLesson,
 } from '../../../src/editor/lessons/index.ts';
-import { isStepDone, personalLesson } from '../../../src/editor/lessons/step-goals.ts';
+import { isStepDone, personalLesson } from '../../../src/editor/lessons/progress/step-goals.ts';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 
 const pod = (name: string, more: object = {}): KubernetesObject =>

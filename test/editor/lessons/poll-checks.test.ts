@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
-import type { LessonReach } from '../../../src/editor/lessons/cluster-view.ts';
-import { createInquiry } from '../../../src/editor/lessons/poll-checks.ts';
-import type { ClusterView } from '../../../src/editor/lessons/cluster-view.ts';
+import type { LessonReach } from '../../../src/editor/lessons/checks/shared/cluster-view.ts';
+import { createInquiry } from '../../../src/editor/lessons/session/poll-checks.ts';
+import type { ClusterView } from '../../../src/editor/lessons/checks/shared/cluster-view.ts';
 import type { LessonCheck } from '../../../src/editor/lessons/check-table.ts';
 
 it('reads of a log only what is new, and counts each line once', async () => {

@@ -2,7 +2,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonsFolder } from '../../../scripts/lesson/course.ts';
-import { copyProjectFiles, readReference, supplyFile } from '../../../src/editor/extension/project/project-files.ts';
+import {
+  copyProjectFiles,
+  readReference,
+  supplyFile,
+} from '../../../src/editor/extension/course/project/project-files.ts';
 import { parseLesson } from '../../../src/editor/lessons/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

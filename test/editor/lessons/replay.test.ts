@@ -8,7 +8,7 @@ import { withLab } from '../../../scripts/lesson/lab.ts';
 import { replayInNewLab } from '../../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../../scripts/lesson/retry-lesson.ts';
 import { root } from '../../../scripts/root.ts';
-import { parseLearnerScript } from '../../../src/editor/extension/replay/learner-script.ts';
+import { parseLearnerScript } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { isWindows } from '../../support/portable.ts';
 import { buildProgram } from '../../support/program.ts';

@@ -6,16 +6,17 @@ import { assertNoDiagnostics, trySummary } from '../../../scripts/lesson/check-s
 import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
 import { createTerminal } from '../../../scripts/lesson/terminal.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { setControlPlanes } from '../../../src/editor/extension/break/etcd-members.ts';
-import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension/lessons/lesson-files.ts';
-import { createLessonReach, runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-scene.ts';
-import { SceneError } from '../../../src/editor/extension/lessons/scene-error.ts';
-import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { setControlPlanes } from '../../../src/editor/extension/cluster/break/etcd-members.ts';
+import { copyLessonFiles, lessonKubeconfig } from '../../../src/editor/extension/course/scene/lesson-files.ts';
+import { createLessonReach } from '../../../src/editor/extension/course/scene/lesson-reach.ts';
+import { createLessonScene } from '../../../src/editor/extension/course/scene/lesson-scene.ts';
+import { SceneError } from '../../../src/editor/extension/course/scene/scene-error.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { noProgress, startLessonSession } from '../../../src/editor/lessons/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
 
 const timeout = 90_000;
 const home = temporaryFolder();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stageOf } from '../../../src/editor/extension/lessons/lesson-pointer.ts';
+import { stageOf } from '../../../src/editor/extension/course/scene/lesson-pointer.ts';
 import { noProgress, parseLesson, personalLesson, stepViews } from '../../../src/editor/lessons/index.ts';
 import { type GraphHostMessage, type GraphPoint, graphViews } from '../../../src/editor/protocol/index.ts';
 import { followLesson } from '../../../webview/graph/lesson-tab.ts';

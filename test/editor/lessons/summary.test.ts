@@ -1,6 +1,6 @@
 import { lexer } from 'marked';
 import { describe, expect, it } from 'vitest';
-import { formatSummaries } from '../../../src/editor/extension/lessons/summary-markdown.ts';
+import { formatSummaries } from '../../../src/editor/extension/course/map/summary-markdown.ts';
 import { readSummary } from '../../../src/editor/lessons/index.ts';
 
 const read = (source: string) => readSummary({ name: 'a', paths: ['summary.yaml'], read: async () => source }, 'ko');

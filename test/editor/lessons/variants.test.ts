@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readCourse, readLessonAt } from '../../../scripts/lesson/course.ts';
-import { toCourseView } from '../../../src/editor/extension/lessons/course-view.ts';
+import { toCourseView } from '../../../src/editor/extension/course/map/course-view.ts';
 import {
   inPathOrder,
   listedIn,

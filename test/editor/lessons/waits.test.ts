@@ -2,7 +2,7 @@
 // @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DisposableStore } from '../../../src/base/index.ts';
-import { createObjectStore } from '../../../src/editor/extension/connection/object-store.ts';
+import { createObjectStore } from '../../../src/editor/extension/cluster/connection/object-store.ts';
 import {
   type Lesson,
   type LessonReach,

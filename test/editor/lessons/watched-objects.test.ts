@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { parseLesson } from '../../../src/editor/lessons/index.ts';
-import { WatchedObjects } from '../../../src/editor/lessons/watched-objects.ts';
+import { WatchedObjects } from '../../../src/editor/lessons/session/watched-objects.ts';
 import type { Client } from '../../../src/kubernetes/client/index.ts';
 
 const lesson = parseLesson(

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
-import { describeField } from '../../../src/editor/lessons/field-words.ts';
+import { describeField } from '../../../src/editor/lessons/checks/shared/field-words.ts';
 import { type LessonStep, noProgress } from '../../../src/editor/lessons/index.ts';
-import { withCompared } from '../../../src/editor/lessons/learner-input.ts';
+import { withCompared } from '../../../src/editor/lessons/session/learner-input.ts';
 
 const comparedWith = (text: string) =>
   withCompared({ ...noProgress, texts: { 'why/': text } }, { id: 'why' } as LessonStep).compared;

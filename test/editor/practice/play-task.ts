@@ -1,4 +1,4 @@
-import { restoreNodes } from '../../../src/editor/extension/lessons/lesson-nodes.ts';
+import { restoreNodes } from '../../../src/editor/extension/cluster/break/lesson-nodes.ts';
 import { expectReason } from '../../support/ask-why.ts';
 import type { Task } from '../../../src/editor/practice/index.ts';
 import type { PracticeLab } from './lab.ts';

@@ -1,12 +1,12 @@
 // @module-tag rest
 // @module-tag isolated
 import { describe, expect, it, vi } from 'vitest';
-import { connectSession } from '../../../src/editor/extension/connection/session.ts';
-import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
-import { createLessonScene } from '../../../src/editor/extension/lessons/lesson-scene.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
+import { createLessonScene } from '../../../src/editor/extension/course/scene/lesson-scene.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
+import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();

@@ -2,7 +2,7 @@
 // @module-tag mocks-vscode
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../scripts/lesson/until.ts';
-import { toLessonView } from '../../../src/editor/extension/lessons/lesson-view.ts';
+import { toLessonView } from '../../../src/editor/extension/course/panel/lesson-view.ts';
 import { fromSketch } from '../../../src/editor/practice/sketch.ts';
 import { chooseValues, fillTemplate } from '../../../src/editor/practice/values.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';

@@ -6,7 +6,7 @@ import {
   resourceRefs,
 } from '../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../src/kubernetes/client/index.ts';
-import { askForPacket } from '../../../src/editor/extension/graph/graph-packet.ts';
+import { askForPacket } from '../../../src/editor/extension/views/why/graph-packet.ts';
 import { type SimulatedLab, bootSimulatedLab } from '../../support/simulated-lab.ts';
 
 /** Pods on three nodes, a Service, and a policy that lets only `customer` in. */

@@ -1,4 +1,4 @@
-import { ReplayFeed } from '../../../src/editor/extension/graph/graph-replay.ts';
+import { ReplayFeed } from '../../../src/editor/extension/views/graph/graph-replay.ts';
 import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
 import type { Disposable } from '../../../src/base/index.ts';
 import type { SimulatedLab } from '../../support/simulated-lab.ts';

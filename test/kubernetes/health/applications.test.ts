@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Application, ApplicationStatus } from '../../../src/kubernetes/api/index.ts';
-import { diffTexts } from '../../../src/editor/extension/argo-cd/application-diff.ts';
+import { diffTexts } from '../../../src/editor/extension/views/argo-cd/application-diff.ts';
 import { type HealthView, needsLook, reasonOf, stateOf } from '../../../src/kubernetes/health/index.ts';
 import { tell } from './clinic.ts';
 

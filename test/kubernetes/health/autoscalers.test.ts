@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
-import { switchLoad } from '../../../src/editor/extension/objects/service-load.ts';
+import { switchLoad } from '../../../src/editor/extension/views/objects/service-load.ts';
 import { type Fix, type Reason, viewedResources, withChanges } from '../../../src/kubernetes/health/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
 

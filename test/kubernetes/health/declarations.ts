@@ -13,7 +13,7 @@ const valuesOf = (code = '') => [...code.matchAll(/(?<!=== )'([a-z/-]+)'/g)].map
 /** Each place where a rule names a reason. */
 export const declarations = [
   ...readAll('src/kubernetes/health'),
-  readFileSync(path.join(root, 'src/editor/extension/manifests/refused-reason.ts'), 'utf8'),
+  readFileSync(path.join(root, 'src/editor/extension/editing/manifests/refused-reason.ts'), 'utf8'),
 ].flatMap((source) =>
   [...source.matchAll(/\bid:([^,;}]*)(?:,\s*lesson:([^,}]*))?/g)].flatMap(([, ids, lessons]) =>
     valuesOf(ids).map((id) => ({ id, lessons: valuesOf(lessons), source })),

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';
-import { chooseCause } from '../../../src/editor/extension/project/trial-cause.ts';
+import { answerQuestion } from '../../../src/editor/extension/views/why/answer-question.ts';
+import { chooseCause } from '../../../src/editor/extension/course/project/trial-cause.ts';
 import { type ObjectRef, refKey } from '../../../src/kubernetes/api/index.ts';
 import { isProblem } from '../../../src/kubernetes/health/index.ts';
 import { newTestCertificate } from '../../control-plane/apiserver/http/outbound/tls-server.ts';

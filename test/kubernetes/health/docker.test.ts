@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { realSockets } from '../../../src/platform/real/index.ts';
 import { createNodeMachine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';

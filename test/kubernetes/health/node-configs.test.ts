@@ -6,9 +6,9 @@ import { type Deployment, type Event, type Pod, pods, resourceRefs } from '../..
 import { createClient, createInformerFactory } from '../../../src/kubernetes/client/index.ts';
 import { isProblem, type Reason } from '../../../src/kubernetes/health/index.ts';
 import { createReasonKeeper, type FindOptions } from '../../../src/kubernetes/health/keeper/index.ts';
-import { withPatientWatches } from '../../../src/editor/extension/connection/patient-watches.ts';
-import { answerQuestion } from '../../../src/editor/extension/why/answer-question.ts';
-import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/lessons/hidden-cause.ts';
+import { withPatientWatches } from '../../../src/editor/extension/cluster/connection/patient-watches.ts';
+import { answerQuestion } from '../../../src/editor/extension/views/why/answer-question.ts';
+import { withoutAnswer, withoutShortCut } from '../../../src/editor/extension/editing/documents/hidden-cause.ts';
 import { Census, describeCluster } from '../../../src/editor/graph/index.ts';
 import { startNodeLab } from '../../lab/cluster/node-config/harness.ts';
 

@@ -1,7 +1,7 @@
 // @module-tag rest
 // @module-tag cpu-bound
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { manifestFieldOf } from '../../../src/editor/extension/why/manifest-field.ts';
+import { manifestFieldOf } from '../../../src/editor/extension/views/why/manifest-field.ts';
 import {
   type Event,
   type KubernetesObject,

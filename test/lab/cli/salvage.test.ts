@@ -2,8 +2,11 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createHttpsTransport, type HttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
-import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import {
+  createHttpsTransport,
+  type HttpsTransport,
+} from '../../../src/editor/extension/cluster/connection/https-transport.ts';
+import { parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

@@ -1,8 +1,8 @@
 import { copyFileSync, mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
-import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { createHttpsTransport } from '../../../src/editor/extension/cluster/connection/https-transport.ts';
+import { parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
 import { cronJobs, isPodReady, pods } from '../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../src/kubernetes/client/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
-import { createHttpsTransport } from '../../../src/editor/extension/connection/https-transport.ts';
-import { parseCredentials } from '../../../src/editor/extension/connection/kubeconfig.ts';
+import { createHttpsTransport } from '../../../src/editor/extension/cluster/connection/https-transport.ts';
+import { parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startLabInProcess } from '../../support/in-process-lab.ts';

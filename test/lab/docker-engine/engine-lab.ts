@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { tarEnd, writeEntry } from '../../../src/base/index.ts';
 import { dockerEngines } from '../../../src/kubernetes/api/index.ts';
 import { issueClientCertificate, loadOrCreateCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
-import { connectSession } from '../../../src/editor/extension/connection/session.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram } from '../../support/program.ts';

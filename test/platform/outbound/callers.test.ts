@@ -10,7 +10,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { decodeText, DisposableStore, inEnglish, messageOf } from '../../../src/base/index.ts';
 import { createOutbound } from '../../../src/control-plane/apiserver/http/outbound/outbound.ts';
-import { proxyVariables } from '../../../src/editor/extension/connection/proxy-variables.ts';
+import { proxyVariables } from '../../../src/editor/extension/proxy-variables.ts';
 import { toolMachine } from '../../../src/lab/terminal/tools/tool-machine.ts';
 import { createPackages, realClock } from '../../../src/platform/real/index.ts';
 import { downloadNode } from '../../../src/platform/real/packages/download-node.ts';

@@ -2,7 +2,7 @@ import { existsSync, globSync } from 'node:fs';
 import path from 'node:path';
 import { inquiryMs } from '../../../scripts/lesson/learner.ts';
 import { until } from '../../../scripts/lesson/until.ts';
-import { connectSession, type LabSession } from '../../../src/editor/extension/connection/session.ts';
+import { connectSession, type LabSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { isAlive, lockHolder } from '../../../src/platform/real/index.ts';
 import { waitMsMax } from './walk.ts';
 

@@ -10,10 +10,14 @@ import {
   readLessonAt,
   readLessons,
 } from '../../../scripts/lesson/course.ts';
-import { type Action, parseLearnerScript, textAfter } from '../../../src/editor/extension/replay/learner-script.ts';
+import {
+  type Action,
+  parseLearnerScript,
+  textAfter,
+} from '../../../src/editor/extension/course/player/learner-script.ts';
 import { until } from '../../../scripts/lesson/until.ts';
-import { setSpeed } from '../../../src/editor/extension/break/break-choices.ts';
-import type { ClusterSession } from '../../../src/editor/extension/connection/session.ts';
+import { setSpeed } from '../../../src/editor/extension/cluster/break/break-choices.ts';
+import type { ClusterSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { fillIn, fillInKnown } from '../../../src/editor/lessons/fill-in.ts';
 import {
   type Lesson,

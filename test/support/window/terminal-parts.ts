@@ -1,5 +1,5 @@
 import type { JSHandle, Page } from 'playwright-core';
-import type { Command } from '../../../src/editor/extension/replay/learner-script.ts';
+import type { Command } from '../../../src/editor/extension/course/player/learner-script.ts';
 import { until } from '../../../scripts/lesson/until.ts';
 
 /** What the walks use of xterm.js, which VS Code leaves on a terminal's element for its own tests. */

@@ -6,7 +6,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../../../scripts/root.ts';
-import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
+import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { runLineHere, type Shell } from '../../support/run-here.ts';
 import { type Exchange, normalise, parseTranscript, runCommand } from '../kubectl/transcript.ts';

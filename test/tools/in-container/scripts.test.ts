@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
-import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
+import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
 import { runKubectl } from '../../../src/tools/kubectl/index.ts';
 import { canPlay } from '../docker/play-docker.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';

@@ -4,14 +4,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { connectSession } from '../../../src/editor/extension/connection/session.ts';
-import { runOnNode } from '../../../src/editor/extension/lessons/lesson-reach.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
 import { runWhy } from '../../../src/tools/why/index.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { runHere } from '../../support/run-here.ts';
 import { buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 const home = temporaryFolder();

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addRuntime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
-import { writeTerminalFiles } from '../../../src/editor/extension/terminal/terminal-files.ts';
+import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
 import { canPlay } from '../docker/play-docker.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { inEnglish } from '../../../src/base/index.ts';
 import { root } from '../../../scripts/root.ts';
-import { looksLikeManifest } from '../../../src/editor/extension/manifests/looks-like-manifest.ts';
+import { looksLikeManifest } from '../../../src/editor/extension/editing/documents/looks-like-manifest.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
 import { createLanguageWorkspace } from '../../../src/editor/language/workspace.ts';
 import { expand, holds } from '../../../src/tools/workflow/file/expressions.ts';

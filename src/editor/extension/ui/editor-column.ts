@@ -17,6 +17,14 @@ export function editorColumn(): vscode.ViewColumn {
   return (best ?? free[0] ?? activeTabGroup).viewColumn;
 }
 
+/** Shows a document in a column that has no panel, if there is one. */
+export async function showDocument(document: vscode.TextDocument, selection?: vscode.Range): Promise<void> {
+  await vscode.window.showTextDocument(document, {
+    viewColumn: editorColumn(),
+    ...(selection === undefined ? {} : { selection }),
+  });
+}
+
 /** The first column, unless a text there would cover a lesson. */
 export const firstTextColumn = (): vscode.ViewColumn =>
   columnInSight('lesson') === vscode.ViewColumn.One ? editorColumn() : vscode.ViewColumn.One;

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { outageAfterMs } from '../lab/quorum-warning.ts';
+import { outageAfterMs } from './quorum-warning.ts';
 import { t } from './l10n.ts';
 import { sayReadError } from './user-text.ts';
 import { showError, showWarning } from './notifications.ts';

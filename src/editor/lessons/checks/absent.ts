@@ -1,7 +1,7 @@
-import { resourceAt } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { objectsOf } from '../cluster-view.ts';
+import { resourceAt } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { objectsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 
 /** No such object exists. */

@@ -1,7 +1,7 @@
 import { type NewObject, resourceRefs, type SubjectAccessReview } from '../../../kubernetes/api/index.ts';
-import { toResource } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed, pending } from '../check-result.ts';
+import { toResource } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed, pending } from './shared/check-result.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 
 /** A user may do something, or may not. */

@@ -1,9 +1,9 @@
-import { resourceIn } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, notThere, passed } from '../check-result.ts';
-import { type ClusterView, nameReader, objectsOf, valueAt } from '../cluster-view.ts';
-import { isSameAnswer } from '../equivalence.ts';
-import { podsByFormerName } from '../former-pods.ts';
+import { resourceIn } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, notThere, passed } from './shared/check-result.ts';
+import { type ClusterView, nameReader, objectsOf, valueAt } from './shared/cluster-view.ts';
+import { isSameAnswer } from './shared/equivalence.ts';
+import { podsByFormerName } from './shared/former-pods.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 
 /** The learner has written the value that an object has at this path. Several objects: one of their values. */

@@ -1,10 +1,10 @@
 import { shortText } from '../../../base/index.ts';
-import { evaluateExpression, explainExpression } from '../cel-expression.ts';
-import { resourceAt } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, notThere } from '../check-result.ts';
-import { nameReader, objectsOf } from '../cluster-view.ts';
-import { withFormerNames } from '../former-pods.ts';
+import { evaluateExpression, explainExpression } from './shared/cel-expression.ts';
+import { resourceAt } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, notThere } from './shared/check-result.ts';
+import { nameReader, objectsOf } from './shared/cluster-view.ts';
+import { withFormerNames } from './shared/former-pods.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 
 /** An expression of CEL is true. It sees what `resource` selects as `objects`, and the first of them as `object`. */

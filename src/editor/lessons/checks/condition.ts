@@ -1,7 +1,7 @@
-import { resourceAt } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, notThere, passed } from '../check-result.ts';
-import { nameReader, objectsOf, valueAt } from '../cluster-view.ts';
+import { resourceAt } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, notThere, passed } from './shared/check-result.ts';
+import { nameReader, objectsOf, valueAt } from './shared/cluster-view.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 
 /** A condition in the object's status has this status. */

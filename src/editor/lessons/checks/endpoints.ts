@@ -6,12 +6,12 @@ import {
   resourceRefs,
   type Service,
 } from '../../../kubernetes/api/index.ts';
-import { numberAt, workloadAt } from '../check-fields.ts';
-import type { CheckKind, PollContext, StepContext } from '../check-kind.ts';
-import { missing, notThere, passed, pending } from '../check-result.ts';
-import { type ClusterView, nameReader, objectsOf, podsOf } from '../cluster-view.ts';
+import { numberAt, workloadAt } from './shared/check-fields.ts';
+import type { CheckKind, PollContext, StepContext } from './shared/check-kind.ts';
+import { missing, notThere, passed, pending } from './shared/check-result.ts';
+import { type ClusterView, nameReader, objectsOf, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
-import { belongsTo, topOwnerName, workloadKinds } from '../workload-pods.ts';
+import { belongsTo, topOwnerName, workloadKinds } from './shared/workload-pods.ts';
 
 /** Exactly this many endpoints of a Service are ready. port: they accept the connections to this port of it. */
 export interface EndpointsCheck extends BaseCheck {

@@ -1,10 +1,10 @@
 import { decodeBase64, decodeText } from '../../../base/index.ts';
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import { resourceAt } from '../check-fields.ts';
-import type { CheckKind, StepContext } from '../check-kind.ts';
-import { missing, passed, pending } from '../check-result.ts';
-import { type ClusterView, objectsOf, podKind, valueAt } from '../cluster-view.ts';
-import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from '../container-check.ts';
+import { resourceAt } from './shared/check-fields.ts';
+import type { CheckKind, StepContext } from './shared/check-kind.ts';
+import { missing, passed, pending } from './shared/check-result.ts';
+import { type ClusterView, objectsOf, podKind, valueAt } from './shared/cluster-view.ts';
+import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from './shared/container-check.ts';
 import type { CheckResult, LessonResource } from '../lesson-check.ts';
 
 /** In each selected pod, a running container has a variable. Without `is` and `sameAs`, it must not be empty. */

@@ -1,8 +1,8 @@
 import { isPodReady } from '../../../kubernetes/api/index.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed, pending } from '../check-result.ts';
-import { type ClusterView, type LessonReach, podKind } from '../cluster-view.ts';
-import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from '../container-check.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed, pending } from './shared/check-result.ts';
+import { type ClusterView, type LessonReach, podKind } from './shared/cluster-view.ts';
+import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from './shared/container-check.ts';
 
 /** A line of the shell succeeds in a ready pod with a label or on a node, and prints a text. */
 export interface ExecCheck extends ContainerCheck {

@@ -1,5 +1,5 @@
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** A saved file of the step has one text, and no longer another. */

@@ -1,8 +1,8 @@
 import { isPodReady } from '../../../kubernetes/api/index.ts';
-import { numberAt, selectorAt } from '../check-fields.ts';
-import type { CheckKind, PollContext } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { podKind, podsOf } from '../cluster-view.ts';
+import { numberAt, selectorAt } from './shared/check-fields.ts';
+import type { CheckKind, PollContext } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { podKind, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** An address answers. from: a pod with this label asks. Default: this machine asks. */

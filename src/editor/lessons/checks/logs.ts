@@ -1,8 +1,8 @@
 import { etcdRequestMark } from '../../../base/index.ts';
-import { selectorAt } from '../check-fields.ts';
-import type { CheckKind, StepContext } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { type ClusterView, podKind, podsOf } from '../cluster-view.ts';
+import { selectorAt } from './shared/check-fields.ts';
+import type { CheckKind, StepContext } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { type ClusterView, podKind, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult } from '../lesson-check.ts';
 
 /**

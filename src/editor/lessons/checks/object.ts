@@ -1,11 +1,11 @@
 import { compareQuantities, isQuantity, type KubernetesObject, parseQuantity } from '../../../kubernetes/api/index.ts';
-import { resourceIn } from '../check-fields.ts';
-import type { CheckKind, StepContext } from '../check-kind.ts';
-import { missing, notThere, passed } from '../check-result.ts';
-import { type ClusterView, nameReader, objectsOf, type SlotReader, valueAt } from '../cluster-view.ts';
-import { isSameValue } from '../equivalence.ts';
-import { describeDifference, describeField } from '../field-words.ts';
-import { withFormerNames } from '../former-pods.ts';
+import { resourceIn } from './shared/check-fields.ts';
+import type { CheckKind, StepContext } from './shared/check-kind.ts';
+import { missing, notThere, passed } from './shared/check-result.ts';
+import { type ClusterView, nameReader, objectsOf, type SlotReader, valueAt } from './shared/cluster-view.ts';
+import { isSameValue } from './shared/equivalence.ts';
+import { describeDifference, describeField } from './shared/field-words.ts';
+import { withFormerNames } from './shared/former-pods.ts';
 import type { BaseCheck, CheckResult, LessonResource } from '../lesson-check.ts';
 import { matchText, slot } from '../match-command.ts';
 import type { Place } from '../place.ts';

@@ -1,6 +1,6 @@
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { eventKey, eventKind, eventsAbout } from '../cluster-view.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { eventKey, eventKind, eventsAbout } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** New events have these reasons, in this order. Others may be between them. */

@@ -1,7 +1,7 @@
-import { selectorAt } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { type ClusterView, objectsOf } from '../cluster-view.ts';
+import { selectorAt } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { type ClusterView, objectsOf } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** There is a new PacketTrace with these labels, of a pod or Service in the namespace. */

@@ -1,12 +1,12 @@
 import { isPodReady, type Pod, podStatusText } from '../../../kubernetes/api/index.ts';
-import { numberAt, selectorAt, workloadAt } from '../check-fields.ts';
-import type { CheckKind, Goal, StepContext } from '../check-kind.ts';
-import { missing, notThere, passed } from '../check-result.ts';
-import { type ClusterView, objectsOf, podKind, podsOf, valueAt } from '../cluster-view.ts';
+import { numberAt, selectorAt, workloadAt } from './shared/check-fields.ts';
+import type { CheckKind, Goal, StepContext } from './shared/check-kind.ts';
+import { missing, notThere, passed } from './shared/check-result.ts';
+import { type ClusterView, objectsOf, podKind, podsOf, valueAt } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
 import { slot } from '../match-command.ts';
 import type { Place } from '../place.ts';
-import { belongsTo, workloadKinds } from '../workload-pods.ts';
+import { belongsTo, workloadKinds } from './shared/workload-pods.ts';
 
 /**
  * Exactly this many pods with the label are ready. replaced: also, all pods from the start of the step must be gone;

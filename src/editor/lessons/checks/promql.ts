@@ -1,6 +1,6 @@
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { podKind } from '../cluster-view.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { podKind } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** The Service `prometheus` of the namespace finds at least one series for the query. */

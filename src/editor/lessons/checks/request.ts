@@ -1,11 +1,11 @@
 import { type RequestTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
-import { numberAt } from '../check-fields.ts';
-import type { CheckKind, StepContext } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import type { ClusterView } from '../cluster-view.ts';
-import { isSameSelector } from '../equivalence.ts';
-import { isFormerPodName, isRequestFor, systemNamespace } from '../former-pods.ts';
+import { numberAt } from './shared/check-fields.ts';
+import type { CheckKind, StepContext } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import type { ClusterView } from './shared/cluster-view.ts';
+import { isSameSelector } from './shared/equivalence.ts';
+import { isFormerPodName, isRequestFor, systemNamespace } from './shared/former-pods.ts';
 import type { BaseCheck, Baseline, CheckResult } from '../lesson-check.ts';
 import { requestKey } from '../own-commands.ts';
 

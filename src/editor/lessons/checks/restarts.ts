@@ -1,8 +1,8 @@
 import type { Pod } from '../../../kubernetes/api/index.ts';
-import { selectorAt } from '../check-fields.ts';
-import type { CheckKind } from '../check-kind.ts';
-import { missing, passed } from '../check-result.ts';
-import { podKind, podsOf } from '../cluster-view.ts';
+import { selectorAt } from './shared/check-fields.ts';
+import type { CheckKind } from './shared/check-kind.ts';
+import { missing, passed } from './shared/check-result.ts';
+import { podKind, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** A container of a pod with the label was restarted, and its pod is still the same. */

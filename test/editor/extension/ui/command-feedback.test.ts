@@ -1,10 +1,10 @@
 // @module-tag mocks-vscode
 import { beforeEach, expect, it, vi } from 'vitest';
 import { fillPlaceholders } from '../../../../src/base/index.ts';
-import type { ClusterSession } from '../../../../src/editor/extension/connection/session.ts';
-import { askForTrust, type MissingTrust } from '../../../../src/editor/extension/lab/folder-trust.ts';
-import { tellOutcomes } from '../../../../src/editor/extension/manifests/apply-outcomes.ts';
-import { pickObject } from '../../../../src/editor/extension/objects/pick-object.ts';
+import type { ClusterSession } from '../../../../src/editor/extension/cluster/connection/session.ts';
+import { askForTrust, type MissingTrust } from '../../../../src/editor/extension/cluster/lab/folder-trust.ts';
+import { tellOutcomes } from '../../../../src/editor/extension/editing/manifests/apply-outcomes.ts';
+import { pickObject } from '../../../../src/editor/extension/views/objects/pick-object.ts';
 
 const { notify, showQuickPick, setStatusBarMessage } = vi.hoisted(() => ({
   setStatusBarMessage: vi.fn(),

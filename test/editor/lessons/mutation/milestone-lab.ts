@@ -1,9 +1,9 @@
 import { until } from '../../../../scripts/lesson/until.ts';
-import type { LabSession } from '../../../../src/editor/extension/connection/session.ts';
-import { createLessonReach } from '../../../../src/editor/extension/lessons/lesson-reach.ts';
-import { type SendOptions, sendManifest } from '../../../../src/editor/extension/manifests/send-manifest.ts';
-import type { createScene } from '../../../../src/editor/extension/project/project-scene.ts';
-import { isServing, TrialRun } from '../../../../src/editor/extension/project/trial-run.ts';
+import type { LabSession } from '../../../../src/editor/extension/cluster/connection/session.ts';
+import { createLessonReach } from '../../../../src/editor/extension/course/scene/lesson-reach.ts';
+import { type SendOptions, sendManifest } from '../../../../src/editor/extension/cluster/apply/send-manifest.ts';
+import type { createScene } from '../../../../src/editor/extension/course/project/project-scene.ts';
+import { isServing, TrialRun } from '../../../../src/editor/extension/course/project/trial-run.ts';
 import { type Lesson, type LessonStep, noProgress, startLessonSession } from '../../../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';

@@ -3,7 +3,10 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';
-import { parseLearnerScript, readLearnerScript } from '../../../../src/editor/extension/replay/learner-script.ts';
+import {
+  parseLearnerScript,
+  readLearnerScript,
+} from '../../../../src/editor/extension/course/player/learner-script.ts';
 import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
 import { buildProgram } from '../../../support/program.ts';
 import { actionsOf, editsYaml, stepLabels, sweepSteps } from './sweep-lesson.ts';

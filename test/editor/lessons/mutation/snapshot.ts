@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { until } from '../../../../scripts/lesson/until.ts';
-import type { LabSession } from '../../../../src/editor/extension/connection/session.ts';
+import type { LabSession } from '../../../../src/editor/extension/cluster/connection/session.ts';
 import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
 

@@ -9,8 +9,8 @@ import {
   type FileAction,
   type StepScript,
   textAfter,
-} from '../../../../src/editor/extension/replay/learner-script.ts';
-import { currentValues, waitForStep, writeAnswers } from '../../../../src/editor/extension/replay/player.ts';
+} from '../../../../src/editor/extension/course/player/learner-script.ts';
+import { currentValues, waitForStep, writeAnswers } from '../../../../src/editor/extension/course/player/player.ts';
 import { type OpenDesk, type PlayOptions, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
 import { fillIn, fillInKnown } from '../../../../src/editor/lessons/fill-in.ts';
 import { type LessonStep, noProgress, wordsOfPorts } from '../../../../src/editor/lessons/index.ts';

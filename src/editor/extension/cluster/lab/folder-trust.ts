@@ -1,0 +1,184 @@
+import { createHash } from 'node:crypto';
+import { mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen, withoutLinks } from '../../../../base/index.ts';
+import { type Client, createClient } from '../../../../kubernetes/client/index.ts';
+import { untrustedFoldersOf } from '../../../../kubernetes/health/index.ts';
+import { contextCluster, parseKubeconfig, readLabAuthority, saveLabEntries } from '../../../../tools/shared/index.ts';
+import type { TrustNotice } from '../../../protocol/index.ts';
+import { type Followed, followResources } from '../connection/follow-session.ts';
+import { createHttpsTransport } from '../connection/https-transport.ts';
+import { type ClusterCredentials, parseCredentials, readKubeconfigText } from '../connection/kubeconfig.ts';
+import type { LabSession } from '../connection/session.ts';
+import { t } from '../../ui/l10n.ts';
+import { showInformation } from '../../ui/notifications.ts';
+
+/**
+ * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
+ */
+function windowFolder(): { readonly name: string; readonly path: string } {
+  const { workspaceFile, workspaceFolders = [] } = vscode.workspace;
+  const places = workspaceFile === undefined ? workspaceFolders.map(({ uri }) => uri) : [workspaceFile];
+  const identity = createHash('sha256').update(places.map(String).join('\n')).digest('hex').slice(0, 16);
+  const word = path.posix
+    .basename(places[0]?.path ?? 'window')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-');
+  return {
+    name: `${word.slice(0, 40)}-${identity}`.replace(/^-+/, ''),
+    path: places[0]?.fsPath ?? '',
+  };
+}
+
+/**
+ * Returns the kubeconfig for this window. If the folder is trusted, it is the administrator's. Otherwise it is one that
+ * names the folder, so that the lab lets its Node.js programs wait. It does not matter which window started the
+ * cluster.
+ */
+export async function windowKubeconfig(
+  admin: Pick<LabSession, 'client' | 'credentials' | 'kubeconfigPath'>,
+  credentialsOf: (folder: string) => Promise<string>,
+): Promise<string> {
+  const { name } = windowFolder();
+  await noteTrust(admin.client);
+  if (vscode.workspace.isTrusted) return admin.kubeconfigPath;
+  const file = windowKubeconfigPath(admin.kubeconfigPath);
+  if (await leadsTo(file, admin.credentials)) return file;
+  await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
+  await saveLabEntries(file, await credentialsOf(name));
+  return file;
+}
+
+/** Where windowKubeconfig keeps this window's kubeconfig. The file may not exist yet. */
+export function windowKubeconfigPath(adminPath: string): string {
+  if (vscode.workspace.isTrusted) return adminPath;
+  return path.join(path.dirname(adminPath), 'folders', `${windowFolder().name}.kubeconfig`);
+}
+
+/** True if this kubeconfig from an earlier start still leads to the cluster. */
+async function leadsTo(file: string, { server, certificateAuthority }: ClusterCredentials): Promise<boolean> {
+  try {
+    const text = await readKubeconfigText(file);
+    const known = parseCredentials(text, certificateAuthority);
+    return known.server === server && contextCluster(parseKubeconfig(text))?.server === server;
+  } catch {
+    return false; // the file does not exist yet
+  }
+}
+
+/** Tells the lab that the user has just trusted this window's folder. Only the administrator may do this. */
+export async function noteTrustGranted(adminKubeconfig: string): Promise<void> {
+  const authority = readLabAuthority(path.dirname(adminKubeconfig));
+  const transport = createHttpsTransport(parseCredentials(await readKubeconfigText(adminKubeconfig), authority));
+  try {
+    await noteTrust(createClient(transport));
+  } finally {
+    transport.dispose();
+  }
+}
+
+/** Tells the lab if the user trusts this window's folder. The lab need not know folders that were always trusted. */
+async function noteTrust(admin: Client): Promise<void> {
+  const resource = admin.resource(resourceRefs.Folder);
+  const { name, path: place } = windowFolder();
+  const trusted = vscode.workspace.isTrusted;
+  // From the API server's cache, so that a window can join a cluster that has no quorum.
+  const { items } = await resource.list({ fieldSelector: `metadata.name=${name}`, resourceVersion: '0' });
+  if (trusted === (items[0] === undefined || items[0].spec.trusted === true)) return;
+  const body = {
+    apiVersion: 'lab.drydock.dev/v1alpha1',
+    kind: 'Folder',
+    metadata: { name },
+    spec: { path: place, trusted },
+  };
+  await resource.patch({ name }, body, { type: 'application/apply-patch+yaml', fieldManager: 'drydock', force: true });
+}
+
+/** The folder that programs are waiting for. It may belong to another window. */
+export interface MissingTrust extends Disposable {
+  /** Undefined: no program is waiting. */
+  readonly notice: TrustNotice | undefined;
+  /** True if it is this window's folder. */
+  readonly isHere: boolean;
+  readonly onDidChange: Listen<void>;
+}
+
+/** Checks the pods of all windows. If programs wait for several folders, this window's folder comes first. */
+export function watchMissingTrust(cluster: Followed): MissingTrust {
+  const disposables = new DisposableStore();
+  const changes = disposables.add(new Emitter<void>());
+
+  let missing: string | undefined;
+  const isHere = (names: string | undefined) => {
+    const { name, path: place } = windowFolder();
+    return `, ${names}, `.includes(`, ${place || name}, `);
+  };
+  const look = () => {
+    const waiting = [...(cluster.session?.objects.informer(resourceRefs.Pod).lister.list() ?? [])]
+      .map(untrustedFoldersOf)
+      .filter((names) => names !== undefined);
+    const next = waiting.find(isHere) ?? waiting[0];
+    if (next === missing) return;
+    missing = next;
+    changes.fire();
+  };
+  disposables.add(followResources(cluster, [resourceRefs.Pod], look));
+  return {
+    get notice() {
+      if (missing === undefined) return undefined;
+      return isHere(missing)
+        ? { text: t('Your own programs run once you trust this folder'), button: t('Trust this folder') }
+        : { text: t('Programs from {0} run once you trust that folder', missing), button: t('Open that folder') };
+    },
+    get isHere() {
+      return isHere(missing);
+    },
+    onDidChange: changes.event,
+    dispose: () => disposables.dispose(),
+  };
+}
+
+/**
+ * Helps the user to trust the folder that programs are waiting for: opens VS Code's own page, in that folder's window.
+ */
+export async function askForTrust(missing: MissingTrust, client: Client | undefined): Promise<void> {
+  if (!vscode.workspace.isTrusted && (missing.isHere || missing.notice === undefined)) {
+    const granted = vscode.workspace.onDidGrantWorkspaceTrust(() => {
+      granted.dispose();
+      // Returns to the pods. If VS Code shows this page as a tab, it does not know the command.
+      void vscode.commands.executeCommand('workbench.action.closeModalEditor').then(undefined, () => undefined);
+    });
+    return void (await vscode.commands.executeCommand('workbench.trust.manage'));
+  }
+  const own = windowFolder().name;
+  const waiting = ((await client?.resource(resourceRefs.Folder).list())?.items ?? []).filter(
+    ({ metadata, spec }) => spec.trusted !== true && metadata.name !== own,
+  );
+  if (waiting.length === 0 && vscode.workspace.isTrusted)
+    return void showInformation(t('This folder is already trusted.'));
+  const picked =
+    waiting.length < 2
+      ? waiting[0]?.spec.path
+      : await vscode.window.showQuickPick(waiting.map(({ spec }) => spec.path ?? ''));
+  if (picked !== undefined && picked !== '')
+    await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(picked), { forceNewWindow: true });
+}
+
+/**
+ * Shows which folder programs are waiting for: above the tree while they wait, and once as a message if it is this
+ * window's folder.
+ */
+export function showMissingTrust(trust: MissingTrust, view: Pick<vscode.TreeView<unknown>, 'message'>): Disposable {
+  let hasAsked = false;
+  return trust.onDidChange(() => {
+    const { notice } = trust;
+    view.message = withoutLinks(notice?.text ?? '');
+    if (notice === undefined || !trust.isHere || hasAsked) return;
+    hasAsked = true;
+    void showInformation(notice.text, notice.button).then((choice) => {
+      if (choice !== undefined) void vscode.commands.executeCommand('drydock.trustFolder');
+    });
+  });
+}

@@ -1,0 +1,79 @@
+import * as vscode from 'vscode';
+import type { Commands } from '../command-ids.ts';
+import { createLabQuestion } from './apply-target.ts';
+import type { Parts } from '../parts.ts';
+import { openDocumentOf } from '../ui/documents.ts';
+import { t } from '../ui/l10n.ts';
+import { tell } from '../ui/short-notices.ts';
+import { saveUnlessMisread } from '../ui/user-text.ts';
+import { createNamespace } from '../cluster/apply/create-namespace.ts';
+import { isOfLesson } from '../editing/documents/file-namespace.ts';
+import { fixAll } from '../editing/manifests/fix-all.ts';
+import { pickManifests, pickOneManifest } from '../editing/manifests/pick-manifests.ts';
+import { offerKustomization } from '../editing/tool-files/patches.ts';
+
+/** Apply, and the other commands for the manifests of a file. */
+export function manifestCommands(parts: Parts) {
+  const { graph, language, manifests, withSession } = parts;
+  const confirmLab = createLabQuestion(parts);
+  return {
+    'drydock.apply': async (args) => {
+      graph.showNow();
+      const picked = await pickManifests(language, args);
+      if (offerKustomization(picked.map(({ uri }) => uri))) return undefined;
+      if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
+      // A lesson's next command reads the file from the disk.
+      for (const document of new Set(picked.filter(({ uri }) => isOfLesson(uri)).map(({ uri }) => openDocumentOf(uri))))
+        if (document?.isDirty) await saveUnlessMisread(document);
+      return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
+    },
+    // With the file's URI, Apply ignores the selection.
+    'drydock.applyAll': ([given]) =>
+      vscode.commands.executeCommand(
+        'drydock.apply',
+        given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri,
+      ),
+    'drydock.manifestMenu': async ([links, object]) => {
+      if (!Array.isArray(links)) return;
+      const items = links.map((link: vscode.Command) => ({ label: link.title, description: link.tooltip ?? '', link }));
+      const { link } = (await vscode.window.showQuickPick(items, { placeHolder: String(object) })) ?? {};
+      if (link !== undefined) await vscode.commands.executeCommand(link.command, ...(link.arguments ?? []));
+    },
+    'drydock.createNamespace': async ([name]) => {
+      if (typeof name !== 'string') return;
+      await withSession((session) => createNamespace(session, name));
+      language.clusterChanged();
+      tell(`namespace/${name} ${t('created')}`);
+    },
+    'drydock.diff': async (args) => {
+      const first = await pickOneManifest(language, args);
+      return first === undefined ? undefined : withSession((session) => manifests.diff(session, first));
+    },
+    'drydock.deleteManifests': async (args) => {
+      const picked = await pickManifests(language, args);
+      if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
+      return picked.length === 0 ? undefined : withSession((session) => manifests.remove(session, picked));
+    },
+    'drydock.fixAll': ([given]) => {
+      const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
+      return uri && fixAll(uri);
+    },
+    'drydock.newManifest': async ([uri, line]) => {
+      if (uri instanceof vscode.Uri && typeof line === 'number') await goToEmptyLine(uri, line);
+      else
+        await vscode.window.showTextDocument(
+          await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }),
+        );
+      await vscode.commands.executeCommand('editor.action.triggerSuggest');
+    },
+  } satisfies Partial<Commands>;
+}
+
+/** Puts the cursor on a line, or on a new one below it if it has text. */
+async function goToEmptyLine(uri: vscode.Uri, line: number): Promise<void> {
+  const editor = await vscode.window.showTextDocument(uri);
+  const { range, text } = editor.document.lineAt(Math.min(line, editor.document.lineCount - 1));
+  if (text !== '') await editor.edit((edit) => edit.insert(range.end, '\n'));
+  const empty = range.end.line + (text === '' ? 0 : 1);
+  editor.selection = new vscode.Selection(empty, 0, empty, 0);
+}

@@ -1,0 +1,67 @@
+/** The lessons that a teacher keeps in the workspace. They can run commands, so they count only in trusted folders. */
+import { readFile, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as vscode from 'vscode';
+import type { Disposable } from '../../../../base/index.ts';
+import { cp } from '../../../../platform/real/systems/index.ts';
+import { afterPause } from '../../ui/after-pause.ts';
+import { askText } from '../../ui/ask.ts';
+import { t } from '../../ui/l10n.ts';
+
+/** Files that are saved together are read once. */
+const quietMs = 150;
+const templateName = 'my-lesson';
+
+/** The folders that may have a folder for each lesson. */
+export function workspaceLessonFolders(): readonly string[] {
+  const folders = vscode.workspace.isTrusted ? (vscode.workspace.workspaceFolders ?? []) : [];
+  return folders.map(({ uri }) => path.join(uri.fsPath, '.drydock', 'lessons'));
+}
+
+/** Calls `changed` when the workspace may have other lessons than before. */
+export function watchWorkspaceLessons(changed: () => void): Disposable {
+  const pause = afterPause(quietMs, changed);
+  const { soon } = pause;
+  const watcher = vscode.workspace.createFileSystemWatcher('{**/.drydock,**/.drydock/lessons,**/.drydock/lessons/**}');
+  return vscode.Disposable.from(
+    watcher,
+    watcher.onDidChange(soon),
+    watcher.onDidCreate(soon),
+    watcher.onDidDelete(soon),
+    // Some file systems, such as network drives, report no changes.
+    vscode.workspace.onDidSaveTextDocument(({ uri }) => uri.path.includes('/.drydock/lessons/') && soon()),
+    vscode.workspace.onDidGrantWorkspaceTrust(soon),
+    vscode.workspace.onDidChangeWorkspaceFolders(soon),
+    pause,
+  );
+}
+
+/** Asks for a name, and copies a small lesson into the workspace. Returns its name, or undefined if the user cancels. */
+export async function createWorkspaceLesson(
+  extensionPath: string,
+  taken: readonly string[],
+): Promise<string | undefined> {
+  const [parent] = workspaceLessonFolders();
+  if (parent === undefined) throw new Error(t('Open a folder and trust it first. Your lesson is kept there.'));
+  const id = await askText({
+    title: t('Name of the new lesson'),
+    value: templateName,
+    validateInput(name) {
+      if (!/^(?!kube-|default$)[a-z][a-z0-9-]{0,38}[a-z0-9]$/.test(name))
+        return t('Use lowercase letters, digits and hyphens, as in {0}.', templateName);
+      return taken.includes(name) || existsSync(path.join(parent, name))
+        ? t('Another lesson has this name.')
+        : undefined;
+    },
+  });
+  if (id === undefined) return undefined;
+  await cp(path.join(extensionPath, 'media', templateName), path.join(parent, id), { recursive: true });
+  const structure = path.join(parent, id, 'lesson.yaml');
+  await writeFile(structure, (await readFile(structure, 'utf8')).replaceAll(templateName, id));
+  await vscode.window.showTextDocument(vscode.Uri.file(structure), {
+    preview: false,
+    viewColumn: vscode.ViewColumn.One,
+  });
+  return id;
+}

@@ -1,0 +1,145 @@
+import * as vscode from 'vscode';
+import { createMutex, type Disposable } from '../../../../base/index.ts';
+import type { Clock } from '../../../../platform/index.ts';
+import { isLookingBack, type Lesson, lessonReferenceOf } from '../../../lessons/index.ts';
+import { isLessonLab, labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
+import { isExercise } from '../library/exercise-shelf.ts';
+import type { TerminalPlace } from '../../views/terminal/terminal-tab.ts';
+import { t } from '../../ui/l10n.ts';
+import { createPanel, restorePanel, untilLoaded } from '../../ui/panel.ts';
+import { reach } from '../../cluster/lab/walkthrough.ts';
+import { LessonHost } from './lesson-host.ts';
+import type { LessonTools } from '../workplace/lesson-tools.ts';
+import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
+import { forgetLesson, mayStartOver } from '../workplace/start-over.ts';
+import { WindowLayout } from '../layout/window-layout.ts';
+import { showError } from '../../ui/notifications.ts';
+
+/** The workspace remembers the open lesson, for the time after a reload. */
+const openLessonKey = 'drydock.openLesson';
+
+/** The lesson panel. It shows one lesson at a time, and checks the cluster while it is open. */
+export interface LessonPanel extends Disposable {
+  /** The lesson that it shows. */
+  readonly lessonId: string | undefined;
+  /** True after a reload, until the lesson in sight has chosen its lab. */
+  readonly isBeingRestored: boolean;
+  /** Opens a lesson, and offers to rebuild its lab up to a step. */
+  startAt(lessonId: string, stepId: string): Promise<void>;
+  /** Opens a lesson with the graph beside it, and arranges the window for them. */
+  open(lessonId: string): Promise<void>;
+  /** Opens a lesson for its author: in the second column, beside its file. The window keeps its layout. */
+  preview(lessonId: string): Promise<void>;
+  restore(panel: vscode.WebviewPanel): Promise<void>;
+  /** Resolves when the user's layout is back. The lesson ends at once. */
+  close(): Promise<void>;
+  /** The terminal of the lesson in sight, if that still has a namespace of its own and the lab is not stopped. */
+  terminalPlace(): Promise<TerminalPlace | undefined>;
+  /** Call this when the lessons have changed, or their language. */
+  retell(): Promise<void>;
+  reset(lessonId: string): Promise<void>;
+}
+
+/** Creates the panel's manager. No panel is open yet. Opening one starts the cluster. */
+export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clock): LessonPanel {
+  const layout = new WindowLayout({ ...parts, clock });
+  const tools = { ...parts, layout };
+  /** Two quick clicks must not open two panels. */
+  const mutex = createMutex();
+  const { context, cluster, library, terminal, graph } = tools;
+  let host: LessonHost | undefined;
+
+  const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
+    graph.guide('lesson', true);
+    reach('hasLesson');
+    host = new LessonHost(tools, panel, lesson);
+    panel.onDidDispose(() => {
+      graph.guide('lesson', false);
+      const isUnfinished = host !== undefined && !isLookingBack(host.lesson, library.progressOf(host.lesson.id));
+      host = undefined;
+      if (isUnfinished && isLessonLab(cluster.exerciseId)) cluster.linger();
+      else cluster.use(undefined);
+      terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
+    });
+  };
+  const find = async (lessonId: string | undefined) => (lessonId === undefined ? undefined : library.find(lessonId));
+  const close = () => host?.panel.dispose();
+  const create = (lesson: Lesson, column: vscode.ViewColumn) =>
+    adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
+  /** Shows a lesson in the open panel. Without one, it calls `createFor`. */
+  const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
+    const lesson = await find(lessonId);
+    if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
+    await context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
+    terminal.leaveOtherLessons(lessonId);
+    if (host === undefined) return createFor(lesson);
+    const { panel, lesson: before } = host;
+    panel.reveal();
+    if (lesson.id !== before.id) {
+      host.change(lesson);
+      await layout.closePanel();
+    }
+    await layout.makeRoomAboveTerminal();
+    graph.showBeside(panel.viewColumn); // the lesson's texts speak of it
+    await layout.resumeReading();
+    if (lesson.id !== before.id) await closeLessonFiles(tools, before);
+  };
+  const createArranged = async (lesson: Lesson) => {
+    const load = async () => {
+      create(lesson, vscode.ViewColumn.One);
+      if (host !== undefined) await untilLoaded(host.panel);
+    };
+    if (await layout.arrange(load)) return;
+    create(lesson, vscode.ViewColumn.One);
+    graph.showBeside(vscode.ViewColumn.One);
+  };
+  return {
+    get lessonId() {
+      return host?.lesson.id;
+    },
+    get isBeingRestored() {
+      const isLesson = (input: unknown) =>
+        input instanceof vscode.TabInputWebview && input.viewType.endsWith('drydock.lesson');
+      return host === undefined && vscode.window.tabGroups.all.some(({ activeTab }) => isLesson(activeTab?.input));
+    },
+    async startAt(lessonId, stepId) {
+      await mutex(() => show(lessonId, createArranged));
+      if (host?.lesson.id === lessonId) await host.startAt(stepId);
+    },
+    open: (lessonId) => mutex(() => show(lessonId, createArranged)),
+    preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
+    async restore(panel) {
+      const lessonId = await library.resolve(context.workspaceState.get<string>(openLessonKey) ?? '');
+      // Another window may have cleaned the exercise up.
+      const isGone = isExercise(lessonId) && !(await library.exercises.stored()).includes(lessonId);
+      const lesson = isGone ? undefined : await find(lessonId);
+      if (lesson === undefined || host !== undefined) panel.dispose();
+      else adopt(restorePanel(tools, panel), lesson);
+    },
+    terminalPlace: async () =>
+      host?.panel.visible &&
+      host.lesson.namespace !== 'default' &&
+      !library.progressOf(host.lesson.id).isCleanedUp &&
+      cluster.state !== 'stopped'
+        ? terminalPlaceOf(tools, host.lesson)
+        : undefined,
+    async close() {
+      close();
+      await layout.giveBackNow();
+    },
+    async retell() {
+      const lesson = await find(host?.lesson.id);
+      if (lesson !== undefined && lesson !== host?.lesson) host?.change(lesson);
+    },
+    async reset(lessonId) {
+      const lesson = await find(lessonId);
+      if (lesson === undefined || !(await mayStartOver(lesson, labIdOf(lesson, library.progressOf)))) return;
+      if (ownLabIdOf(lesson) === undefined) await cluster.own.start();
+      return host?.lesson.id === lessonId ? host.reset() : forgetLesson(tools, lesson);
+    },
+    dispose() {
+      layout.dispose(); // first, because a reload must not end the lesson's layout
+      close();
+    },
+  };
+}

@@ -1,0 +1,387 @@
+import { say } from '../../../../base/index.ts';
+import {
+  drawPicture,
+  type LessonPicture,
+  readingsBefore,
+  adviceOf,
+  isHeldByInvariant,
+  type Course,
+  isBrokenCluster,
+  isCoreLesson,
+  type Term,
+  fileButtonsOf,
+  termsIn,
+  choiceOf,
+  gapOf,
+  hasOwnWords,
+  keyOf,
+  type Lesson,
+  type LessonCommand,
+  type LessonProgress,
+  type LessonQuestion,
+  type LessonState,
+  type LessonStep,
+  type LessonSummary,
+  listedIn,
+  mayOpen,
+  needsEarlierLab,
+  prerequisitesOf,
+  newStepsOf,
+  type StepGap,
+  variantsOf,
+} from '../../../lessons/index.ts';
+import type {
+  LessonCheckView,
+  LessonQuestionView,
+  LessonStepView,
+  LessonView,
+  PictureView,
+} from '../../../protocol/index.ts';
+import type { DriftedFile } from '../project/drift.ts';
+import { toProjectView } from '../project/project-view.ts';
+import { currentLanguage, t } from '../../ui/l10n.ts';
+import { sayReadError } from '../../ui/user-text.ts';
+import { toChapterView, toCorePathView } from './chapter-view.ts';
+import { shuffleOptions } from './option-order.ts';
+import { SceneError } from '../scene/scene-error.ts';
+
+/** The question with which a text ends. */
+const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
+
+export interface LessonViewOptions {
+  /** All commands have a button, also new ones. */
+  readonly allButtons: boolean;
+  /** All lessons, in the recommended order. */
+  readonly lessons: readonly Lesson[];
+  /** With the learner's own variants. Undefined until it is read. */
+  readonly course: Course | undefined;
+  readonly glossary: readonly Term[];
+  readonly terminalNotice: string | undefined;
+  /** Shuffles each question's options. Undefined: they keep their written order. */
+  readonly seed?: string | undefined;
+  readonly progressOf?: (lessonId: string) => LessonProgress;
+  readonly summary?: LessonSummary | undefined;
+  /** The names of the step's files that are saved but not applied. */
+  readonly unappliedFiles?: readonly string[] | undefined;
+  readonly driftedFiles?: readonly DriftedFile[] | undefined;
+  readonly labName?: string | undefined;
+  readonly canReplay?: boolean;
+  readonly replay?: LessonView['replay'];
+  readonly labWarning?: LessonView['labWarning'];
+  /** The Python packages that the lesson needs and this build lacks. */
+  readonly missingPackages?: readonly string[] | undefined;
+}
+
+/** Converts a lesson's state for its panel. Includes hints and answers only after the learner has opened them. */
+export function toLessonView(state: LessonState, options: LessonViewOptions): LessonView {
+  const { lesson, progress } = state;
+  const { course, lessons, progressOf } = options;
+  const variants = variantsOf(course?.variants ?? [], lesson.id);
+  const later = lessons.slice(lessons.findIndex(({ id }) => id === (variants.at(-1) ?? lesson).id) + 1);
+  const ahead = course === undefined ? [] : listedIn(course, later);
+  // One who knows Docker is not led back to its lessons, unless they are taking one after all.
+  const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
+  const [next] = offered;
+  const nextCore = course && offered.find(({ id }) => isCoreLesson(course, id));
+  const isAtEnd = state.step.id === lesson.steps.at(-1)?.id && progress.doneSteps.includes(state.step.id);
+  return {
+    id: lesson.id,
+    title: lesson.title,
+    variants,
+    steps: lesson.steps.map((step) => ({
+      id: step.id,
+      title: step.title,
+      isDone: progress.doneSteps.includes(step.id),
+      isOpen: mayOpen(lesson, step.id, progress) && !(options.canReplay && needsEarlierLab(lesson, progress, step)),
+      ...(step.isOptional && { isOptional: true }),
+      ...(progress.playedSteps.includes(step.id) && { isPlayed: true }),
+    })),
+    step: toStepView(state, options),
+    readings: readingsBefore(lesson, state.step).map(({ id, title, body, figures }) => ({
+      id,
+      title,
+      body,
+      figures: figures.map(toPictureView),
+    })),
+    isCleanedUp: progress.isCleanedUp,
+    ...(lesson.emptyMachines && { hasOwnLab: true }),
+    newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
+    ...((lesson.emptyMachines || lesson.milestone) && { wayOut: 'startOver' }),
+    ...(options.canReplay && { wayOut: 'replay' }),
+    labName: options.labName,
+    replay: options.replay,
+    labWarning: options.labWarning,
+    note: progress.note,
+    summary: isAtEnd ? options.summary : undefined,
+    chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
+    corePath: isAtEnd && course && progressOf ? toCorePathView(lesson.id, course, lessons, progressOf) : undefined,
+    nextCoreLesson: nextCore && nextCore !== next ? { id: nextCore.id, title: nextCore.title } : undefined,
+    obstacle: obstacleOf(state, options),
+    ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
+  };
+}
+
+function obstacleOf(
+  { scene, step, wait }: LessonState,
+  { lessons, missingPackages = [], canReplay }: LessonViewOptions,
+): LessonView['obstacle'] {
+  if (missingPackages.length > 0)
+    return {
+      text: t(
+        'This lesson needs Python packages that are missing from this build of Drydock: {0}. Build it again where a Python package index can be reached, or take another lesson.',
+        missingPackages.join(', '),
+      ),
+    };
+  if (scene === 'set' || (scene === 'setting' && step.type === 'read')) return undefined;
+  if (scene === 'setting' && wait !== undefined) {
+    const text = t('The cluster has restarted. {0}', say(wait.what, t));
+    return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
+  }
+  if (scene === 'setting')
+    return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
+  if (scene === 'lost')
+    return {
+      text: t('The cluster no longer has what you made in the earlier steps.'),
+      button: canReplay ? t('Rebuild the lab') : t('Start over'),
+    };
+  if (scene === 'restarted')
+    return {
+      text: t(
+        'The cluster has restarted. This step needs earlier work again: {0}',
+        step.afterRestart.map(({ run }) => run).join('; '),
+      ),
+      button: t('Run it and go on'),
+    };
+  const button = t('Try again');
+  if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
+  const { reason, subject } = scene;
+  if (reason === 'not trusted')
+    return { text: t('Your own programs run once you trust this folder'), button: t('Trust this folder') };
+  if (reason === 'not ready')
+    return { text: t('This lesson needs {0}, which does not start. The graph shows why.', subject), button };
+  if (reason === 'in use')
+    return {
+      text: t('This lesson needs the namespace {0}, which you already use. Delete it if you can.', subject),
+      button,
+    };
+  if (reason === 'not ours')
+    return {
+      text: t('This lesson has not begun, because it would change what you already have: {0}', subject),
+      button,
+    };
+  if (reason === 'not gone') return { text: t('{0} is still being deleted. The graph shows why.', subject), button };
+  const other = lessons.find(({ id }) => id === subject);
+  return other === undefined
+    ? { text: t('The lesson “{0}” of another folder still uses the cluster. Delete its namespace.', subject), button }
+    : {
+        text: t(
+          'The lesson “{0}” still uses the whole cluster. If it is not finished, it will start over.',
+          other.title,
+        ),
+        button: t('Clean it up and go on'),
+      };
+}
+
+function toStepView(
+  state: LessonState,
+  { allButtons, glossary, terminalNotice, seed, unappliedFiles = [], driftedFiles = [] }: LessonViewOptions,
+): LessonStepView {
+  const { lesson, step, progress } = state;
+  const isDone = progress.doneSteps.includes(step.id);
+  const checks = withUnappliedNotice(checkViews(state, isDone), unappliedFiles);
+  const gap = gapText(gapOf(step, progress));
+  // Without a row for what else holds the step up, the list would look complete.
+  const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
+  const remaining = isHeldByInvariant(step, state.results) ? t('You have fixed the problem described above') : gap;
+  const warnings = adviceOf(step, state.results);
+  const advice = warnings.map(({ text }) => text);
+  const guess = guessOf(lesson, state);
+  /** The hidden command of a repair is its answer, so it never gets a button. */
+  const isTyped = ({ hasButton, shown }: LessonCommand) =>
+    !hasButton && (!allButtons || (step.type === 'repair' && shown === ''));
+  const commands = step.commands.map((command) =>
+    isTyped(command)
+      ? { run: command.shown, hasButton: false }
+      : { run: command.run, hasButton: true, ...(command.lacksValue && { lacksValue: true }) },
+  );
+  const { body: text, question } = splitQuestion(step);
+  const taskAt = step.hasTask ? step.body.lastIndexOf('\n\n') : text.length;
+  const body = text.slice(0, taskAt);
+  const sentence = progress.texts[keyOf(step, '')] ?? '';
+  const project = toProjectView(state);
+  return {
+    id: step.id,
+    type: step.type,
+    ...(step.isOptional && { isOptional: true, isHalfway: isHalfway(state) }),
+    title: step.title,
+    body: [...(isDone ? [] : noticesOf(state)).map((notice) => `> ${notice}`), body].join('\n\n'),
+    task: text.slice(taskAt).trim() || undefined,
+    figures: step.figures.map(toPictureView),
+    isDone,
+    ...(guess === undefined ? {} : { guess }),
+    questions: step.questions.map((one) =>
+      toQuestionView(
+        state,
+        seed === undefined ? one : shuffleOptions(one, `${seed} ${lesson.id} ${step.id}`),
+        question,
+      ),
+    ),
+    asks: step.asks.map(({ id, text, pattern }) => {
+      const value = progress.values[id];
+      return { id, text, pattern, ...(value === undefined ? {} : { value }) };
+    }),
+    commands: commands.some(({ run }) => run !== '') ? commands : [],
+    needsTerminal: step.commands.some(isTyped),
+    terminalNotice,
+    needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
+    files: fileButtonsOf(lesson, step),
+    checks: looksComplete && remaining ? [...checks, { id: '', text: remaining, isPassed: false }] : checks,
+    ...(step.compare === undefined
+      ? {}
+      : {
+          sentence: {
+            text: sentence,
+            isTooShort: !hasOwnWords(sentence),
+            ...(progress.compared.includes(step.id) ? { other: step.compare } : {}),
+          },
+        }),
+    hints: step.hints.slice(0, progress.hints[step.id] ?? 0),
+    hintCount: step.hints.length,
+    ...(isDone && step.result !== undefined && project?.trial?.phase !== 'failed' ? { result: step.result } : {}),
+    today: isDone ? step.today : undefined,
+    ...(isDone && step.notes.length > 0 && { notes: step.notes }),
+    picture: step.picture && (isDone || step.type === 'predict') ? toPictureView(step.picture) : undefined,
+    // The API server sees no work on a node, but it does see the kubectl of a check there.
+    ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,
+    advice: [...driftedFiles.map(driftNotice), ...advice],
+    ...(warnings.some((check) => step.invariants.includes(check)) && { hasBrokenInvariant: true }),
+    project,
+    terms: termsIn([step, readingsBefore(lesson, step).map((reading) => reading.body)], glossary),
+    missing: isDone
+      ? []
+      : [
+          ...(gap === undefined ? [] : [gap]),
+          ...checks.filter((check) => !check.isPassed).map((check) => check.missing ?? check.text),
+          ...advice,
+        ],
+  };
+}
+
+const isHalfway = ({ lesson, step, results }: LessonState): boolean =>
+  step.checks.some(({ id }) => results.get(id)?.passed) ||
+  prerequisitesOf(lesson, step.id).some(({ isOptional, checks }) => isOptional && checks.length > 0);
+
+const toPictureView = (picture: LessonPicture): PictureView => drawPicture(picture, currentLanguage().language);
+
+/** The notice goes to the first unmet check, because the checks stay in sight while the step scrolls. */
+function withUnappliedNotice(checks: readonly LessonCheckView[], files: readonly string[]): readonly LessonCheckView[] {
+  const first = checks.find(({ isPassed }) => !isPassed);
+  if (first === undefined || files.length === 0) return checks;
+  const missing =
+    `${t('Some saved changes are not applied yet: {0}.', files.join(', '))} ${first.missing ?? ''}`.trim();
+  return checks.map((check) => (check === first ? { ...check, missing } : check));
+}
+
+const driftNotice = ({ file, object, field }: DriftedFile): string =>
+  t(
+    '`{0}` differs from the cluster’s {1} in `{2}`. Put the right value into the file, and apply it: you will use it again.',
+    file,
+    object,
+    field,
+  );
+
+/** What the learner reads before the text of an open step. */
+function noticesOf({ step, reopenedStep, replacedPort }: LessonState): readonly string[] {
+  const notices: string[] = [];
+  if (reopenedStep === step.id)
+    notices.push(t('This step is open again: the next one needs its objects, and they were deleted.'));
+  if (replacedPort !== undefined)
+    notices.push(t('Port {0} is not free on your computer, so use {1}.', replacedPort.taken, replacedPort.offered));
+  if (replacedPort !== undefined && !step.hostPorts?.some(({ id }) => id === replacedPort.id))
+    notices.push(
+      t(
+        'What you started earlier still asks for port {0}. Free that port, or start it again with port {1}. “Retry this step” does that for you.',
+        replacedPort.taken,
+        replacedPort.offered,
+      ),
+    );
+  return notices;
+}
+
+/**
+ * If the learner has something to do before the answer, the text's last question moves to its options, so that it is
+ * read with them.
+ */
+function splitQuestion({ body, commands, files, questions }: LessonStep): {
+  readonly body: string;
+  readonly question: string;
+} {
+  const last = lastQuestion.exec(body);
+  return last === null || questions[0]?.text !== '' || commands.length + files.length === 0
+    ? { body, question: '' }
+    : { body: body.slice(0, last.index).trim(), question: last[0] };
+}
+
+function checkViews({ step, progress, results }: LessonState, isDone: boolean): readonly LessonCheckView[] {
+  return step.checks.map((check): LessonCheckView => {
+    const result = results.get(check.id);
+    const isPassed = isDone || result?.passed === true;
+    return {
+      id: check.id,
+      text: check.text,
+      isPassed,
+      ...(isPassed || result?.missing === undefined ? {} : { missing: say(result.missing, t) }),
+      ...(check.kind === 'answer' ? { answer: progress.texts[keyOf(step, check.id)] ?? '' } : {}),
+    };
+  });
+}
+
+function toQuestionView(
+  { step, progress }: LessonState,
+  question: LessonQuestion,
+  ownText: string,
+): LessonQuestionView {
+  const choice = choiceOf(step, question, progress);
+  const chosen = question.options.find(({ id }) => id === choice);
+  return {
+    id: question.id,
+    text: question.id === 'recall' ? t('From an earlier lesson: {0}', question.text) : question.text || ownText,
+    options: question.options.map(({ id, text }) => ({ id, text })),
+    ...(chosen === undefined ? {} : { choice: chosen.id }),
+    ...(chosen === undefined || step.type === 'predict'
+      ? {}
+      : { reply: { isRight: chosen.isRight, text: chosen.reply } }),
+  };
+}
+
+/** What the learner expected of this step. */
+function guessOf(lesson: Lesson, { step, progress }: LessonState): LessonStepView['guess'] {
+  const predict: LessonStep | undefined = lesson.steps.find(({ id }) => id === step.guess);
+  const [question] = predict?.questions ?? [];
+  if (predict === undefined || question === undefined) return undefined;
+  const chosen = question.options.find(({ id }) => id === choiceOf(predict, question, progress));
+  if (chosen === undefined) return undefined;
+  const asked = question.text || (lastQuestion.exec(predict.body)?.[0] ?? predict.title);
+  const { text, isRight, reply } = chosen;
+  const answer = question.options.find((option) => option.isRight)?.text;
+  return {
+    title: predict.title,
+    question: asked,
+    text,
+    isRight,
+    reply: isRight ? reply : `${t('Right answer')}: ${answer}\n\n${reply}`,
+  };
+}
+
+function gapText(gap: StepGap): string | undefined {
+  switch (gap) {
+    case 'value':
+      return t('Fill in your own value.');
+    case 'choice':
+      return t('Choose an answer.');
+    case 'sentence':
+      return t('Write a sentence, then compare it.');
+    case undefined:
+      return undefined;
+  }
+}

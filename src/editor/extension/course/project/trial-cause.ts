@@ -1,0 +1,47 @@
+// Asks the rules of *Why?* about a trial's failure.
+import type { ObjectRef, Pod } from '../../../../kubernetes/api/index.ts';
+import { causeChain, isProblem, type Reason } from '../../../../kubernetes/health/index.ts';
+import { findReasons } from '../../../../kubernetes/health/keeper/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { healthSourcesOf } from '../../views/why/health-sources.ts';
+
+/** The objects that can explain a failure, each as a kind or a name. Whatever else is broken is not blamed. */
+export type Suspects = readonly string[];
+
+/** These also describe a program that starts slowly, or that waits for another one. */
+const transientIds: readonly string[] = ['not-ready', 'probe-restart', 'init-waits', 'crash', 'config-late'];
+/** These only repeat the failure that the trial has seen. */
+const symptomIds: readonly string[] = ['request-failed'];
+/** Behind an Ingress, these are symptoms too: a healthy server logs errors for requests that were meant for another. */
+const logIds: readonly string[] = ['log-repeats', 'log-error'];
+
+/** What `drydock why` says about a namespace now. */
+export const readReasons = (session: ClusterSession, namespace: string): Promise<readonly Reason[]> =>
+  findReasons({ ...healthSourcesOf(session), namespace, wantsLogOf: () => true });
+
+/** The root cause among the reasons of the suspects. A problem comes before advice. */
+export function chooseCause(reasons: readonly Reason[], suspects: Suspects): Reason | undefined {
+  const isSuspect = ({ kind, name }: ObjectRef): boolean => suspects.includes(kind) || suspects.includes(name);
+  const causes = reasons
+    .filter(({ isDependency }) => !isDependency)
+    .filter(({ object, writtenAs = object, alike = [] }) => [object, writtenAs, ...alike].some(isSuspect))
+    .map((reason) => causeChain(reason, ({ uid }) => reasons.find((other) => isAbout(other, uid))).at(-1) ?? reason)
+    .filter(({ id }) => !symptomIds.includes(id) && !(suspects.includes('Ingress') && logIds.includes(id)));
+  // A forecast is about a later event, so it counts only where its kind is asked for.
+  const isRelevant = ({ advice, object }: Reason): boolean =>
+    advice === 'observation' || suspects.includes(object.kind);
+  return causes.find(isProblem) ?? causes.find(isRelevant);
+}
+
+/** True if waiting does not end a problem. A server that rejects its probe with a 4xx has finished its start. */
+export function isPermanent({ id, health, advice, proof }: Reason): boolean {
+  if (health === 'none' || advice !== undefined) return false;
+  return !transientIds.includes(id) || /statuscode: 40[0-5]/.test(proof?.parts.map(({ text }) => text).join('') ?? '');
+}
+
+/** True if a pod can't become ready until the learner changes something. */
+export const isStuck = ({ metadata }: Pod, reasons: readonly Reason[]): boolean =>
+  reasons.some((reason) => isAbout(reason, metadata.uid) && isPermanent(reason));
+
+const isAbout = ({ object, alike = [] }: Reason, uid: string | undefined): boolean =>
+  [object, ...alike].some((ref) => ref.uid === uid);

@@ -1,0 +1,112 @@
+import * as vscode from 'vscode';
+import { repeatAfterSleep } from '../../../../platform/index.ts';
+import { realClock } from '../../../../platform/real/index.ts';
+import { type Lesson, type LessonProgress, playedStepsOf, withReplay } from '../../../lessons/index.ts';
+import { connectSession } from '../../cluster/connection/session.ts';
+import { findPlaces } from '../../cluster/lab/window-lab.ts';
+import { deleteSecondCluster, leaveUsersLab } from '../workplace/lesson-labs.ts';
+import type { LessonTools } from '../workplace/lesson-tools.ts';
+import { closeLessonFiles, saveAllLessonFiles } from '../workplace/lesson-workplace.ts';
+import { startShellProcess } from '../../views/terminal/shell-process.ts';
+import { currentLanguage } from '../../ui/l10n.ts';
+import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from '../player/learner-script.ts';
+import { type ReplayOptions, replayLanguage, replayLesson } from '../player/replay-lesson.ts';
+import { lockForReplay, removeReplayMarker, writeReplayMarker } from '../workplace/replay-marker.ts';
+import { portsOfSolutions, requirePorts } from './replay-ports.ts';
+import { createWaiter, waitMsMax } from '../player/waiter.ts';
+
+/** A replay in a window. */
+export interface Rebuild extends Pick<ReplayOptions, 'lesson' | 'target' | 'signal' | 'onReport'> {
+  readonly labId: string;
+  /** Is told the folder that has the learner's changed files. */
+  onBackup(folder: string): void;
+}
+
+/** Replaces a lesson's lab and files by those of its solutions, and saves the learner's progress. End the session first. */
+export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<void> {
+  const { cluster, library } = tools;
+  const { lesson, labId, target, signal } = rebuild;
+  const scripts = parseLearnerScript(readLearnerScript(library.sourceOf(lesson)), lesson);
+  const steps = playedStepsOf(lesson, target);
+  const ports = portsOfSolutions(steps, scriptsOf(lesson, steps, scripts));
+  const dataDir = cluster.folderOf(labId);
+  const lock = await lockForReplay(dataDir);
+  try {
+    await saveAllLessonFiles(tools, lesson);
+    tools.terminal.endPrograms(lesson.id);
+    tools.forwards.stopAll();
+    await requirePorts(tools, ports);
+    signal.throwIfAborted();
+    if (cluster.exerciseId !== labId) {
+      await leaveUsersLab(tools, lesson);
+      signal.throwIfAborted();
+      cluster.use(labId, false, lesson.title);
+      await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
+    }
+    let { onBackup } = rebuild;
+    const renewAndPlay = async (): Promise<LessonProgress> => {
+      await renewLab(tools, { ...rebuild, onBackup });
+      onBackup = () => undefined; // a later backup has only the player's files
+      signal.throwIfAborted();
+      return play(tools, rebuild, scripts);
+    };
+    const played = await repeatAfterSleep(realClock, renewAndPlay, signal);
+    library.saveProgress(lesson.id, withReplay(lesson, library.progressOf(lesson.id), played, target));
+    await removeReplayMarker(dataDir);
+  } finally {
+    lock.dispose();
+  }
+}
+
+async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onBackup }: Rebuild): Promise<void> {
+  const { cluster, library } = tools;
+  // Only while the lab is stopped, because its bind mounts write files back.
+  await cluster.remove(labId, async () => {
+    signal.throwIfAborted();
+    await writeReplayMarker(cluster.folderOf(labId), target);
+    await closeLessonFiles(tools, lesson);
+    const backup = await library.renewFiles(lesson);
+    if (backup !== undefined) onBackup(backup);
+    await deleteSecondCluster(tools, lesson);
+  });
+}
+
+async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly StepScript[]): Promise<LessonProgress> {
+  const { context, log, cluster, library } = tools;
+  const { lesson, labId, signal } = rebuild;
+  const { cliPath, dataDir, onLog } = findPlaces(context, log, labId);
+  const requireLab = (): void => {
+    if (cluster.exerciseId !== labId) throw new vscode.CancellationError();
+  };
+  const killAndRestart = async (): Promise<void> => {
+    requireLab();
+    const { pid } = cluster;
+    if (pid !== undefined) process.kill(pid, 'SIGKILL');
+    const isBack = (): boolean => cluster.pid !== undefined && cluster.pid !== pid;
+    await createWaiter(realClock, () => undefined, signal).until(() => 'the lab does not restart', isBack);
+  };
+
+  requireLab();
+  const lab = await connectSession((await cluster.start()).kubeconfigPath, waitMsMax, onLog);
+  const scene = library.sceneOf(lesson, lab, true);
+  try {
+    const shell = {
+      start: startShellProcess,
+      cliPath,
+      environment: shellEnvironment(lesson),
+      labFolder: dataDir,
+      language: replayLanguage(currentLanguage().language, scripts, library.isBuiltIn(lesson)),
+    };
+    const folders = { source: library.sourceOf(lesson), folder: library.folderPathOf(lesson) };
+    return await replayLesson({ ...rebuild, ...folders, scripts, lab, scene, shell, killAndRestart });
+  } finally {
+    lab.dispose(); // first, so that a cancelled scene stops waiting
+    await scene.dispose();
+  }
+}
+
+/** None of the user's variables, which could name another cluster or Docker. */
+function shellEnvironment({ repository }: Lesson): NodeJS.ProcessEnv {
+  const names = ['SystemRoot', 'TEMP', 'TMP', 'TMPDIR', 'LD_LIBRARY_PATH', ...(repository ? ['PATH', 'PATHEXT'] : [])];
+  return { ...Object.fromEntries(names.map((name) => [name, process.env[name]])), ELECTRON_RUN_AS_NODE: '1' };
+}

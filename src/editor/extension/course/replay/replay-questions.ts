@@ -1,0 +1,46 @@
+import * as vscode from 'vscode';
+import type { Lesson, ReplayTarget } from '../../../lessons/index.ts';
+import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
+import { labIdOf } from '../../cluster/lab/lab-ids.ts';
+import { backupFolder } from '../scene/lesson-files.ts';
+import type { Workplace } from '../workplace/lesson-workplace.ts';
+import { findProgram } from '../../views/terminal/find-program.ts';
+import { agrees } from '../../ui/ask.ts';
+import { t } from '../../ui/l10n.ts';
+
+/** Asks before a replay, and says what it replaces. */
+export async function mayReplay(
+  { cluster, library }: Workplace,
+  lesson: Lesson,
+  { stepId, isShown }: ReplayTarget,
+  isRetry: boolean,
+): Promise<boolean> {
+  const title = lesson.steps.find(({ id }) => id === stepId)?.title ?? stepId;
+  const questions = {
+    show: { message: t('Show how “{0}” is done?', title), yes: t('Show me') },
+    retry: { message: t('Retry the step “{0}”?', title), yes: t('Retry this step') },
+    start: { message: t('Start at the step “{0}”?', title), yes: t('Start here') },
+  };
+  const isInUsersLab = labIdOf(lesson, library.progressOf) === undefined;
+  const detail = [
+    t('The lesson’s lab is deleted, and rebuilt up to this step. The example’s names and files replace yours.'),
+    t('Files that you changed are saved in {0} first. Your notes and guesses stay.', `${backupFolder}/`),
+    ...(isInUsersLab ? [t('The lesson’s objects in your own lab are cleaned up.')] : []),
+    ...(isShown || !isRetry ? [t('A step that you have not done yourself is marked as shown.')] : []),
+  ].join('\n');
+  const opening = isRetry ? 'retry' : 'start';
+  if (!(await agrees({ ...questions[isShown ? 'show' : opening], detail }))) return false;
+  const session = isInUsersLab ? cluster.own.session : undefined;
+  return session === undefined || mayRestoreNodesOf(session, lesson);
+}
+
+/** Resolves with false after it has asked for missing trust. Rejects if git is missing. */
+export async function hasRequirements({ needsTrust, repository }: Lesson): Promise<boolean> {
+  if (repository && (await findProgram('git', process.env['PATH'] ?? '')) === undefined)
+    throw new Error(t('This lesson needs git. Install it, restart VS Code, and try again. Nothing was changed.'));
+  if (vscode.workspace.isTrusted || !(needsTrust || repository)) return true;
+  const message = t('The steps of this lesson run programs. Trust this folder, and then try again.');
+  if (await agrees({ message, yes: t('Trust this folder') }))
+    await vscode.commands.executeCommand('drydock.trustFolder');
+  return false;
+}

@@ -1,0 +1,76 @@
+import type * as vscode from 'vscode';
+import type { Middleware } from 'vscode-languageclient/node';
+import { type Disposable, Emitter, type Listen } from '../../../../base/index.ts';
+import { isClosedLessonFile, onDidChangeLessonTab } from '../documents/closed-lesson-files.ts';
+import { onSettingChange, readSettings } from '../../settings.ts';
+import { problemsWhileTyping } from '../typing/held-problems.ts';
+import { suggestForTyping } from '../typing/suggestions.ts';
+import { trackTyping } from '../typing/typed-line.ts';
+import { isServedByOther, onDidChangeOtherServers } from '../tool-files/other-servers.ts';
+
+/** The part of the language client that follows the setting `drydock.editorHelp`. */
+export interface EditorHelp extends Disposable {
+  readonly middleware: Required<
+    Pick<Middleware, 'handleDiagnostics' | 'provideCompletionItem' | 'provideHover' | 'provideCodeActions'>
+  >;
+  /** The server has checked a file. Unlike VS Code's event, it also fires if the file still has no problems. */
+  readonly onDidCheck: Listen<vscode.Uri>;
+}
+
+/**
+ * Holds back diagnostics, completion and hover while the setting is off. The server goes on running, because Apply needs
+ * it. isShown: a further filter for diagnostics.
+ */
+export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.Diagnostic) => boolean): EditorHelp {
+  const isOn = (): boolean => readSettings().editorHelp;
+  /** For each file with diagnostics, those on the screen, and a function that chooses them again. */
+  const files = new Map<string, { readonly shown: readonly vscode.Diagnostic[]; publish(): void }>();
+  const publishAll = (): void => {
+    for (const { publish } of files.values()) publish();
+  };
+  const listener = onSettingChange('editorHelp', publishAll);
+  const others = onDidChangeOtherServers(publishAll);
+  const publishAgain = (uri: vscode.Uri): void => files.get(uri.toString())?.publish();
+  const typing = trackTyping(publishAgain);
+  const tabs = onDidChangeLessonTab(publishAgain);
+  const checked = new Emitter<vscode.Uri>();
+  return {
+    onDidCheck: checked.event,
+    middleware: {
+      handleDiagnostics(uri, all, show) {
+        const publish = (): void => {
+          const isHelped = isOn() && !isClosedLessonFile(uri) && !isServedByOther(uri);
+          const found = isHelped ? all.filter((diagnostic) => isShown(uri, diagnostic)) : [];
+          const typed = typing.lineOf(uri);
+          const before = files.get(uri.toString())?.shown ?? [];
+          const shown = typed ? problemsWhileTyping(found, before, typed) : found;
+          if (all.length === 0) files.delete(uri.toString());
+          else files.set(uri.toString(), { shown, publish });
+          // The server answers each key, and each `show` is a message to the window.
+          if (shown.length + before.length > 0) show(uri, [...shown]);
+        };
+        publish();
+        checked.fire(uri);
+      },
+      async provideCompletionItem(document, position, context, token, next) {
+        if (!isOn()) return undefined;
+        // This also decides whether Enter accepts the suggestions of another extension.
+        const suggestions = await suggestForTyping(document, position, () => next(document, position, context, token));
+        return isServedByOther(document.uri) ? undefined : suggestions;
+      },
+      // Otherwise Fix all on save would change a file for problems that are not shown.
+      provideCodeActions: (document, range, context, token, next) =>
+        (isOn() && !isServedByOther(document.uri)) || !context.only?.value.startsWith('source')
+          ? next(document, range, context, token)
+          : undefined,
+      provideHover: (document, position, token, next) => (isOn() ? next(document, position, token) : undefined),
+    },
+    dispose() {
+      listener.dispose();
+      others.dispose();
+      typing.dispose();
+      tabs.dispose();
+      checked.dispose();
+    },
+  };
+}

@@ -1,0 +1,177 @@
+import * as path from 'node:path';
+import type { LanguageClient } from 'vscode-languageclient/node';
+import * as vscode from 'vscode';
+import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import type { Disposable } from '../../../../base/index.ts';
+import type { FieldChange } from '../../../../kubernetes/health/index.ts';
+import {
+  type ChangeResult,
+  type CustomKind,
+  type LanguageServerOptions,
+  type ExplainResult,
+  type FieldProblem,
+  type FileParams,
+  type RenderedResult,
+  type LineRange,
+  type ManifestsParams,
+  type ManifestsResult,
+  type PictureParams,
+  type PictureResult,
+  type PlacedManifest,
+  questions,
+  requests,
+  structureRequests,
+} from '../../../language/index.ts';
+import { readChart } from '../tool-files/chart-folder.ts';
+import { givesAnswer, type HiddenCause } from '../documents/hidden-cause.ts';
+import { currentLanguage } from '../../ui/l10n.ts';
+import { editorText } from '../../ui/user-text.ts';
+import { createEditorHelp, type EditorHelp } from './editor-help.ts';
+import type { LanguageAnswers } from './language-answers.ts';
+import { createStructureProviders } from './structure-providers.ts';
+import { setPatches } from '../tool-files/patches.ts';
+import { onUnwatchedChange } from '../tool-files/tool-documents.ts';
+
+/** The connection to the language server. YAML is only parsed in that server's process. */
+export interface LanguageService extends Disposable, Pick<EditorHelp, 'onDidCheck'> {
+  /** Starts the server. All other calls start it too. */
+  start(): Promise<void>;
+  /** The manifests of a file's text, and its documents that are no manifests. */
+  manifests(text: string, uri: vscode.Uri): Promise<ManifestsResult>;
+  /** The manifests of a document without their bodies, for code that only needs their positions and names. */
+  headers(document: vscode.TextDocument): Promise<readonly PlacedManifest[]>;
+  /** What a picture needs of the manifests in a text. */
+  picture(params: PictureParams): Promise<PictureResult>;
+  /** What errors of the API server about one document mean, and their places. */
+  explain(text: string, index: number, problems: readonly FieldProblem[]): Promise<ExplainResult['problems']>;
+  /** How a text changes if fields of one of its documents change. */
+  change(text: string, index: number, changes: readonly FieldChange[]): Promise<ChangeResult['edit']>;
+  stringify(object: unknown): Promise<string>;
+  /** An object of the cluster as people edit it: without managedFields. */
+  yamlOf(object: KubernetesObject): Promise<string>;
+  /** The output of an open template of a Helm chart, or of an open kustomization. */
+  rendered(uri: vscode.Uri): Promise<RenderedResult>;
+  setCustomKinds(kinds: readonly CustomKind[]): Promise<void>;
+  /** Tells the server, if it runs, that the cluster may now say something else about manifests. */
+  clusterChanged(): void;
+  /** Call this when the user has chosen another language. A server that runs starts again. */
+  retell(): void;
+  /** From now on, the editor does not show the problems that would reveal this hidden cause. */
+  hide(hiddenCause: HiddenCause | undefined): void;
+}
+
+/** Creates the service. Its process starts on first use. It asks `answers` about the cluster and the workspace. */
+export function createLanguageService(
+  extensionPath: string,
+  log: vscode.LogOutputChannel,
+  answers: LanguageAnswers,
+): LanguageService {
+  let client: LanguageClient | undefined;
+  let started: Promise<LanguageClient> | undefined;
+  let customKinds: readonly CustomKind[] = [];
+  let hiddenCause: HiddenCause | undefined;
+  const help = createEditorHelp((uri, { code }) => !givesAnswer(hiddenCause, uri.toString(), code));
+
+  const start = (): Promise<LanguageClient> => {
+    started ??= (async () => {
+      // Loaded only if there is YAML, because it is a quarter of the bundle.
+      const { LanguageClient: Client, State, TransportKind } = await import('vscode-languageclient/node');
+      const module = path.join(extensionPath, 'dist', 'language-server.js');
+      client = new Client(
+        'drydock',
+        'Drydock',
+        { run: { module, transport: TransportKind.ipc }, debug: { module, transport: TransportKind.ipc } },
+        {
+          documentSelector: [
+            { language: 'yaml' },
+            { language: 'dockercompose' },
+            { language: 'helm' },
+            { scheme: 'file', pattern: '**/templates/**/{_*.tpl,NOTES.txt}' },
+          ],
+          outputChannel: log,
+          initializationOptions: (): LanguageServerOptions => currentLanguage(),
+          synchronize: {
+            fileEvents: vscode.workspace.createFileSystemWatcher(
+              '{**/*.yaml,**/*.yml,**/Kustomization,**/*.env,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
+            ),
+          },
+          middleware: help.middleware,
+        },
+      );
+      client.onRequest(questions.dryRun, answers.dryRun);
+      client.onRequest(questions.liveObjects, answers.liveObjects);
+      client.onRequest(questions.selectPods, answers.selectPods);
+      client.onRequest(questions.isCauseHidden, ({ uri }: FileParams) => givesAnswer(hiddenCause, uri, 'not-there'));
+      client.onRequest(questions.neighbours, answers.neighbours);
+      client.onRequest(questions.chart, ({ uri }: FileParams) => readChart(vscode.Uri.parse(uri)));
+      client.onNotification(structureRequests.manifestFiles, structure.setFiles);
+      client.onNotification(questions.patches, setPatches);
+      client.onDidChangeState(({ newState }) => {
+        if (newState === State.Stopped) log.warn('the language server stopped'); // the client starts it again
+        if (newState === State.Running && customKinds.length > 0)
+          void client?.sendNotification(requests.customKinds, { kinds: customKinds });
+      });
+      await client.start();
+      return client;
+    })();
+    started.catch(() => (started = undefined)); // the next call tries again
+    return started;
+  };
+  const request = async <Result>(method: string, params: object) => (await start()).sendRequest<Result>(method, params);
+  const structure = createStructureProviders(request);
+  const unwatched = onUnwatchedChange(() => {
+    if (client?.isRunning() === true) void client.sendNotification(requests.rerunTools);
+  });
+  const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
+  const stringify = (object: unknown) => request<string>(requests.stringify, { object });
+  return {
+    onDidCheck: help.onDidCheck,
+    async start() {
+      await start();
+    },
+    manifests: (text, uri) => list({ text, uri: uri.toString(), bodies: true }),
+    headers: async (document) =>
+      (await list({ text: editorText(document), uri: document.uri.toString(), bodies: false })).manifests,
+    picture: (params) => request<PictureResult>(requests.picture, params),
+    explain: async (text, index, problems) =>
+      (await request<ExplainResult>(requests.explain, { text, index, problems })).problems,
+    change: async (text, index, changes) =>
+      (await request<ChangeResult>(requests.change, { text, index, changes })).edit,
+    stringify,
+    yamlOf: (object) => stringify(forEditing(object)),
+    rendered: (uri) => request<RenderedResult>(requests.rendered, { uri: uri.toString() }),
+    clusterChanged() {
+      if (client?.isRunning() === true) void client.sendNotification(requests.clusterChanged);
+    },
+    retell() {
+      started = started?.then((running) => running.restart().then(() => running));
+      started?.catch(() => (started = undefined)); // the next call tries again
+    },
+    hide(next) {
+      if (next?.filesOf === hiddenCause?.filesOf) return;
+      hiddenCause = next;
+      this.clusterChanged(); // the server then sends all problems again
+    },
+    async setCustomKinds(kinds) {
+      customKinds = kinds;
+      await (await start()).sendNotification(requests.customKinds, { kinds });
+    },
+    dispose() {
+      help.dispose();
+      unwatched.dispose();
+      structure.dispose();
+      void client?.stop().catch(() => undefined); // it ends together with the window anyway
+    },
+  };
+}
+
+/** Converts a range of the language server to VS Code's. */
+export function toVsCodeRange({ start, end }: LineRange): vscode.Range {
+  return new vscode.Range(start.line, start.character, end.line, end.character);
+}
+
+function forEditing(object: KubernetesObject): object {
+  const { managedFields: _, ...metadata } = object.metadata;
+  const { apiVersion, kind, ...rest } = object;
+  return { apiVersion, kind, ...rest, metadata };
+}

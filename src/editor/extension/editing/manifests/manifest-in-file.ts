@@ -1,0 +1,23 @@
+import type * as vscode from 'vscode';
+import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
+import type { PlacedManifest } from '../../../language/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { namespaceOfFile } from '../documents/file-namespace.ts';
+
+/** A manifest, and the text that contains it. */
+export interface ManifestInFile {
+  readonly uri: vscode.Uri;
+  readonly text: string;
+  readonly manifest: PlacedManifest;
+}
+
+/** Names the object of a manifest, also if the cluster does not know its kind or does not run. */
+export function refOfFile(
+  { uri, manifest: { header } }: Pick<ManifestInFile, 'uri' | 'manifest'>,
+  session: ClusterSession | undefined,
+): ObjectRef {
+  const { apiVersion = '', kind = '', name = '' } = header;
+  const namespace = header.namespace ?? namespaceOfFile(uri) ?? session?.credentials.namespace ?? 'default';
+  const isNamespaced = session?.discovery.ofKind(apiVersion, kind)?.namespaced ?? true;
+  return { apiVersion, kind, name, ...(isNamespaced ? { namespace } : {}) };
+}

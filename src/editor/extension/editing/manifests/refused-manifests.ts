@@ -1,0 +1,101 @@
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
+import type { Reason } from '../../../../kubernetes/health/index.ts';
+import type { ExplainedProblem, PlacedManifest } from '../../../language/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { missingAddOn } from '../../cluster/apply/install-kind.ts';
+import type { ManifestInFile } from './manifest-in-file.ts';
+import { refusedReason } from './refused-reason.ts';
+import { whenApplied } from '../../cluster/apply/when-applied.ts';
+
+/** The manifests that the API server has refused, until they are applied or the user dismisses them. */
+export interface RefusedManifests extends Disposable {
+  /** Why they were refused, the last one first. */
+  readonly reasons: readonly Reason[];
+  readonly onDidChange: Listen<void>;
+  add(session: ClusterSession, ref: ObjectRef, file: ManifestInFile, problems: readonly ExplainedProblem[]): void;
+  remove(ref: ObjectRef): void;
+  /** Forgets those of a file, or of one document in it. A repair may have changed the object's name or kind. */
+  removeOfFile(uri: vscode.Uri, index?: number): void;
+  find(ref: ObjectRef): Refused | undefined;
+  /** Forgets all. */
+  clear(): void;
+}
+
+interface Refused {
+  readonly uri: vscode.Uri;
+  readonly manifest: PlacedManifest;
+  /** The first of them. Undefined: the file has changed since then. */
+  readonly problem: ExplainedProblem | undefined;
+  readonly reason: Reason;
+  /** Ends when the manifest is forgotten. */
+  readonly watch: Disposable;
+}
+
+/** More are not kept: nobody mends so many at once. */
+const refusedMax = 50;
+
+/** Creates the empty list. Calls `onApplied` with the file and document whose object somebody has created or changed. */
+export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: number) => void): RefusedManifests {
+  const disposables = new DisposableStore();
+  const changes = disposables.add(new Emitter<void>());
+  const all = new Map<string, Refused>();
+  const drop = (key: string) => {
+    all.get(key)?.watch.dispose();
+    return all.delete(key);
+  };
+  const remove = (ref: ObjectRef) => {
+    if (drop(refKey(ref))) changes.fire();
+  };
+  disposables.add(
+    vscode.workspace.onDidChangeTextDocument(({ document: { uri }, contentChanges }) => {
+      if (contentChanges.length === 0 || all.size === 0) return;
+      let hasChanged = false;
+      for (const [key, refused] of all) {
+        if (refused.problem === undefined || refused.uri.toString() !== uri.toString()) continue;
+        const { object: ref } = refused.reason;
+        const reason = refusedReason({ ref, fileName: path.basename(uri.path), text: '', problem: undefined });
+        all.set(key, { ...refused, problem: undefined, reason });
+        hasChanged = true;
+      }
+      if (hasChanged) changes.fire();
+    }),
+  );
+  return {
+    get reasons() {
+      return [...all.values()].map(({ reason }) => reason).toReversed();
+    },
+    onDidChange: changes.event,
+    add(session, ref, { uri, text, manifest }, [problem]) {
+      const key = refKey(ref);
+      drop(key);
+      if (all.size >= refusedMax) drop(all.keys().next().value ?? '');
+      const addOn = missingAddOn(session, ref);
+      const reason = refusedReason({ ref, fileName: path.basename(uri.path), text, problem, addOn });
+      const watch = whenApplied(session, ref, () => {
+        remove(ref);
+        onApplied(uri, manifest.index);
+      });
+      all.set(key, { uri, manifest, problem, reason, watch });
+      changes.fire();
+    },
+    remove,
+    removeOfFile(file, index) {
+      for (const { uri, manifest, reason } of all.values())
+        if (uri.toString() === file.toString() && (index === undefined || index === manifest.index))
+          remove(reason.object);
+    },
+    find: (ref) => all.get(refKey(ref)),
+    clear() {
+      if (all.size === 0) return;
+      for (const key of all.keys()) drop(key);
+      changes.fire();
+    },
+    dispose() {
+      for (const { watch } of all.values()) watch.dispose();
+      disposables.dispose();
+    },
+  };
+}

@@ -1,0 +1,75 @@
+import { type Message, message } from '../../../../base/index.ts';
+import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
+import type { Fix, ProofPart, Reason } from '../../../../kubernetes/health/index.ts';
+import { type ExplainedProblem, type LineRange, missingNamespaceIn } from '../../../language/index.ts';
+
+/** A manifest that the API server has refused. */
+export interface RefusedManifest {
+  readonly ref: ObjectRef;
+  /** The file's name, without its folders. */
+  readonly fileName: string;
+  readonly text: string;
+  /** Why it was refused. Undefined: the file has changed since then. */
+  readonly problem: ExplainedProblem | undefined;
+  /** What the lab has to install so that it has the kind. */
+  readonly addOn?: string | undefined;
+}
+
+/** Says why a manifest was refused, and what can be done. */
+export function refusedReason({ ref, fileName, text, problem, addOn }: RefusedManifest): Reason {
+  const fix = (what: Extract<Fix, { kind: 'refused' }>['what'], title: Message): Fix => ({
+    kind: 'refused',
+    title,
+    object: ref,
+    what,
+  });
+  const open = fix('open', message('Open {0}', fileName));
+  const dismiss = fix('dismiss', message('Dismiss'));
+  const about = {
+    id: 'refused-manifest',
+    lesson: 'manifest/typo',
+    health: 'error' as const,
+    object: ref,
+    isRefused: true as const,
+    sentence: message('Not applied.'),
+    short: message('not applied'),
+  };
+  if (problem === undefined)
+    return {
+      ...about,
+      more: message('{0} has changed since it was refused.', fileName),
+      fixes: [fix('apply', message('Apply again')), open, dismiss],
+    };
+  const proof = { label: lineLabel(fileName, problem.range.start.line), parts: lineParts(text, problem.range) };
+  if (addOn !== undefined)
+    return {
+      ...about,
+      more: message('The kind {0} comes with {1}, which this lab has not installed yet.', ref.kind, addOn),
+      proof,
+      fixes: [fix('install', message('Install {0} and apply', addOn)), open, dismiss],
+    };
+  const [first = ''] = problem.message.split('\n'); // Kubernetes' own words follow in the editor
+  const retry = missingNamespaceIn(problem.message)
+    ? fix('install', message('Create the namespace and apply'))
+    : fix('apply', message('Apply again'));
+  return {
+    ...about,
+    more: { text: first },
+    proof,
+    fixes: [problem.fix === undefined ? retry : fix('mend', { text: problem.fix.title }), open, dismiss],
+  };
+}
+
+/** Names a line of a file. The first line is 0. */
+export const lineLabel = (fileName: string, line: number): Message => message('{0}, line {1}', fileName, line + 1);
+
+/** The line of a text where a range starts. The part in the range is wrong. */
+function lineParts(text: string, { start, end }: LineRange): readonly ProofPart[] {
+  const line = text.split(/\r?\n/, start.line + 1)[start.line] ?? '';
+  const to = end.line === start.line ? end.character : line.length;
+  return [
+    { text: line.slice(0, start.character).trimStart() },
+    { text: line.slice(start.character, to), isWrong: true as const },
+    { text: line.slice(to).trimEnd() },
+  ].filter((part) => part.text !== '');
+}

@@ -1,0 +1,64 @@
+import type * as vscode from 'vscode';
+import { type Disposable, DisposableStore, messageOf } from '../../../../base/index.ts';
+import { realClock } from '../../../../platform/real/index.ts';
+import type { GraphHostMessage } from '../../../protocol/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import type { HiddenCause } from '../../editing/documents/hidden-cause.ts';
+import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
+import type { PanelTools } from '../../ui/panel.ts';
+import type { Reasons } from '../why/reasons.ts';
+import { ObjectsFeed } from './objects-feed.ts';
+
+/** What the view *Objects* has asked for. */
+interface Wish {
+  readonly isOpen: boolean;
+  readonly revision?: string | undefined;
+}
+
+/** Keeps a feed running while the view *Objects* is open, its panel is in sight, and the cluster runs. */
+export interface ObjectsFollower extends Disposable {
+  want(wish: Wish): void;
+}
+
+/** Creates the follower. The view is closed at first. */
+export function followObjects(
+  { chosen, reasons, log }: Pick<PanelTools, 'log'> & { readonly chosen: ChosenCluster; readonly reasons: Reasons },
+  panel: Pick<vscode.WebviewPanel, 'visible' | 'onDidChangeViewState'>,
+  post: (message: GraphHostMessage) => void,
+): ObjectsFollower {
+  const disposables = new DisposableStore();
+  let wish: Wish = { isOpen: false };
+  let feed: ObjectsFeed | undefined;
+  let fed: ClusterSession | undefined;
+  const follow = (isNewWish: boolean): void => {
+    const session = wish.isOpen && panel.visible ? chosen.session : undefined;
+    if (session === fed && !isNewWish) return;
+    fed = session;
+    feed?.dispose();
+    feed =
+      session &&
+      new ObjectsFeed(session, wish.revision, {
+        clock: realClock,
+        post,
+        hiddenCauses: () => namespacesOf(reasons.hiddenCause),
+        quiet: () => reasons.hiddenCause?.quiet,
+        onError: (error) => log.warn(`objects: ${messageOf(error)}`),
+      });
+  };
+  disposables.add(chosen.onDidChange(() => follow(false)));
+  disposables.add(panel.onDidChangeViewState(() => follow(false)));
+  disposables.add(reasons.onDidChange(() => feed?.sendLimits()));
+  return {
+    want(next) {
+      wish = next;
+      follow(true);
+    },
+    dispose() {
+      feed?.dispose();
+      disposables.dispose();
+    },
+  };
+}
+
+const namespacesOf = (hiddenCause: HiddenCause | undefined): readonly string[] =>
+  hiddenCause === undefined ? [] : [...hiddenCause.namespaces, ...(hiddenCause.names.length > 0 ? ['default'] : [])];

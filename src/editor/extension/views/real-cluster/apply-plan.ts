@@ -1,0 +1,139 @@
+import { dockerNameOf } from '../../../../formats/index.ts';
+import { type DockerImage, hasReason, isJsonObject, type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
+import { referencesOfPod } from '../../../graph/index.ts';
+import { labGroup } from '../../cluster/connection/discovery.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { type ManifestInFile, refOfFile } from '../../editing/manifests/manifest-in-file.ts';
+import { withoutBuildSuffix } from '../../cluster/apply/built-images.ts';
+import type { Source } from './find-source.ts';
+import { type ImageBuild, planBuilds } from './image-builds.ts';
+import { containerImagesOf, podTemplateOf, toPortable, withBuiltImages } from '../../cluster/apply/portable-object.ts';
+import type { Contents } from './read-project.ts';
+
+/** What an apply to a real cluster will send, and what the user should know first. */
+export interface ApplyPlan extends Contents {
+  readonly builds: readonly ImageBuild[];
+  /** With the built images. Namespaces come first, and then what pods need. */
+  readonly manifests: readonly ManifestInFile[];
+  /** Namespaces that neither the cluster nor the manifests have. */
+  readonly newNamespaces: readonly string[];
+  /** Objects that the cluster already has. */
+  readonly existing: readonly ObjectRef[];
+  /** Jobs that the cluster has with an older build. A Job's image can't be changed. */
+  readonly repeatedJobs: readonly ObjectRef[];
+  /** Objects that pods need, and that neither the cluster nor the manifests have. */
+  readonly missing: readonly ObjectRef[];
+  /** Objects of the lab's own kinds, which are not sent. */
+  readonly labObjects: readonly ObjectRef[];
+  /** Images that were built in the lab's Docker, and are not built again. */
+  readonly labImages: readonly string[];
+}
+
+const kindsFirst = [
+  'Namespace',
+  'CustomResourceDefinition',
+  'PriorityClass',
+  'StorageClass',
+  'ServiceAccount',
+  'Secret',
+  'ConfigMap',
+  'PersistentVolume',
+  'PersistentVolumeClaim',
+  'Service',
+];
+
+/** Only reads, and may ask where an image comes from. lab: undefined while it is stopped. */
+export async function planApply(
+  source: Source,
+  contents: Contents,
+  target: ClusterSession,
+  lab: ClusterSession | undefined,
+): Promise<ApplyPlan> {
+  const refOf = (file: ManifestInFile) => refOfFile(file, target);
+  const isLabKind = (file: ManifestInFile) => refOf(file).apiVersion.startsWith(`${labGroup}/`);
+  const rank = (file: ManifestInFile) => [...kindsFirst, refOf(file).kind].indexOf(refOf(file).kind);
+  const manifests = contents.manifests
+    .filter((file) => !isLabKind(file))
+    .map((file) => portableFile(file, source.namespace))
+    .sort((a, b) => rank(a) - rank(b));
+  const refs = manifests.map(refOf);
+  const needed = new Map(
+    manifests.flatMap((file) => dependenciesOf(file, refOf(file))).map((ref) => [refKey(ref), ref]),
+  );
+  for (const ref of refs) needed.delete(refKey(ref));
+  const { absent } = await lookUp(target, [...needed.values()]);
+  const { present } = await lookUp(target, refs);
+
+  const imagesOf = ({ manifest }: ManifestInFile) => containerImagesOf(manifest.body);
+  const images = [...new Set(manifests.flatMap(imagesOf))];
+  const labImages = lab === undefined ? [] : await imagesBuiltIn(lab, images);
+  const builds = await planBuilds(source, images, labImages, target.clock.nowMs());
+  const built = new Map(builds.map(({ image, builtImage }) => [image, builtImage]));
+  const repeatedJobs: ObjectRef[] = [];
+  for (const job of present.filter(({ apiVersion, kind }) => apiVersion === 'batch/v1' && kind === 'Job')) {
+    const wanted = manifests.filter((file) => refKey(refOf(file)) === refKey(job)).flatMap(imagesOf);
+    const running = containerImagesOf(await target.get(job)).map(withoutBuildSuffix);
+    if (wanted.some((image) => built.has(image) && running.includes(dockerNameOf(image)))) repeatedJobs.push(job);
+  }
+  return {
+    builds,
+    manifests: manifests.map((file) => ({
+      ...file,
+      manifest: { ...file.manifest, body: withBuiltImages(file.manifest.body ?? {}, built) },
+    })),
+    leftOut: contents.leftOut,
+    newNamespaces: absent.filter(({ kind }) => kind === 'Namespace').map(({ name }) => name),
+    existing: present.filter((ref) => !repeatedJobs.includes(ref)),
+    repeatedJobs,
+    missing: absent.filter(({ kind }) => kind !== 'Namespace'),
+    labObjects: contents.manifests.filter(isLabKind).map(refOf),
+    labImages: labImages.filter((image) => !built.has(image)),
+  };
+}
+
+function portableFile(file: ManifestInFile, namespace: string | undefined): ManifestInFile {
+  const { manifest } = file;
+  const body = toPortable(manifest.body ?? {});
+  const { metadata } = body;
+  if (namespace === undefined || manifest.header.namespace !== undefined || !isJsonObject(metadata))
+    return { ...file, manifest: { ...manifest, body } };
+  const header = { ...manifest.header, namespace };
+  return { ...file, manifest: { ...manifest, header, body: { ...body, metadata: { ...metadata, namespace } } } };
+}
+
+/** An object's namespace, and the ConfigMaps, Secrets, claims and account without which its pods can't start. */
+function dependenciesOf({ manifest }: ManifestInFile, { namespace }: ObjectRef): readonly ObjectRef[] {
+  if (namespace === undefined) return [];
+  const required = referencesOfPod(podTemplateOf(manifest.body), namespace).filter(({ need }) => need === undefined);
+  return [
+    { apiVersion: 'v1', kind: 'Namespace', name: namespace },
+    ...required.map(({ to: { apiVersion, kind, name } }) => ({ apiVersion, kind, namespace, name })),
+  ];
+}
+
+/** An object that can't be read is in neither list. If that matters, the apply reports it on the manifest's line. */
+async function lookUp(
+  target: ClusterSession,
+  refs: readonly ObjectRef[],
+): Promise<Record<'present' | 'absent', ObjectRef[]>> {
+  const present: ObjectRef[] = [];
+  const absent: ObjectRef[] = [];
+  for (const ref of refs) {
+    if (ref.name === '' || target.discovery.ofKind(ref.apiVersion, ref.kind) === undefined) continue;
+    try {
+      await target.get(ref);
+      present.push(ref);
+    } catch (error) {
+      if (hasReason(error, 'NotFound')) absent.push(ref);
+      else if (!hasReason(error, 'Forbidden', 'BadRequest')) throw error;
+    }
+  }
+  return { present, absent };
+}
+
+async function imagesBuiltIn(lab: ClusterSession, images: readonly string[]): Promise<readonly string[]> {
+  const resource = await lab.resourceOf({ apiVersion: `${labGroup}/v1alpha1`, kind: 'DockerImage' });
+  const { items } = await lab.client.resource(resource).list({ labelSelector: 'origin=user' });
+  const built = new Set(items.map((item) => (item as DockerImage).status.image));
+  return images.filter((image) => built.has(dockerNameOf(image)));
+}

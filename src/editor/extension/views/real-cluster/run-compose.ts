@@ -1,0 +1,71 @@
+import * as vscode from 'vscode';
+import { messageOf, withoutControls } from '../../../../base/index.ts';
+import { platform } from '../../../../platform/real/systems/index.ts';
+import { mayServePages } from '../objects/forward-to-browser.ts';
+import { agrees } from '../../ui/ask.ts';
+import { t } from '../../ui/l10n.ts';
+import { showInformation } from '../../ui/notifications.ts';
+import type { Project } from './find-project.ts';
+import { dockerHostNote, unsavedNote } from './plan-question.ts';
+import { pathArgument } from './project-files.ts';
+import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
+import { commandText, inRunTerminal } from './run-terminal.ts';
+import { dockerInstallUrl } from './setup-guide.ts';
+import type { RealClusterTools } from './real-cluster-tools.ts';
+
+type Tools = Pick<RealClusterTools, 'forwards' | 'report'>;
+
+/** In the table of `docker compose ps`, such as 0.0.0.0:8080->80/tcp or 0.0.0.0:8080-8081->80-81/tcp. */
+const publishedPorts = /:(\d{1,5})(?:-(\d{1,5}))?->(\d+)(?:-\d+)?\/tcp/g;
+
+/** Hands a Compose file to the user's own Docker, after one question. */
+export async function runCompose(tools: Tools, { folder, files }: Project): Promise<void> {
+  try {
+    findRealProgram('docker', realEnvironment(process.env, platform), platform);
+  } catch (error) {
+    return offerInstallation(messageOf(error));
+  }
+  const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
+  const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
+  const up = compose('up', '--build', '--detach');
+  const name = withoutControls(vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file)));
+  const notes = [
+    commandText(up),
+    dockerHostNote(),
+    unsavedNote(folder, []),
+    t('If it also runs in the lab, free its ports first: type {0} in the Drydock terminal.', 'docker compose down'),
+    t('Real containers can reach your network and your files.'),
+  ];
+  const detail = notes.flatMap((note) => (note ? withoutControls(note) : [])).join('\n\n');
+  if (!(await agrees({ message: t('Run {0} with your real Docker?', name), detail, yes: t('Run') }))) return;
+
+  const table = await inRunTerminal('Docker Compose', async ({ runWithDocker, print }) => {
+    const output = await runWithDocker(folder, [up, compose('ps', '--all')]);
+    print(t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'))));
+    return output;
+  });
+  const addresses = webPortsIn(table).map((port) => `localhost:${port}`);
+  if (addresses.length > 0) void tools.report(() => offerBrowser(tools, name, addresses));
+}
+
+async function offerInstallation(detail: string): Promise<void> {
+  const message = t('A Compose file needs your real Docker, but no cluster.');
+  if (await agrees({ message, detail, yes: t('Open Installation Guide') }))
+    await vscode.env.openExternal(vscode.Uri.parse(dockerInstallUrl(platform)));
+}
+
+/** The published ports in the table of `docker compose ps` that may serve pages. */
+export function webPortsIn(table: string): readonly number[] {
+  const ports = [...table.matchAll(publishedPorts)].flatMap(([, first, last = first, inside]) => {
+    const range = Array.from({ length: Number(last) - Number(first) + 1 }, (_, offset) => Number(first) + offset);
+    return range.filter((_, offset) => mayServePages(Number(inside) + offset));
+  });
+  return [...new Set(ports)];
+}
+
+async function offerBrowser({ forwards }: Tools, name: string, addresses: readonly string[]): Promise<void> {
+  const message = t('Your Docker has started {0}. The terminal shows the state of its containers.', name);
+  if ((await showInformation(message, t('Open in Browser'))) === undefined) return;
+  const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
+  if (address !== undefined) await forwards.openInBrowser(address);
+}

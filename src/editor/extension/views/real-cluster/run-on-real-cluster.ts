@@ -1,0 +1,141 @@
+import * as vscode from 'vscode';
+import { messageOf } from '../../../../base/index.ts';
+import { refOfEntry } from '../../editing/manifests/command-target.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { type Candidate, userPlaces } from '../../cluster/other-cluster/chosen-cluster.ts';
+import { agrees } from '../../ui/ask.ts';
+import { t } from '../../ui/l10n.ts';
+import { withProgress } from '../../ui/short-notices.ts';
+import { planApply } from './apply-plan.ts';
+import { findSource, type Source, type Subject } from './find-source.ts';
+import { findLocalClusters, type LocalCluster } from './local-clusters.ts';
+import { goesBeyondFile, planQuestion } from './plan-question.ts';
+import { readProject, type RenderTarget } from './read-project.ts';
+import { runCompose } from './run-compose.ts';
+import { applyObjects, offerBrowser, provideImages } from './run-plan.ts';
+import { inRunTerminal } from './run-terminal.ts';
+import { closeSetupPage, showSetupPage } from './setup-page.ts';
+import type { RealClusterTools } from './real-cluster-tools.ts';
+
+/**
+ * Runs the project around a file, a folder or an object of the lab on a local cluster that the user picks. Without an
+ * argument it takes the active editor's file, or else the open folder. Nothing changes until the user has agreed.
+ */
+export async function runOnRealCluster(tools: RealClusterTools, argument: unknown): Promise<void> {
+  if (!vscode.workspace.isTrusted) return askForTrust();
+  const subject = subjectOf(argument);
+  const source = await findSource(tools, subject);
+  if (source.project?.type === 'compose') return runCompose(tools, source.project);
+  if (source.project === undefined && source.manifests.length === 0) return; // findSource has said why
+  const search = await findLocalClusters(userPlaces(), tools.cluster.session?.credentials.server);
+  if (search.clusters.length === 0) return showSetupPage(search, subject);
+  const cluster = await pickCluster(search.clusters);
+  if (cluster === undefined) return;
+  const failure = await connectAndApply(tools, source, cluster, search.files);
+  // Starts over, because a cluster that was started meanwhile may have another port.
+  if (failure !== undefined && (await wantsRetry(cluster, failure))) await runOnRealCluster(tools, subject);
+}
+
+function subjectOf(argument: unknown): Subject {
+  if (typeof argument === 'string' || argument instanceof vscode.Uri) return argument.toString();
+  const open = vscode.window.activeTextEditor?.document ?? vscode.workspace.workspaceFolders?.[0];
+  const subject = refOfEntry(argument) ?? open?.uri.toString();
+  if (subject === undefined) throw new Error(t('Open the manifest that you want to run first.'));
+  return subject;
+}
+
+async function askForTrust(): Promise<void> {
+  const message = t('Trust this folder before you run its files on a real cluster.');
+  const detail = [
+    t('Real containers can reach your network and your files.'),
+    t('Once you trust it, choose “Run on a Real Cluster” again.'),
+  ].join(' ');
+  if (await agrees({ message, detail, yes: t('Trust this folder') }))
+    await vscode.commands.executeCommand('workbench.trust.manage');
+}
+
+async function pickCluster(clusters: readonly LocalCluster[]): Promise<LocalCluster | undefined> {
+  const picked = await vscode.window.showQuickPick(
+    clusters.map((cluster) => ({ label: cluster.name, description: `${cluster.tool} · ${cluster.server}`, cluster })),
+    {
+      title: t('Run on a real cluster'),
+      placeHolder: t('Pick a cluster on this computer. You are asked before anything changes.'),
+    },
+  );
+  return picked?.cluster;
+}
+
+/** Resolves with the cause if the cluster can't be reached. */
+async function connectAndApply(
+  tools: RealClusterTools,
+  source: Source,
+  cluster: LocalCluster,
+  kubeconfigs: readonly string[],
+): Promise<string | undefined> {
+  const candidate = tools.chosen.connect({ context: cluster.name });
+  try {
+    let target: ClusterSession;
+    try {
+      target = await withProgress(t('Connecting to {0}', cluster.name), () => candidate.session);
+    } catch (error) {
+      return messageOf(error);
+    }
+    await previewAndRun(tools, source, cluster, candidate, { session: target, context: cluster.name, kubeconfigs });
+    return undefined;
+  } finally {
+    candidate.dispose();
+  }
+}
+
+async function previewAndRun(
+  tools: RealClusterTools,
+  source: Source,
+  cluster: LocalCluster,
+  candidate: Candidate,
+  target: RenderTarget,
+): Promise<void> {
+  const { session } = target;
+  const contents = await withProgress(t('Reading the project'), () => readProject(tools, source, target));
+  if (contents.manifests.length === 0)
+    throw new Error(contents.leftOut[0] ?? t('There are no Kubernetes manifests here.'));
+  const plan = await planApply(source, contents, session, tools.cluster.session);
+  if (plan.manifests.length === 0) throw new Error(t('This file has only kinds that belong to the lab.'));
+
+  let wantsOnlyFile = false;
+  const onlyFile = { title: t('Only This File…'), onPick: () => (wantsOnlyFile = true) };
+  const beganWithFile = source.fileName !== undefined && source.manifests.length > 0;
+  const instead = beganWithFile && goesBeyondFile(source, plan) ? onlyFile : undefined;
+  try {
+    await session.asOneAction({ ...planQuestion(source, plan, cluster, session), instead }, (allowed) =>
+      inRunTerminal(cluster.name, async (terminal) => {
+        await provideImages(plan, source.workspace?.root, cluster, terminal);
+        candidate.choose();
+        closeSetupPage();
+        tools.graph.show();
+        await applyObjects(tools, plan, allowed, terminal);
+        if (plan.builds.length > 0)
+          terminal.print(t('After you change the code, use Run on a Real Cluster again. Apply builds nothing.'));
+      }),
+    );
+  } catch (error) {
+    if (!wantsOnlyFile) throw error;
+    return previewAndRun(tools, { ...source, project: undefined, workspace: undefined }, cluster, candidate, target);
+  }
+  void tools.report(() => offerBrowser(tools, plan, session, cluster.name));
+}
+
+function wantsRetry(cluster: LocalCluster, failure: string): Promise<boolean> {
+  return agrees({
+    message: t('Cannot connect to {0}. Nothing was changed.', cluster.name),
+    detail: `${startAdvice(cluster)}\n\n${failure}`,
+    yes: t('Try Again'),
+  });
+}
+
+function startAdvice({ tool, cluster }: LocalCluster): string {
+  const run = (command: string) => t('If it is stopped, run this in an ordinary terminal: {0}', `\n${command}`);
+  if (tool === 'minikube') return run(`minikube start -p ${cluster}`);
+  if (tool === 'k3d') return run(`k3d cluster start ${cluster.replace(/^k3d-/, '')}`);
+  if (tool === 'kind') return run(`docker start ${cluster.replace(/^kind-/, '')}-control-plane`);
+  return t('If it is stopped, open {0} and turn on Kubernetes.', tool);
+}

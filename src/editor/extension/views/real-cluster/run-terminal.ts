@@ -1,0 +1,150 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import * as vscode from 'vscode';
+import { messageOf, withoutControls } from '../../../../base/index.ts';
+import { platform, processGroups } from '../../../../platform/real/systems/index.ts';
+import { quoteCommand } from '../terminal/quote-command.ts';
+import { t } from '../../ui/l10n.ts';
+import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
+
+/** The terminal of one run. It has no shell. */
+export interface RunTerminal {
+  /** Aborts at Ctrl-C, and when the terminal is closed. */
+  readonly signal: AbortSignal;
+  print(line: string): void;
+  /** Checks for a real Docker, and runs commands up to the first failure. Resolves with the last one's output. */
+  runWithDocker(folder: string, commands: readonly Command[]): Promise<string>;
+}
+
+const controlC = '\x03';
+const outputLengthMax = 64 * 1024;
+const engineCommand: Command = ['docker', 'version', '--format={{.Server.Platform.Name}} {{.Server.Version}}'];
+
+let last: { readonly terminal: vscode.Terminal; isRunning: boolean } | undefined;
+
+/** Does some work in view. The terminal stays open until the next run, and shows the error if the work rejects. */
+export async function inRunTerminal<T>(name: string, work: (terminal: RunTerminal) => Promise<T>): Promise<T> {
+  if (last?.isRunning) {
+    last.terminal.show();
+    throw new Error(t('The last run has not ended. Wait for it, or press Ctrl-C in its terminal.'));
+  }
+  last?.terminal.dispose();
+
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const stop = () => stopping.abort(new vscode.CancellationError());
+  const { terminal, write } = openTerminal(name, stop);
+  const current = { terminal, isRunning: true };
+  last = current;
+  process.once('exit', stop);
+  try {
+    return await work({
+      signal,
+      print: (line) => write(`${withoutControls(line)}\n`),
+      runWithDocker: (folder, commands) => runWithDocker(commands, { folder, write, signal }),
+    });
+  } catch (error) {
+    const isReported = error instanceof vscode.CancellationError;
+    if (!isReported) write(`\x1b[31m${withoutControls(messageOf(error))}\x1b[0m\n`);
+    write(`${t('Stopped. The remaining steps were not run.')}\n`);
+    throw error;
+  } finally {
+    process.off('exit', stop);
+    current.isRunning = false;
+  }
+}
+
+/** A command as the user could type it. */
+export function commandText(command: Command): string {
+  const syntax = platform === 'win32' ? 'powershell' : 'posix';
+  const isPlain = (word: string) => platform !== 'win32' && /^[\w./:=-]+$/.test(word);
+  const quoted = (word: string) => quoteCommand([withoutControls(word)], syntax)?.replace(/^& /, '');
+  return command.map((word) => (isPlain(word) ? word : quoted(word))).join(' ');
+}
+
+function openTerminal(name: string, stop: () => void): { terminal: vscode.Terminal; write(text: string): void } {
+  const written = new vscode.EventEmitter<string>();
+  // VS Code drops what is written before it has opened the terminal.
+  let early: string[] | undefined = [];
+  const pty: vscode.Pseudoterminal = {
+    onDidWrite: written.event,
+    open() {
+      written.fire(early?.join('') ?? '');
+      early = undefined;
+    },
+    close: stop,
+    handleInput: (keys) => keys.includes(controlC) && stop(),
+  };
+  const terminal = vscode.window.createTerminal({ name, pty, isTransient: true });
+  terminal.show();
+  return {
+    terminal,
+    write(text) {
+      const lines = text.replace(/\r?\n/g, '\r\n');
+      if (early === undefined) written.fire(lines);
+      else early.push(lines);
+    },
+  };
+}
+
+interface RunOptions {
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  write(text: string): void;
+}
+
+async function runWithDocker(commands: readonly Command[], options: RunOptions): Promise<string> {
+  const environment = realEnvironment(process.env, platform);
+  // A missing kind must not show only after a long build.
+  for (const [name] of commands) findRealProgram(name, environment, platform);
+
+  const engine = await runCommand(engineCommand, environment, options);
+  if (engine.exit !== 0) throw new Error(t('Your Docker does not answer. Start it, and try again.'));
+  if (engine.output.includes('Drydock'))
+    throw new Error(
+      t('Your docker uses the lab’s engine. Change {0} or Docker’s context, and restart VS Code.', 'DOCKER_HOST'),
+    );
+
+  let lastOutput = '';
+  for (const command of commands) {
+    const { exit, output } = await runCommand(command, environment, options);
+    if (exit !== 0)
+      throw new Error(t('{0} failed ({1}). The terminal shows why.', command.slice(0, 2).join(' '), exit));
+    lastOutput = output;
+  }
+  return lastOutput;
+}
+
+/** exit: the exit code, or the name of a signal. */
+async function runCommand(
+  command: Command,
+  env: NodeJS.ProcessEnv,
+  { folder, signal, write }: RunOptions,
+): Promise<{ exit: number | string; output: string }> {
+  signal.throwIfAborted();
+  write(`\x1b[1m$ ${commandText(command)}\x1b[0m\n`);
+  const child = spawn(findRealProgram(command[0], env, platform), command.slice(1), {
+    ...processGroups.spawnOptions,
+    cwd: folder,
+    env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    windowsHide: true,
+  });
+  let output = '';
+  child.stderr.setEncoding('utf8').on('data', write);
+  child.stdout.setEncoding('utf8').on('data', (text: string) => {
+    output = (output + text).slice(-outputLengthMax);
+    write(text);
+  });
+
+  const kill = () => processGroups.signal(child, 'SIGTERM');
+  signal.addEventListener('abort', kill);
+  try {
+    const [code, signalName] = await once(child, 'close', { signal });
+    return { exit: code ?? signalName, output };
+  } catch (error) {
+    throw signal.aborted ? signal.reason : error;
+  } finally {
+    signal.removeEventListener('abort', kill);
+  }
+}

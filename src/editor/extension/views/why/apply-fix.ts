@@ -1,0 +1,258 @@
+import * as vscode from 'vscode';
+import { say } from '../../../../base/index.ts';
+import { type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../../../kubernetes/api/index.ts';
+import {
+  asNew,
+  type FieldChange,
+  type Fix,
+  needsNewObject,
+  restartChange,
+} from '../../../../kubernetes/health/index.ts';
+import { withLastApplied, withoutNulls } from '../../../../tools/kubectl/index.ts';
+import { repairMembers } from '../../cluster/break/etcd-members.ts';
+import { restoreNodesAfterAsking } from '../../cluster/break/restore-nodes.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { unlessGone } from '../../../../kubernetes/client/index.ts';
+import { type LanguageService, toVsCodeRange } from '../../editing/language/language-service.ts';
+import { rememberAppliedFile } from '../../editing/manifests/applied-files.ts';
+import { findManifest } from '../../editing/manifests/find-manifest.ts';
+import { missingNamespaceIn } from '../../../language/index.ts';
+import { createNamespace } from '../../cluster/apply/create-namespace.ts';
+import { installKind } from '../../cluster/apply/install-kind.ts';
+import { keepLessonsInLab, type ManifestActions } from '../../editing/manifests/manifest-actions.ts';
+import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
+import { readManifests } from '../../editing/manifests/read-manifests.ts';
+import type { RefusedManifests } from '../../editing/manifests/refused-manifests.ts';
+import { tellSkipped } from '../../editing/manifests/skipped-notice.ts';
+import { placeOf } from '../../cluster/other-cluster/confirm.ts';
+import { ask, type Action } from '../../ui/ask.ts';
+import { t } from '../../ui/l10n.ts';
+import { tell } from '../../ui/short-notices.ts';
+import { changeFile, editDocument, planFileChange } from './change-file.ts';
+import { changeLive, isWritten } from './change-live.ts';
+import { bracketPath } from './manifest-places.ts';
+import { tellOfOldValue } from './old-value-notice.ts';
+import type { Recreations } from './recreations.ts';
+import { showDocument } from '../../ui/editor-column.ts';
+
+export interface FixTools {
+  readonly language: LanguageService;
+  readonly manifests: ManifestActions;
+  readonly objects: {
+    openYaml(session: ClusterSession, ref: ObjectRef): Promise<void>;
+    describe(session: ClusterSession, ref: ObjectRef): Promise<void>;
+    logs(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
+    shell(session: ClusterSession, ref: ObjectRef, container?: string): Promise<void>;
+  };
+  readonly refused: RefusedManifests;
+  readonly recreations: Recreations;
+  /** The lab is an exercise's own. */
+  readonly isThrowAway: boolean;
+}
+
+const applicationFixes = {
+  sync: 'drydock.syncApplication',
+  diff: 'drydock.diffApplication',
+  share: 'drydock.shareRepository',
+} as const;
+
+/** Does what the button of a fix says. */
+export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fix): Promise<void> {
+  const { language, objects } = tools;
+  switch (fix.kind) {
+    case 'change':
+      return fix.changes.length === 0 ? restart(session, tools, fix) : changeUnlessManaged(session, tools, fix);
+    case 'create':
+      // The user fills in the values, and applies it with the line above it.
+      return showDocument(
+        await vscode.workspace.openTextDocument({ language: 'yaml', content: await language.stringify(fix.manifest) }),
+      );
+    case 'refused':
+      return forRefused(session, tools, fix.object, fix.what);
+    case 'repair':
+      return repairMembers(session.client, fix.member);
+    case 'restoreNodes':
+      return restoreNodesAfterAsking(session, tools.isThrowAway);
+    case 'endFaults':
+      for (const name of fix.names) await unlessGone(session.client.resource(resourceRefs.Fault).delete({ name }));
+      return;
+    case 'application':
+      return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
+    case 'trust':
+      return void (await vscode.commands.executeCommand('drydock.trustFolder'));
+    case 'realCluster':
+      return vscode.commands.executeCommand('drydock.runOnRealCluster', fix.object);
+    case 'open':
+      switch (fix.what) {
+        case 'log':
+          return objects.logs(session, fix.object, fix.container);
+        case 'shell':
+          return objects.shell(session, fix.object, fix.container);
+        case 'description':
+          return objects.describe(session, fix.object);
+        case 'manifest': {
+          const file = await findManifest(language, fix.object, session.credentials.namespace);
+          if (file === undefined) return objects.openYaml(session, fix.object);
+          const causes = [{ field: bracketPath(fix.field), message: '' }];
+          const [found] = await language.explain(file.text, file.manifest.index, causes);
+          const document = await vscode.workspace.openTextDocument(file.uri);
+          const range = toVsCodeRange(found?.range ?? file.manifest.titleRange);
+          const line = document.lineAt(range.end.line);
+          // Typing would replace a selected key.
+          const isKey = line.text[range.end.character] === ':';
+          return showDocument(document, isKey ? range.with(line.range.end, line.range.end) : range);
+        }
+      }
+  }
+}
+
+type Change = Extract<Fix, { kind: 'change' }>;
+
+/** An object of a Helm release or of an Application is changed where it comes from, unless the user insists. */
+async function changeUnlessManaged(session: ClusterSession, tools: FixTools, fix: Change): Promise<void> {
+  const { object: ref, changes } = fix;
+  const live = await unlessGone(session.get(ref));
+  const manager = live && isWritten(changes) ? managerOf({ ...live, kind: ref.kind }) : undefined;
+  if (manager === undefined)
+    return changeAndRestart(session, tools, fix, (allowed) => change(allowed, tools, ref, changes));
+  const { language } = tools;
+  const found = manager.readsFiles ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  const file = found && (await planFileChange(language, found, changes)) ? found : undefined;
+  const inFile = t('Change only the file');
+  const anyway = t('Change the live object anyway');
+  const fields = changes.map(({ path, value }) => `${path.join('.')}: ${JSON.stringify(value ?? null)}`);
+  const choice = await ask({
+    message: manager.who,
+    detail: [manager.where, '', say(fix.title, t), ...fields].join('\n'),
+    choices: file === undefined ? [anyway] : [inFile, anyway],
+  });
+  if (choice === inFile && file !== undefined) await changeFile(language, file, changes);
+  if (choice !== anyway) return;
+  await changeAndRestart(session, tools, fix, (allowed) => changeObject(allowed, tools, ref, changes));
+  if (manager.readsFiles) await tellOfOldValue(language, ref, changes);
+}
+
+/** The restart changes another object, so outside the lab it is confirmed by itself. */
+async function changeAndRestart(
+  session: ClusterSession,
+  tools: FixTools,
+  fix: Change,
+  run: (allowed: ClusterSession) => Promise<void>,
+): Promise<void> {
+  await session.asOneAction(actionOf(fix), run);
+  await restart(session, tools, fix);
+}
+
+async function restart(session: ClusterSession, tools: FixTools, fix: Change): Promise<void> {
+  const { restart: object } = fix;
+  if (object === undefined) return;
+  const changes = [restartChange(object, new Date().toISOString())];
+  await session.asOneAction(actionOf({ ...fix, object, changes }), (allowed) =>
+    changeObject(allowed, tools, object, changes, false),
+  );
+}
+
+/** Says who manages an object, and where a change of it belongs. */
+function managerOf(object: KubernetesObject) {
+  const { annotations, name } = object.metadata;
+  const title = `${object.kind} ${name}`;
+  const application = trackedBy(object);
+  if (application !== undefined)
+    return {
+      who: t('The Application {0} manages {1}.', application, title),
+      where: t('Make this change in its repository, and commit it. A sync undoes a change of the live object.'),
+      readsFiles: true,
+    };
+  const release = annotations?.['meta.helm.sh/release-name'];
+  if (release === undefined) return undefined;
+  return {
+    who: t('The Helm release {0} manages {1}.', release, title),
+    where: t(
+      'Make this change in values.yaml or the templates, and run helm upgrade. A change of the live object can make the next upgrade fail with a conflict.',
+    ),
+    readsFiles: false,
+  };
+}
+
+function actionOf({ title, object, changes }: Change): Action {
+  const name = `${object.kind} ${object.name}`;
+  const message = needsNewObject(object, changes) ? t('Delete and recreate {0}?', name) : t('Change {0}?', name);
+  return { message, detail: [say(title, t), placeOf(object).detail].join('\n').trim(), yes: t('Change') };
+}
+
+/** Mends, applies, opens or forgets a manifest that was refused. */
+async function forRefused(
+  session: ClusterSession,
+  { language, manifests, refused }: FixTools,
+  ref: ObjectRef,
+  what: Extract<Fix, { kind: 'refused' }>['what'],
+): Promise<void> {
+  const found = refused.find(ref);
+  if (found === undefined || what === 'dismiss') return refused.remove(ref);
+  const { uri, manifest, problem } = found;
+  const document = await vscode.workspace.openTextDocument(uri);
+  if (what === 'open') return showDocument(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
+  if (what === 'mend' && problem?.fix !== undefined && !(await editDocument(document, problem.fix.edit)))
+    return showDocument(document, toVsCodeRange(problem.range));
+  const namespace = missingNamespaceIn(problem?.message ?? '');
+  if (what === 'install') await (namespace ? createNamespace(session, namespace) : installKind(session, ref));
+  const now = await readManifests(language, uri);
+  const next = now.manifests.filter((file) => file.manifest.index === manifest.index);
+  if (next.length > 0) await manifests.apply(session, next);
+  else void tellSkipped(now.skipped);
+}
+
+/** Changes the file, and applies it. Without exactly one file that it can change, it changes the live object. */
+async function change(
+  session: ClusterSession,
+  tools: FixTools,
+  ref: ObjectRef,
+  changes: readonly FieldChange[],
+): Promise<void> {
+  const { language, manifests } = tools;
+  const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
+  if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
+  const changed = file && (await changeFile(language, file, changes));
+  if (changed === undefined) {
+    await changeObject(session, tools, ref, changes);
+    if (isWritten(changes)) await tellOfOldValue(language, ref, changes);
+    return;
+  }
+  if (needsNewObject(ref, changes)) return recreateFromFile(session, tools, ref, changed);
+  // The user has just asked for this change, also if kubectl owns the field.
+  const [outcome] = await manifests.apply(session, [changed], { force: true });
+  // An apply keeps a removed field if no earlier apply has set it.
+  const removed = changes.filter(({ value }) => value === undefined);
+  if (outcome?.result !== 'failed' && removed.length > 0) await changeLive(session, ref, removed);
+}
+
+function changeObject(
+  session: ClusterSession,
+  { recreations }: FixTools,
+  ref: ObjectRef,
+  changes: readonly FieldChange[],
+  isOfFile?: boolean,
+): Promise<void> {
+  return changeLive(session, ref, changes, isOfFile, (...args) => recreations.run(...args));
+}
+
+async function recreateFromFile(
+  session: ClusterSession,
+  { language, recreations }: FixTools,
+  ref: ObjectRef,
+  { uri, manifest }: ManifestInFile,
+): Promise<void> {
+  const live = await session.get(ref);
+  const { uid, namespace } = live.metadata;
+  const body = manifest.body as unknown as KubernetesObject;
+  const placed = { ...body, metadata: { ...body.metadata, ...(namespace && { namespace }) } };
+  await recreations.run(session, {
+    ref,
+    uid,
+    original: asNew(live),
+    replacement: withoutNulls(withLastApplied(placed)) as KubernetesObject,
+  });
+  rememberAppliedFile(ref, uri);
+  language.clusterChanged();
+  tell(t('Recreated {0}', `${ref.kind} ${ref.name}`));
+}

@@ -1,0 +1,182 @@
+import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
+import { type Fix, isProblem, type Reason, isPlaceholderNote } from '../../../../kubernetes/health/index.ts';
+import { createReasonKeeper, logQuery, type ReasonKeeper } from '../../../../kubernetes/health/keeper/index.ts';
+import { realClock } from '../../../../platform/real/index.ts';
+import { followCustomKind } from '../../cluster/connection/follow-custom-kind.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import type { ControlPlanes } from '../../cluster/lab/control-planes.ts';
+import {
+  isSpoiler,
+  type LessonScope,
+  type HiddenCause,
+  withoutAnswer,
+  withoutRepair,
+  withoutShortCut,
+} from '../../editing/documents/hidden-cause.ts';
+import type { RefusedManifests } from '../../editing/manifests/refused-manifests.ts';
+import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
+import { healthSourcesOf } from './health-sources.ts';
+import { createRunningFixes } from './running-fixes.ts';
+
+/** Why objects of the cluster are not as they should be, for all parts of the extension. */
+export interface Reasons extends Disposable {
+  /** Errors first. Empty while the cluster does not run. */
+  readonly current: readonly Reason[];
+  readonly onDidChange: Listen<void>;
+  /** The reasons that count as problems. Two Services in front of the same crashed pod are no problems of their own. */
+  readonly problems: readonly Reason[];
+  /** The reason of one object. For a pod, also one that it shares with others. For a Deployment, also one of its pods. */
+  of(ref: Pick<ObjectRef, 'apiVersion' | 'kind' | 'namespace' | 'name'>): Reason | undefined;
+  /** A reason that was found elsewhere, without what the open lesson keeps back. */
+  asShown(reason: Reason): Reason;
+  /** The hidden cause that `hide` has set. */
+  readonly hiddenCause: HiddenCause | undefined;
+  /** Does what the button of a fix says. Rejects with an error for the user. */
+  apply(fix: Fix): Promise<void>;
+  /** Dismisses all manifests that the API server has rejected. */
+  dismissRefused(): void;
+  /** True until `apply` has ended. */
+  isRunning(fix: Fix): boolean;
+  /**
+   * From now on, all parts say that something is wrong with the objects of the hidden cause, but not what. Without a hidden cause
+   * they say it all. They offer no repair for what is in keptDown, and no change of the objects in scope.
+   */
+  hide(hiddenCause: HiddenCause | undefined, keptDown: readonly string[], scope?: LessonScope): void;
+}
+
+/** The reasons are first looked for so long after the cluster is running, because its start comes first. */
+const startDelayMs = 1_000;
+
+/** Creates the service. It starts its watches only if somebody asks for reasons while the cluster runs. */
+export function createReasons(
+  cluster: ChosenCluster,
+  planes: ControlPlanes,
+  refused: RefusedManifests,
+  applyFix: (fix: Fix) => Promise<void>,
+): Reasons {
+  const disposables = new DisposableStore();
+  const changes = disposables.add(new Emitter<void>());
+  const fixes = createRunningFixes(applyFix, () => changes.fire());
+  let isWanted = false;
+  let session: ClusterSession | undefined;
+  let keeper: ReasonKeeper | undefined;
+  let timer: Disposable | undefined;
+  let byObject: ReadonlyMap<string, Reason> = new Map();
+  let hiddenCause: HiddenCause | undefined;
+  let keptDown: readonly string[] = [];
+  let scope: LessonScope | undefined;
+  let members = planes.reason;
+
+  const asShown = (reason: Reason): Reason => {
+    if (cluster.other !== undefined) return reason;
+    const told = hiddenCause === undefined ? reason : withoutAnswer(reason, hiddenCause, scope);
+    return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
+  };
+  const current = () => {
+    const found = [...refused.reasons, ...(keeper?.current ?? [])];
+    const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
+    if (cluster.other !== undefined) return all;
+    const hidden = new Set(all.filter((reason) => isSpoiler(reason, hiddenCause, scope)));
+    // What follows from a hidden cause is the problem that the learner sees.
+    const hiddenUids = new Set([...hidden].filter(isProblem).map(({ object }) => object.uid));
+    return all
+      .filter((reason) => !hidden.has(reason))
+      .map((reason) => {
+        const { cause, ...alone } = reason;
+        return asShown(cause && hiddenUids.has(cause.uid) ? alone : reason);
+      });
+  };
+  const tell = () => {
+    const reasons = current().toReversed(); // of several reasons of an object, the first one counts
+    const byPod = reasons.flatMap((reason) =>
+      reason.writtenAs === undefined ? [] : [[refKey(reason.writtenAs), reason] as const],
+    );
+    const own = reasons.flatMap((reason) =>
+      [reason.object, ...(reason.alike ?? [])].map((object) => [refKey(object), reason] as const),
+    );
+    // Advice about a Deployment must not hide the crash of its pod.
+    const entries = [...byPod, ...own];
+    byObject = new Map([
+      ...entries,
+      ...entries.filter(([, reason]) => isPlaceholderNote(reason)),
+      ...entries.filter(([, { advice, health }]) => advice === undefined || health !== 'none'),
+    ]);
+    changes.fire();
+  };
+  const follow = () => {
+    if (!isWanted || cluster.session === session) return;
+    const hadReasons = byObject.size > 0;
+    session = cluster.session;
+    timer?.dispose();
+    keeper?.dispose();
+    keeper = undefined;
+    refused.clear();
+    if (hadReasons) tell();
+    const next = session;
+    if (next !== undefined)
+      timer = realClock.schedule(startDelayMs, () => {
+        keeper = keepReasonsOf(next);
+        keeper.onDidChange(tell);
+      });
+  };
+  const want = () => {
+    if (isWanted) return;
+    isWanted = true;
+    follow();
+  };
+  disposables.add(cluster.onDidChange(follow));
+  disposables.add(refused.onDidChange(tell));
+  disposables.add(
+    planes.onDidChange(() => {
+      if (JSON.stringify(planes.reason) === JSON.stringify(members)) return;
+      members = planes.reason;
+      tell();
+    }),
+  );
+  return {
+    get current() {
+      want();
+      return current();
+    },
+    get problems() {
+      return this.current.filter(isProblem);
+    },
+    onDidChange(listener) {
+      want();
+      return changes.event(listener);
+    },
+    of(ref) {
+      want();
+      return byObject.get(refKey(ref));
+    },
+    get hiddenCause() {
+      return cluster.other === undefined ? hiddenCause : undefined;
+    },
+    asShown,
+    apply: fixes.apply,
+    dismissRefused: () => refused.clear(),
+    isRunning: fixes.isRunning,
+    hide(...next) {
+      const before = JSON.stringify([hiddenCause, keptDown, scope]);
+      [hiddenCause, keptDown, scope] = next;
+      if (JSON.stringify([hiddenCause, keptDown, scope]) === before) return;
+      tell();
+    },
+    dispose() {
+      timer?.dispose();
+      keeper?.dispose();
+      disposables.dispose();
+    },
+  };
+}
+
+function keepReasonsOf(session: ClusterSession): ReasonKeeper {
+  const sources = healthSourcesOf(session);
+  return createReasonKeeper({
+    ...sources,
+    clock: { ...realClock, nowMs: sources.nowMs },
+    followCustomKind: (ref, handler) => followCustomKind(session, ref, handler),
+    readLog: (pod, container) => sources.readLog(pod, container, logQuery),
+  });
+}

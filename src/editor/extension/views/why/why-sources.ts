@@ -1,0 +1,29 @@
+import type { HiddenNamespaces } from '../../../../tools/why/index.ts';
+import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { askForPacket } from './graph-packet.ts';
+import type { WhySources } from './answer-question.ts';
+import { healthSourcesOf } from './health-sources.ts';
+import type { Reasons } from './reasons.ts';
+
+/** The parts that know what a learner has to find out. */
+export interface HiddenCauseTools {
+  readonly reasons: Reasons;
+  readonly practiceStore: { isInExam(): boolean };
+}
+
+/** A hidden cause or an exam hides all paths. An exercise that the learner has left hides those in its namespace. */
+export function hiddenNamespacesOf({ reasons: { hiddenCause }, practiceStore }: HiddenCauseTools): HiddenNamespaces {
+  if (hiddenCause === undefined) return [];
+  return hiddenCause.filesOf === 'practice' && !practiceStore.isInExam() ? hiddenCause.namespaces : ['*'];
+}
+
+/** Reads a cluster from the window's watches. */
+export function whySourcesOf(session: ClusterSession, tools: HiddenCauseTools): WhySources {
+  return {
+    objects: healthSourcesOf(session),
+    hidden: hiddenNamespacesOf(tools),
+    createTrace: (spec) => askForPacket(session.client, spec),
+    reasonOf: (ref) => tools.reasons.of(ref),
+    shownReasons: () => tools.reasons.current,
+  };
+}

@@ -1,0 +1,29 @@
+import { controllerOf, type OwnerReference, type Pod } from '../../../../kubernetes/api/index.ts';
+import { type ClusterView, objectsOf, podKind } from './cluster-view.ts';
+import type { LessonKind, LessonResource } from '../../lesson-check.ts';
+
+const replicaSetKind = { group: 'apps', resource: 'replicasets' } as const;
+
+/** What has to be watched to find the pods of a workload. */
+export const workloadKinds = (workload: LessonResource | undefined): readonly LessonKind[] =>
+  workload === undefined ? [] : [workload, replicaSetKind, podKind];
+
+/** True if a workload controls a pod, directly or through a ReplicaSet. */
+export function belongsTo(pod: Pod, workload: LessonResource, view: ClusterView): boolean {
+  const uids = controllersOf(pod, view).map(({ uid }) => uid);
+  return objectsOf(view, workload, pod.metadata.namespace ?? '').some(({ metadata }) => uids.includes(metadata.uid));
+}
+
+/** What has to be deleted so that a pod stays away, such as `deployment/web`. */
+export function topOwnerName(pod: Pod, view: ClusterView): string {
+  const { kind = 'Pod', name = pod.metadata.name } = controllersOf(pod, view).at(-1) ?? {};
+  return `${kind.toLowerCase()}/${name}`;
+}
+
+function controllersOf(pod: Pod, view: ClusterView): readonly OwnerReference[] {
+  const direct = controllerOf(pod);
+  const set = view
+    .list(replicaSetKind, pod.metadata.namespace ?? '')
+    .find(({ metadata }) => metadata.uid === direct?.uid);
+  return [direct, set && controllerOf(set)].filter((owner) => owner !== undefined);
+}

@@ -1,0 +1,45 @@
+import { formerOwnerOf, lessonNameOf } from '../lesson-ids.ts';
+import type { Lesson } from '../lesson.ts';
+import { assignProgress, toProgressRecord } from './progress-owners.ts';
+import type { LessonProgress } from './progress.ts';
+
+const fileKind = 'DrydockProgress';
+/** Raise it if an earlier release would misread the file. A file without one has version 1. */
+const fileFormatVersion = 1;
+
+/** The text of a file with the progress of all lessons, and the record of practice. Earlier releases skip that. */
+export function formatProgressFile(byId: ReadonlyMap<string, LessonProgress>, practice?: object): string {
+  const records = [...byId].map(([id, progress]) => {
+    // Earlier releases look a teacher's lesson up by its name.
+    const name = lessonNameOf(id);
+    const isNameFree = formerOwnerOf(name) === 'teacher' && !byId.has(name);
+    return [isNameFree ? name : id, toProgressRecord(id, portable(progress))];
+  });
+  const file = { kind: fileKind, formatVersion: fileFormatVersion, lessons: Object.fromEntries(records), practice };
+  return `${JSON.stringify(file, undefined, 2)}\n`;
+}
+
+/** The record of practice in a text that parseProgressFile has accepted. Its form is not checked. */
+export const practiceInFile = (text: string): unknown => (JSON.parse(text.trim()) as { practice?: unknown }).practice;
+
+/**
+ * Reads a text of formatProgressFile. Returns 'newer' for one of a newer Drydock, and undefined for every other text.
+ * The steps of the `known` lessons decide whose progress an earlier release has exported.
+ */
+export function parseProgressFile(
+  text: string,
+  known: readonly Lesson[] = [],
+): ReadonlyMap<string, LessonProgress> | 'newer' | undefined {
+  try {
+    const { kind, formatVersion = 1, lessons } = JSON.parse(text.trim()) as Readonly<Record<string, unknown>>;
+    if (kind !== fileKind || typeof formatVersion !== 'number') return undefined;
+    if (formatVersion > fileFormatVersion) return 'newer';
+    const assigned = assignProgress(Object.entries(lessons as object), known);
+    return new Map([...assigned].map(([id, progress]) => [id, portable(progress)]));
+  } catch {
+    return undefined; // not JSON, or JSON without lessons
+  }
+}
+
+/** Without the baseline, which holds for one cluster only. */
+const portable = (progress: LessonProgress): LessonProgress => ({ ...progress, baseline: undefined });

@@ -1,0 +1,137 @@
+import type { Baseline } from '../lesson-check.ts';
+import { type FoundObject, isFoundObject } from '../found-object.ts';
+import type { Lesson } from '../lesson.ts';
+
+/** How far a learner is in one lesson. Plain JSON that is stored between sessions. */
+export interface LessonProgress {
+  readonly doneSteps: readonly string[];
+  /** Steps that were done before a replay opened them again. They keep a finished lesson finished. */
+  readonly reopenedSteps: readonly string[];
+  /** Steps that only the player has done. The views call them shown. */
+  readonly playedSteps: readonly string[];
+  /** The step whose checks *Show me* has passed in this lab. */
+  readonly solvedStep: string | undefined;
+  /** False if the work is in the user's lab, as in all releases up to 0.5. */
+  readonly isInOwnLab: boolean;
+  /** The step that the learner looks at. undefined: the first one that is not done. */
+  readonly shownStep: string | undefined;
+  /** How many hints are shown, by step. */
+  readonly hints: Readonly<Record<string, number>>;
+  /** The chosen options, by `step/question`. */
+  readonly choices: Readonly<Record<string, string>>;
+  /** What the learner has written: sentences by `step`, answers by `step/check`. */
+  readonly texts: Readonly<Record<string, string>>;
+  /** The values that the learner has chosen. See LessonAsk. */
+  readonly values: Readonly<Record<string, string>>;
+  /** The live objects that the texts name, by id. See LessonObject. */
+  readonly found: Readonly<Record<string, FoundObject>>;
+  /** Steps whose answer the learner has compared with another one. */
+  readonly compared: readonly string[];
+  /** What the learner has asked of a broken cluster, in order. */
+  readonly commands: readonly string[];
+  /** The learner's own notes. They stay when the lesson starts over. */
+  readonly note: string;
+  /** The lesson is done, and its objects are deleted. */
+  readonly isCleanedUp: boolean;
+  /** The learner knows its matter already, so the course goes on after it. */
+  readonly isSkipped: boolean;
+  /** The scene in which the steps were done. See LessonScene.set. */
+  readonly sceneId: string | undefined;
+  /** When the lab in which the learner last worked had started. See Resumption. */
+  readonly labStartTime: string | undefined;
+  /** The baseline of the shown step. */
+  readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
+}
+
+export const noProgress: LessonProgress = {
+  doneSteps: [],
+  reopenedSteps: [],
+  playedSteps: [],
+  solvedStep: undefined,
+  isInOwnLab: false,
+  shownStep: undefined,
+  hints: {},
+  choices: {},
+  texts: {},
+  values: {},
+  found: {},
+  compared: [],
+  commands: [],
+  note: '',
+  isCleanedUp: false,
+  isSkipped: false,
+  sceneId: undefined,
+  labStartTime: undefined,
+  baseline: undefined,
+};
+
+/** Reads stored progress, also of earlier versions. Uses empty values for fields that do not have the expected form. */
+export function parseProgress(value: unknown): LessonProgress {
+  const fields = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
+  return {
+    doneSteps: texts(fields['doneSteps']),
+    reopenedSteps: texts(fields['reopenedSteps']),
+    playedSteps: texts(fields['playedSteps']),
+    solvedStep: isText(fields['solvedStep']) ? fields['solvedStep'] : undefined,
+    isInOwnLab: fields['isInOwnLab'] === true,
+    shownStep: typeof fields['shownStep'] === 'string' ? fields['shownStep'] : undefined,
+    hints: recordWhere(fields['hints'], isNumber),
+    choices: recordWhere(fields['choices'], isText),
+    texts: recordWhere(fields['texts'], isText),
+    values: recordWhere(fields['values'], isText),
+    found: recordWhere(fields['found'], isFoundObject),
+    compared: texts(fields['compared']),
+    commands: texts(fields['commands']),
+    note: isText(fields['note']) ? fields['note'] : '',
+    isCleanedUp: fields['isCleanedUp'] === true,
+    isSkipped: fields['isSkipped'] === true,
+    sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
+    labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
+    baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
+  };
+}
+
+/** True if the user's lab may have objects of the lesson. */
+export const isBegunInUsersLab = ({ isInOwnLab, isCleanedUp, sceneId, doneSteps }: LessonProgress): boolean =>
+  !isInOwnLab && !isCleanedUp && (sceneId !== undefined || doneSteps.length > 0);
+
+/**
+ * The progress of a lesson that was once a part of the long lesson `first-app`: all steps up to the last one that the
+ * learner had finished there. undefined if there is none.
+ */
+export function carryOver(lesson: Lesson, old: LessonProgress): LessonProgress | undefined {
+  const last = lesson.steps.findLastIndex(({ was }) => was !== undefined && old.doneSteps.includes(was));
+  return last === -1 ? undefined : { ...noProgress, doneSteps: lesson.steps.slice(0, last + 1).map(({ id }) => id) };
+}
+
+/** Of two ways through a lesson, keeps the longer one, and the notes and sentences of both. */
+export function mergeProgress(here: LessonProgress, imported: LessonProgress): LessonProgress {
+  const notes = [here.note, imported.note];
+  const countDone = (one: LessonProgress): number => new Set([...one.doneSteps, ...one.reopenedSteps]).size;
+  return {
+    ...(countDone(imported) > countDone(here) ? imported : here),
+    isSkipped: here.isSkipped || imported.isSkipped,
+    texts: { ...imported.texts, ...here.texts },
+    note: notes.find((note) => notes.every((other) => note.includes(other))) ?? notes.join('\n'),
+  };
+}
+
+function texts(value: unknown): readonly string[] {
+  return Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [];
+}
+
+const isText = (value: unknown): value is string => typeof value === 'string';
+const isNumber = (value: unknown): value is number => typeof value === 'number';
+
+function recordWhere<T>(value: unknown, fits: (item: unknown) => item is T): Readonly<Record<string, T>> {
+  const entries: [string, unknown][] = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  return Object.fromEntries(entries.filter((entry): entry is [string, T] => fits(entry[1])));
+}
+
+function isBaseline(value: unknown): value is { stepId: string; value: Baseline } {
+  if (typeof value !== 'object' || value === null) return false;
+  const { stepId, value: inner } = value as { stepId?: unknown; value?: unknown };
+  return (
+    typeof stepId === 'string' && typeof inner === 'object' && inner !== null && 'seen' in inner && 'logLines' in inner
+  );
+}

@@ -1,0 +1,198 @@
+import { type Disposable, type Message, message } from '../../../base/index.ts';
+import { withPlainToolName } from '../../../formats/index.ts';
+import { controlPlaneName, type Pod, resourceRefs } from '../../../kubernetes/api/index.ts';
+import { checkKindOf, type LessonCheck } from '../check-table.ts';
+import type { ClusterView } from '../checks/shared/cluster-view.ts';
+import { evaluateStep, takeBaseline } from '../evaluate-step.ts';
+import { findObject } from '../found-object.ts';
+import type { Baseline } from '../lesson-check.ts';
+import { allChecksOf, type Lesson, type LessonStep } from '../lesson.ts';
+import type { LessonProgress } from '../progress/progress.ts';
+import type { LessonSessionOptions } from './session-options.ts';
+import { baselineOf, hasRestarted, isResuming, type SessionStore, shownSceneOf } from './session-state.ts';
+import type { StepEvaluator } from './step-evaluator.ts';
+
+const pollMs = 300;
+/** After this time the learner may skip a wait, because they may have broken something on purpose. */
+const skipAfterMs = 15_000;
+
+/**
+ * Takes a lesson over a restart of the lab. It waits for the pods, for the step's `afterRestart` commands and their
+ * effect, and until the checks have their earlier results. Then it renews the baseline. No wait has a deadline.
+ */
+export class Resumption implements Disposable {
+  private readonly options: LessonSessionOptions;
+  private readonly store: SessionStore;
+  private readonly evaluator: StepEvaluator;
+  private readonly endedCommands = new Set<string>();
+  private resuming = new AbortController();
+  private isWaitSkipped = false;
+
+  constructor(options: LessonSessionOptions, store: SessionStore, evaluator: StepEvaluator) {
+    this.options = options;
+    this.store = store;
+    this.evaluator = evaluator;
+  }
+
+  /** Resolves with the time of the lab's start. After a restart, it first waits for the pods. */
+  async waitForLab(isApiDown: boolean, signal: AbortSignal): Promise<string | undefined> {
+    const { client, lesson } = this.options;
+    const { metadata, status } = await client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
+    const startTime = metadata.creationTimestamp;
+    if (!hasRestarted(this.store.state().progress, startTime) || !status.hasQuorum || isApiDown) return startTime;
+    await this.waitFor(signal, async () => {
+      const { items } = await client.resource(resourceRefs.Pod).list({ namespace: lesson.namespace });
+      const pod = items.find((one) => isComingBack(one, startTime ?? ''));
+      return pod && message('Waiting until the pod {0} is ready …', pod.metadata.name);
+    });
+    return startTime;
+  }
+
+  /** Begins anew with the shown step, if it needs that and does not wait for the learner. */
+  followStep(): void {
+    this.resuming.abort();
+    const state = this.store.state();
+    if (!isResuming(state)) this.endedCommands.clear();
+    if (!isResuming(state) || shownSceneOf(state) === 'restarted') return;
+    this.resuming = new AbortController();
+    const { signal } = this.resuming;
+    this.resumeStep(signal).catch(
+      (error: Error) => signal.aborted || this.store.dispatch({ type: 'sceneFailed', error }),
+    );
+  }
+
+  commandEnded(command: string): void {
+    if (isResuming(this.store.state())) this.endedCommands.add(withPlainToolName(command.trim()));
+  }
+
+  skipWait(): void {
+    this.isWaitSkipped = this.store.state().wait?.canSkip === true;
+  }
+
+  dispose(): void {
+    this.resuming.abort();
+  }
+
+  private async resumeStep(signal: AbortSignal): Promise<void> {
+    const { view, poller } = this.evaluator;
+    const { lesson, step, labStartTime } = this.store.state();
+    if (step.afterRestart.length > 0) {
+      await this.waitForCommands(step, signal);
+      await this.waitForScrapes(step, signal);
+    }
+    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()));
+    await this.waitFor(signal, async () => {
+      await poller.refresh();
+      return isAsBefore(step, view, rebased())
+        ? undefined
+        : message('Waiting until this step’s checks give the same results as before …');
+    });
+    const { progress } = this.store.state();
+    const renewed = {
+      labStartTime,
+      found: refreshFound(lesson, view, progress),
+      baseline: { stepId: step.id, value: rebased() },
+    };
+    this.store.dispatch({ type: 'progressChanged', progress: { ...progress, ...renewed } });
+  }
+
+  private waitForCommands({ afterRestart }: LessonStep, signal: AbortSignal): Promise<void> {
+    return this.waitFor(signal, async () => {
+      const open = afterRestart.find(
+        ({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(withPlainToolName(run.trim())),
+      );
+      return open && message('Waiting for the result of: {0}', open.run);
+    });
+  }
+
+  /** Until each target is scraped again, a query may mix samples from before and after the commands. */
+  private async waitForScrapes(step: LessonStep, signal: AbortSignal): Promise<void> {
+    const { clock, reach } = this.options;
+    const startMs = clock.elapsedMs();
+    for (const namespace of new Set(
+      allChecksOf(step).flatMap((check) => (check.kind === 'promql' ? check.namespace : [])),
+    ))
+      await this.waitFor(signal, async () => {
+        const query = `time() - min(timestamp(up)) < ${Math.floor(clock.elapsedMs() - startMs) / 1000}`;
+        const count = await reach.countSeries(namespace, query).catch(() => 0);
+        return count > 0 ? undefined : message('Waiting for the next scrape of Prometheus …');
+      });
+  }
+
+  /** Polls, and shows what is missing, until nothing is or the learner skips it. Rejects once the signal has aborted. */
+  private async waitFor(signal: AbortSignal, findMissing: () => Promise<Message | undefined>): Promise<void> {
+    const { clock } = this.options;
+    const startMs = clock.elapsedMs();
+    this.isWaitSkipped = false;
+    for (;;) {
+      const what = this.isWaitSkipped ? undefined : await findMissing();
+      signal.throwIfAborted();
+      this.store.dispatch({
+        type: 'waitChanged',
+        wait: what && { what, canSkip: clock.elapsedMs() - startMs >= skipAfterMs },
+      });
+      if (what === undefined) return;
+      await clock.sleep(pollMs, signal);
+      signal.throwIfAborted();
+    }
+  }
+}
+
+/** True if a pod's status is from before the lab's start, or a container of it is starting. */
+function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean {
+  if (metadata.deletionTimestamp !== undefined || status?.phase !== 'Running') return false;
+  const readiness = status.conditions?.find(({ type }) => type === 'Ready');
+  const wasUnready = readiness?.status === 'False' && (readiness.lastTransitionTime ?? '') < labStartTime;
+  const containers = status.containerStatuses ?? [];
+  // The node controller has marked it, and no kubelet will report it while its node is down.
+  if (wasUnready && containers.every(({ ready }) => ready)) return false;
+  return containers.some(({ state, ready }) =>
+    state?.running === undefined
+      ? !/BackOff|Err/.test(state?.waiting?.reason ?? '')
+      : (!ready && !wasUnready) || (state.running.startedAt ?? '') < labStartTime,
+  );
+}
+
+/** Volatile checks count from now on. Those that had passed stay passed. */
+function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined): Baseline {
+  const fresh = takeBaseline(step, view);
+  const volatile = allChecksOf(step).flatMap((check) => (checkKindOf(check).onRestart ? check.id : []));
+  // In a step that has not begun, an invariant with `after` is not due yet.
+  const passed = old?.passed ?? step.invariants.flatMap(({ id, after }) => (after === undefined ? id : []));
+  const awaited = step.checks.flatMap((check) => (isAwaited(check, passed) ? check.id : []));
+  const lasting = Object.entries(old?.seen ?? {}).filter(([id]) => !volatile.includes(id) || awaited.includes(id));
+  return {
+    seen: { ...fresh.seen, ...Object.fromEntries(lasting) },
+    logLines: fresh.logLines,
+    passed,
+    carriedOver: step.checks.flatMap(({ id }) => (volatile.includes(id) && passed.includes(id) ? id : [])),
+  };
+}
+
+/** The learner has done what comes before this check, so the restart may pass it. A step may ask for that restart. */
+const isAwaited = (check: LessonCheck, passed: readonly string[] = []): boolean =>
+  checkKindOf(check).onRestart === 'resetUnlessAwaited' && check.after !== undefined && passed.includes(check.after);
+
+/** False while the restart itself passes a check, makes a mistake or breaks an invariant. */
+function isAsBefore(step: LessonStep, view: ClusterView, baseline: Baseline): boolean {
+  const results = evaluateStep(step, view, baseline);
+  const passes = ({ id }: LessonCheck) => results.get(id)?.passed === true;
+  const hadPassed = ({ id }: LessonCheck) => baseline.passed?.includes(id) === true;
+  return (
+    [...step.checks, ...step.mistakes]
+      .filter((check) => passes(check) && !isAwaited(check, baseline.passed))
+      .every(hadPassed) && step.invariants.filter(hadPassed).every(passes)
+  );
+}
+
+/** Reads the values of the objects that texts and commands name again. A pod may have another address now. */
+function refreshFound({ steps }: Lesson, view: ClusterView, { found }: LessonProgress): LessonProgress['found'] {
+  const fresh = { ...found };
+  for (const wanted of steps.flatMap(({ objects }) => objects)) {
+    const known = found[wanted.id];
+    const now = findObject(wanted, view, [], known);
+    if (known !== undefined && now?.uid === known.uid)
+      fresh[wanted.id] = { ...known, values: { ...known.values, ...now.values } };
+  }
+  return fresh;
+}

@@ -1,0 +1,120 @@
+// @module-tag mocks-vscode
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it, vi } from 'vitest';
+import {
+  formatProgressFile,
+  lessonReferenceOf,
+  noProgress,
+  parseProgressFile,
+} from '../../../../../src/editor/lessons/index.ts';
+import { readPupil } from '../../../../../src/editor/practice/index.ts';
+import { temporaryFolder } from '../../../../support/temporary-folder.ts';
+import { installSmallCourse, openLibrary } from '../../open-library.ts';
+
+vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
+
+function write(file: string, text: string): void {
+  mkdirSync(path.dirname(file), { recursive: true });
+  writeFileSync(file, text);
+}
+
+function writeLesson(folder: string): void {
+  const work = '{id: work, type: do, checks: [{id: it, object: pods/web}]}';
+  const steps = `[{id: guess, type: predict, options: [a, b], right: a}, ${work}, {id: recap, type: recap}]`;
+  write(path.join(folder, 'lesson.yaml'), `id: ${path.basename(folder)}\nminutes: 5\nsteps: ${steps}`);
+  const texts = [
+    '# Our class\n\nWeek nine.',
+    '## guess: Guess\n\nWhich?\n\n- option a: This\n- option b: That\n- reply b: No.',
+    '## work: Work\n\nDo it.\n\n- check it: Done\n- hint: Look.\n- result: Good.',
+    '## recap: Recap\n\nSay it.\n\n- compare: So.',
+  ];
+  write(path.join(folder, 'en.md'), texts.join('\n\n'));
+}
+
+/** A pupil with an earlier release's record and file. The course has `helm`, and a lesson `future` of a later release. */
+function createPupil(name: string, record?: object) {
+  const home = temporaryFolder();
+  writeLesson(path.join(installSmallCourse(home), 'future'));
+  writeLesson(path.join(home, '.drydock', 'lessons', name));
+  write(path.join(home, 'lessons', name, 'mine.txt'), 'mine');
+  const state = new Map<string, unknown>([[`lesson.${name}`, record]]);
+  const open = (hasFolder: boolean) => openLibrary({ home, state, workspace: hasFolder ? home : undefined });
+  return { home, open };
+}
+
+const all = ['guess', 'work', 'recap'];
+
+describe.each([
+  ["the teacher's steps", 'helm', all, all, undefined],
+  ["the course's steps", 'helm', ['guess', 'render'], undefined, ['guess', 'render']],
+  ['steps of both', 'helm', ['guess', 'work', 'render'], ['guess', 'work'], ['guess', 'render']],
+  ['a step that both have', 'helm', ['guess'], ['guess'], ['guess']],
+  ['a name that the course takes later', 'future', all, all, undefined],
+  ['a name of its own', 'week-nine', all, all, undefined],
+])("an earlier release's progress with %s", (_, name, doneSteps, ofTeacher, ofCourse) => {
+  const record = { doneSteps, note: 'from class' };
+  const ids = [`teacher.${name}`, name];
+  const expected = [ofTeacher, ofCourse].map((steps) => steps && { ...noProgress, ...record, doneSteps: steps });
+
+  it.each([true, false])(
+    'goes to its owners with the files (the first window has the folder: %s)',
+    async (hasFolder) => {
+      const { open } = createPupil(name, record);
+      expect((await open(hasFolder)).progressOf(name)).toEqual(expected[1] ?? noProgress);
+      const library = await open(true);
+      const progress = await library.allProgress();
+      expect(ids.map((id) => progress.get(id))).toEqual(expected);
+      const files = ids.map((id) => path.join(library.folderPathOf({ id }), 'mine.txt'));
+      expect(files.map(existsSync)).toEqual(expected.map(Boolean));
+      expect(files[0]).not.toBe(files[1]);
+      expect(await (await open(true)).allProgress()).toEqual(progress);
+    },
+  );
+
+  it('reaches the teacher in an old export, and in one of a window without the folder', async () => {
+    const { open } = createPupil(name, record);
+    const exported = formatProgressFile(await (await open(false)).allProgress());
+    const lessons = await (await open(true)).lessons();
+    for (const text of [exported, JSON.stringify({ kind: 'DrydockProgress', lessons: { [name]: record } })]) {
+      const imported = parseProgressFile(text, lessons) as ReadonlyMap<string, unknown>;
+      expect(ids.map((id) => imported.get(id))).toEqual(expected);
+      const pupil = readPupil(text, lessons, []);
+      const percents = ids.map((id) => typeof pupil === 'object' && pupil.standings.get(id)?.percent);
+      expect(percents.map(Boolean)).toEqual(expected.map(Boolean));
+    }
+  });
+});
+
+it.each(['helm', 'future'])("leaves today's progress in the course's %s to the course", async (name) => {
+  const { open } = createPupil(name);
+  const progress = { ...noProgress, doneSteps: ['guess'] };
+  (await open(false)).saveProgress(name, progress);
+  expect(await (await open(true)).allProgress()).toEqual(new Map([[name, progress]]));
+});
+
+it("leads a teacher's link to the teacher's lesson, and ours to ours", async () => {
+  const { open } = createPupil('helm');
+  expect(await (await open(false)).resolve('helm')).toBe('helm');
+  const { resolve } = await open(true);
+  const references = ['helm', lessonReferenceOf('teacher.helm'), lessonReferenceOf('helm')];
+  expect(await Promise.all(references.map(resolve))).toEqual(['teacher.helm', 'teacher.helm', 'helm']);
+});
+
+it('keeps the files of a lesson whose progress is in another browser', async () => {
+  const { home, open } = createPupil('week-nine');
+  expect((await open(true)).folderPathOf({ id: 'teacher.week-nine' })).toBe(path.join(home, 'lessons', 'week-nine'));
+});
+
+it('keeps the id of a lesson whose name fills a label', async () => {
+  const name = 'a'.repeat(63);
+  const library = await createPupil(name, { doneSteps: all }).open(true);
+  expect(await library.find(name)).toBeDefined();
+  expect(library.progressOf(name).doneSteps).toEqual(all);
+  expect(readFileSync(path.join(library.folderPathOf({ id: name }), 'mine.txt'), 'utf8')).toBe('mine');
+});
+
+it("exports a teacher's lesson by its name, unless an earlier release would take it for the course's", () => {
+  const text = formatProgressFile(new Map(['teacher.week-nine', 'teacher.helm'].map((id) => [id, noProgress])));
+  expect(Object.keys(JSON.parse(text).lessons)).toEqual(['week-nine', 'teacher.helm']);
+});

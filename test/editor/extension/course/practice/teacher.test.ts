@@ -1,0 +1,145 @@
+// @module-tag mocks-vscode
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { readCourse, readLessonAt, readPracticeCatalog } from '../../../../../scripts/lesson/course.ts';
+import type { LessonLibrary } from '../../../../../src/editor/extension/course/library/lesson-library.ts';
+import { formatClassCsv, formatCsvCell } from '../../../../../src/editor/extension/course/map/class-csv.ts';
+import { toClassView } from '../../../../../src/editor/extension/course/map/class-view.ts';
+import { pickAssignment } from '../../../../../src/editor/extension/course/practice/task-picker.ts';
+import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
+import {
+  formatProgressFile,
+  type Lesson,
+  type LessonProgress,
+  noProgress,
+} from '../../../../../src/editor/lessons/index.ts';
+import {
+  formatCode,
+  parseCode,
+  parseExamCode,
+  type Pupil,
+  readPupil,
+} from '../../../../../src/editor/practice/index.ts';
+import { recordedFile } from '../../../../releases/releases.ts';
+
+const showQuickPick = vi.hoisted(() => vi.fn<(items: { task?: object; picked: boolean }[]) => unknown>());
+vi.mock('vscode', async () => ({
+  ...(await import('../../../../support/fake-vscode.ts')),
+  QuickPickItemKind: {},
+  window: { showQuickPick },
+}));
+
+const [catalog, sample] = await Promise.all([readPracticeCatalog(), readLessonAt('quiet-shop', 'en')]);
+const lessonOf = (id: string): Lesson => ({
+  ...sample,
+  id,
+  title: id.toUpperCase(),
+  steps: ['why', 'added', 'end'].map((step) => ({
+    ...(sample.steps[0] ?? expect.fail()),
+    id: step,
+    title: step,
+    added: Number(step === 'added'),
+  })),
+});
+const lessons = ['a', 'b', 'b-python'].map(lessonOf);
+const real = readCourse('en');
+const variants = [['b', 'b-python'].map((id) => ({ ...(real.variants[0]?.[0] ?? expect.fail()), id }))];
+const course = { ...real, variants, path: [{ title: '', lessons: ['a', 'b'] }] };
+
+const exportOf = (progress: Record<string, Partial<LessonProgress>>, practice?: object) =>
+  formatProgressFile(new Map(Object.entries(progress).map(([id, own]) => [id, { ...noProgress, ...own }])), practice);
+function classOf(files: Record<string, string>) {
+  const pupils = Object.entries(files).map(([name, text]) => ({
+    ...(readPupil(text, lessons, variants) as Pupil),
+    name,
+  }));
+  return { folder: '', skipped: [], ...toClassView(pupils, { course, lessons, catalog }) };
+}
+
+describe('a class', () => {
+  const code = formatCode({ task: 1, seed: 1 });
+  const view = classOf({
+    가: exportOf(
+      { a: { doneSteps: ['why', 'end'], texts: { 'why/': '=1+1' } }, b: { doneSteps: ['why'], hints: { added: 2 } } },
+      {
+        skills: [{ id: 'puzzle/image-tag', helpCount: 2, dueAtMs: 1 }],
+        attempts: [{ code, hintCount: 1 }],
+        exams: [false, true].map((isSolved) => ({ code: 'E', tasks: [{ code, domain: 'design', isSolved }] })),
+      },
+    ),
+    나: exportOf({ a: { isSkipped: true }, b: { doneSteps: ['why'] }, own: { commands: ['ls'] } }),
+    다: exportOf({
+      b: { doneSteps: ['why'], texts: { 'why/': '"하나",\n둘' } },
+      'b-python': { doneSteps: ['why', 'end'] },
+    }),
+  });
+
+  it('has one column for all variants of a lesson, which stays finished when it gains a step', () =>
+    expect(view.pupils.map(({ standings }) => standings.map(({ state }) => state).join())).toEqual([
+      'done,stuck',
+      'skipped,begun',
+      'new,done',
+    ]));
+
+  it('tells where pupils have stopped', () => {
+    expect(view.pupils.map(({ stops }) => stops)).toEqual([
+      ['B, step 2 · added · hints: 2'],
+      ['B, step 2 · added', 'own (a lesson that is not here)'],
+      [],
+    ]);
+    expect(view.commonStops).toEqual([{ place: 'B, step 2 · added', names: ['가', '나'] }]);
+  });
+
+  it('names faults and tasks by their titles', () => {
+    expect(view.pupils[0]).toMatchObject({
+      skills: ['Unknown image tag ×2'],
+      codes: [`Run an app · ${code} · not solved · hints: 1`],
+    });
+    const titles = [...catalog.faults, ...catalog.tasks].flatMap(({ title }) => [title.en, title.ko]);
+    expect(titles.filter((title) => !title || title.includes('{{'))).toEqual([]);
+  });
+
+  it('reads the export of an earlier release', () => {
+    const [pupil] = classOf({ old: readFileSync(recordedFile('3bbbc089', 'progress-export.json'), 'utf8') }).pupils;
+    expect(pupil?.exams[0]).toMatchObject({
+      code: undefined,
+      tasks: expect.arrayContaining([expect.stringMatching(/^.+ · \w{4}-\w{4} · /)]),
+    });
+  });
+
+  it('is saved as CSV', () =>
+    expect(formatClassCsv(view).split('\r\n')).toEqual([
+      '\ufeff"Pupil","Lessons done","Latest exam (%)","Exam E, first try (%)","A (%)","B (%)","A · why","B · why"',
+      `"가",1,100,0,100,33,"'=1+1",`,
+      '"나",0,,,"skipped",33,,',
+      '"다",1,,,,100,,"""하나"",\n둘"',
+      '',
+    ]));
+
+  it.each(['+1', '-o yaml', '@a', '\t=1', '＝1', '3-1', '007', '1e5', '202612345678'])('keeps %j as text', (text) =>
+    expect(formatCsvCell(text)).toBe(`"'${text}"`),
+  );
+  it.each(['20261234', '3 pods', 'a=1'])('leaves %j as it is', (text) => expect(formatCsvCell(text)).toBe(`"${text}"`));
+});
+
+describe('the list of tasks', () => {
+  const library = { exercises: { catalog: async () => catalog }, lessons: async () => [] } as unknown as LessonLibrary;
+  const pick = async (drawCount: number, minutes = '45분') => {
+    answerQuestionsWith(() => minutes);
+    showQuickPick.mockImplementation((items) => items.filter(({ picked }) => picked).slice(0, 20));
+    return (await pickAssignment(library, drawCount, () => 0))?.code ?? '';
+  };
+
+  it('gives the code of one task, or of an exam', async () => {
+    expect(parseCode(await pick(1))).toHaveProperty('task');
+    expect(parseExamCode(await pick(5))).toMatchObject({ tasks: { length: 5 }, minutes: 45 });
+  });
+
+  it('asks again for too many tasks, and keeps the ticks', async () => {
+    showQuickPick.mockImplementationOnce((items) => items);
+    expect(parseExamCode(await pick(0))?.tasks).toHaveLength(20);
+  });
+
+  it('gives no code without a task or a valid time', async () =>
+    expect([await pick(0), await pick(5, '241'), await pick(5, '1.5')]).toEqual(['', '', '']));
+});

@@ -1,0 +1,110 @@
+// @module-tag rest
+// @module-tag mocks-vscode
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Emitter } from '../../../../../src/base/index.ts';
+import type { ClusterSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
+import { followObjects } from '../../../../../src/editor/extension/views/graph/follow-objects.ts';
+import type { DiagramLimits, GraphHostMessage } from '../../../../../src/editor/protocol/index.ts';
+import { apply, configMap, open } from '../../cluster/other-cluster/any-server.ts';
+import { addRestrictedUser } from '../../cluster/other-cluster/restricted-user.ts';
+import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';
+
+vi.mock('vscode', () => ({ CancellationError: class extends Error {}, l10n: { t: String }, workspace: {} }));
+
+const server = await startLabServer();
+const { home, admin } = server;
+home.setContexts({ admin });
+
+/** A panel in sight, and what it gets. */
+function follow(session: ClusterSession) {
+  const messages: GraphHostMessage[] = [];
+  const changes = new Emitter<void>();
+  const panel = { visible: true, onDidChangeViewState: changes.event };
+  const reasons = { hiddenCause: undefined as object | undefined, onDidChange: changes.event };
+  const tools = { chosen: { session, onDidChange: changes.event }, reasons, log: { warn: expect.unreachable } };
+  const follower = followObjects(tools as never, panel as never, (message) => messages.push(message));
+  onTestFinished(() => follower.dispose());
+  const batches = () => messages.filter((message) => message.type === 'diagramItems');
+  return {
+    ...{ follower, messages, panel, reasons, changed: () => changes.fire() },
+    isListed: () => batches().at(-1)?.more === false,
+    items: () => batches().flatMap(({ upserted }) => upserted),
+    limits: () => messages.findLast(({ type }) => type === 'diagramLimits') as DiagramLimits,
+  };
+}
+
+it('has nothing that counts as the learner’s in a new lab', async () => {
+  const view = follow((await open(server, 'admin')).session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  const own = view.items().filter(({ isBuiltIn, namespace }) => !isBuiltIn && !namespace?.startsWith('kube-'));
+  expect(own.filter(({ kind }) => kind !== 'Namespace').map(({ key }) => key)).toEqual([]);
+});
+
+it('watches and sends only while the view is open and in sight', async () => {
+  const { session } = await open(server, 'admin');
+  const view = follow(session);
+  const borrow = vi.spyOn(session.objects, 'borrow');
+  const hasSeen = (name: string) =>
+    borrow.mock.results.some(({ value }) => value.lister.get('default', name) !== undefined);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  await apply(session, configMap('seen'));
+  await expect.poll(() => view.items().at(-1)?.key).toBe('ConfigMap/default/seen');
+  expect(hasSeen('seen')).toBe(true);
+
+  view.panel.visible = false;
+  view.changed();
+  view.messages.length = 0;
+  await apply(session, configMap('unseen'));
+  // Another window gets the change, so this one would have got it too.
+  const other = follow((await open(server, 'admin')).session);
+  other.follower.want({ isOpen: true });
+  await expect.poll(other.isListed).toBe(true);
+  expect([view.messages, hasSeen('unseen')]).toEqual([[], false]);
+
+  view.panel.visible = true;
+  view.changed();
+  await expect.poll(() => view.items().some(({ name }) => name === 'unseen')).toBe(true);
+});
+
+it('finds a custom kind that comes later, and the owner among its objects', async () => {
+  const { session } = await open(server, 'admin');
+  const view = follow(session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } };
+  await apply(session, {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'backups.example.com' },
+    spec: {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { kind: 'Backup', plural: 'backups' },
+      versions: [version],
+    },
+  });
+  await expect.poll(() => view.limits().listed).toContain('Backup.example.com');
+  await apply(session, { apiVersion: 'example.com/v1', kind: 'Backup', metadata: { name: 'nightly' } });
+  await expect.poll(() => view.items().at(-1)?.key).toBe('Backup.example.com/default/nightly');
+  const ownerReferences = [
+    { apiVersion: 'example.com/v1', kind: 'Backup', name: 'nightly', uid: view.items().at(-1)?.uid },
+  ];
+  await apply(session, { ...configMap('plan'), metadata: { name: 'plan', ownerReferences } });
+  await expect.poll(() => view.items().at(-1)?.owner?.key).toBe('Backup.example.com/default/nightly');
+});
+
+it('says which kinds a user may not list, and where a lesson has a hidden cause', async () => {
+  const token = await addRestrictedUser((await open(server, 'admin')).session);
+  home.setContexts({ admin, mina: { cluster: admin.cluster, user: { token }, namespace: 'team' } });
+  const view = follow((await open(server, 'mina')).session);
+  view.follower.want({ isOpen: true });
+  await expect.poll(view.isListed).toBe(true);
+  await expect.poll(() => view.limits().listed.toSorted()).toEqual(['Deployment', 'Pod', 'Service']);
+  expect(view.limits().namespace).toBe('team');
+  await expect.poll(() => view.limits().forbidden).toEqual(expect.arrayContaining(['ReplicaSet', 'Secret']));
+  view.reasons.hiddenCause = { namespaces: ['team'], names: [] };
+  view.changed();
+  expect(view.limits().hiddenCauses).toEqual(['team']);
+});

@@ -1,0 +1,87 @@
+// @module-tag mocks-vscode
+import xterm from '@xterm/headless';
+import { expect, it, type Mock, vi } from 'vitest';
+import type { ShellProcessOptions } from '../../../../../src/editor/extension/views/terminal/shell-process.ts';
+import { LabPseudoterminal } from '../../../../../src/editor/extension/views/terminal/lab-pseudoterminal.ts';
+
+const shells = vi.hoisted((): (ShellProcessOptions & { send: Mock })[] => []);
+vi.mock('vscode', async () => ({
+  EventEmitter: (await import('../../../../../src/base/index.ts')).Emitter,
+  workspace: {},
+}));
+vi.mock('../../../../../src/editor/extension/views/terminal/shell-process.ts', () => ({
+  startShellProcess(options: ShellProcessOptions) {
+    const shell = { ...options, send: vi.fn(), stop: vi.fn() };
+    shells.push(shell);
+    return shell;
+  },
+}));
+
+const placeOf = (id: string) => ({ lesson: { id, folder: id }, workspaceFolders: [], kubeconfig: '' });
+const window = {
+  settings: () => ({}),
+  unsavedFiles: () => [],
+  t: () => '',
+  onResize: vi.fn(),
+  createRemoteEdits: () => ({ end: vi.fn(), takeDraft: vi.fn() }),
+};
+
+it.each([
+  ['enters another lesson', (pty: LabPseudoterminal) => pty.enter(placeOf('second'), true)],
+  ['waits for a lab', (pty: LabPseudoterminal) => pty.suspend()],
+])('old output goes to the scrollback when a terminal that has just grown %s', async (_, leave) => {
+  const screen = new xterm.Terminal({ rows: 19, allowProposedApi: true, scrollOnEraseInDisplay: true });
+  const pty = new LabPseudoterminal(window as never, placeOf('first'));
+  pty.onDidWrite((text) => screen.write(text));
+  pty.open({ columns: 80, rows: 10 }); // VS Code has not told the new size yet
+  const output = Array.from({ length: 30 }, (_, at) => `line ${at}`);
+  screen.write(output.join('\r\n'));
+
+  leave(pty);
+  await new Promise<void>((resolve) => screen.write('', resolve));
+
+  const { active } = screen.buffer;
+  const lines = Array.from({ length: active.length }, (_, at) => active.getLine(at)?.translateToString(true));
+  expect(lines.slice(active.baseY).filter(Boolean)).toEqual([]);
+  expect(lines.filter(Boolean)).toEqual(output);
+});
+
+const command = 'ssh node-1';
+
+it.each<[string, (pty: LabPseudoterminal, shell: ShellProcessOptions) => void]>([
+  ['waits for a new lab', (pty) => pty.suspend()],
+  ['enters another lesson', (pty) => pty.enter(placeOf('second'), true)],
+  ['loses its node', (_, shell) => shell.onEvent({ type: 'ended', command, exitCode: 255 })],
+  ['crashes', (_, shell) => shell.onEnd({ exitCode: undefined, reason: 'SIGKILL', errors: '' })],
+  ['is closed', (pty) => pty.close()],
+])('a terminal that %s rescues the text in vi', (how, end) => {
+  const draft = { name: 'a', content: new Uint8Array(1) };
+  const rescueDraft = vi.fn(() => 'A copy is in 1-a');
+  const edits = { end() {}, takeDraft: vi.fn().mockReturnValueOnce(draft) };
+  const parts = { rescueDraft, createRemoteEdits: () => edits, onCommand() {}, log: { error() {} } };
+  const pty = new LabPseudoterminal({ ...window, ...parts } as never, placeOf('first'));
+  let written = '';
+  pty.onDidWrite((text) => (written += text));
+  pty.open(undefined);
+  const shell = shells.at(-1) ?? expect.fail();
+  shell.onEvent({ type: 'started', command });
+
+  end(pty, shell);
+  pty.revive();
+
+  expect(rescueDraft.mock.calls).toEqual([[draft]]);
+  expect(written.split('\x1b[2J').at(-1)?.includes('A copy is in 1-a')).toBe(how !== 'is closed');
+});
+
+it('says again how to get back when it has cleared the screen for another lesson', () => {
+  const pty = new LabPseudoterminal(
+    { ...window, settings: () => ({ wayBack: 'Close it.' }) } as never,
+    placeOf('first'),
+  );
+  pty.open(undefined);
+  pty.enter(placeOf('second'), true);
+  expect(shells.at(-1)?.send.mock.calls.slice(-2).flat()).toEqual([
+    { type: 'offer', text: 'Close it.' },
+    { type: 'enter', place: placeOf('second') },
+  ]);
+});

@@ -1,0 +1,156 @@
+// @module-tag mocks-vscode
+import path from 'node:path';
+import { afterAll, beforeEach, expect, it, vi } from 'vitest';
+import { message } from '../../../../../src/base/index.ts';
+import { type ClusterSession, connectSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
+import { guard } from '../../../../../src/editor/extension/cluster/other-cluster/write-guard.ts';
+import { applyFix } from '../../../../../src/editor/extension/views/why/apply-fix.ts';
+import { changeLive } from '../../../../../src/editor/extension/views/why/change-live.ts';
+import { recreate, StillDeleting } from '../../../../../src/editor/extension/views/why/recreate.ts';
+import { Recreations } from '../../../../../src/editor/extension/views/why/recreations.ts';
+import { newStatusError, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
+import { unlessGone } from '../../../../../src/kubernetes/client/index.ts';
+import { createRealWorld } from '../../../../../src/platform/real/index.ts';
+import { createSimulatedClock } from '../../../../../src/platform/simulated/clock.ts';
+import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';
+
+const warn = vi.hoisted(() => vi.fn());
+vi.mock('vscode', () => ({
+  l10n: { t: (text: string) => text },
+  window: { showWarningMessage: warn, setStatusBarMessage: vi.fn() },
+}));
+vi.mock('../../../../../src/editor/extension/editing/manifests/find-manifest.ts', () => ({
+  findManifest: async () => ({}),
+}));
+const changeFile = vi.hoisted(() => vi.fn());
+vi.mock('../../../../../src/editor/extension/views/why/change-file.ts', () => ({ changeFile }));
+
+const { home, host } = await startLabServer();
+const lab = await connectSession(home.write('lab', host.kubeconfig), 30_000, () => undefined);
+afterAll(() => lab.dispose());
+const pods = lab.client.resource(resourceRefs.Pod);
+const ref = { apiVersion: 'v1', kind: 'Pod', namespace: 'n', name: 'web' };
+const changes = [{ path: ['spec', 'hostname'], value: 'new' }];
+let uid = '';
+
+beforeEach(async () => {
+  warn.mockReset();
+  const namespace = (ref.namespace += 'n');
+  await lab.client.resource(resourceRefs.Namespace).create({ metadata: { name: namespace } } as never);
+  const spec = { hostname: 'old', schedulerName: 'none', containers: [{ name: 'a', image: 'nginx' }] };
+  const pod = { metadata: { namespace, name: 'web' }, spec };
+  ({ uid } = (await vi.waitFor(() => pods.create(pod as never), 30_000)).metadata);
+});
+
+const hostname = async () => (await unlessGone(pods.get(ref)))?.spec.hostname;
+const setFinalizers = (finalizers: readonly string[]) => pods.patch(ref, { metadata: { finalizers } });
+
+function openWindow(
+  session: ClusterSession | undefined,
+  disk = createRealWorld(path.join(home.folder, ref.namespace)).disk,
+) {
+  const around = {
+    chosen: { session },
+    language: {} as never,
+    complain: (error: unknown) => expect.fail(String(error)),
+  };
+  return new Recreations(disk, around);
+}
+const fix = (session: ClusterSession, window = openWindow(undefined), wanted = changes) =>
+  changeLive(session, ref, wanted, true, (...args) => window.run(...args));
+
+/** As with a real cluster, each create waits for `permit`. */
+const guarded = (permit: () => Promise<void>): ClusterSession => ({ ...lab, transport: guard(lab.transport, permit) });
+const refusal = newStatusError(403, 'Forbidden', 'denied');
+
+async function setQuota(podsMax: string): Promise<void> {
+  const quotas = lab.client.resource(resourceRefs.ResourceQuota);
+  const metadata = { namespace: ref.namespace, name: 'few' };
+  await quotas.create({ metadata, spec: { hard: { pods: podsMax } } } as never);
+  await expect.poll(async () => (await quotas.get(metadata)).status?.used).toEqual({ pods: '1' });
+}
+
+it('creates the object however long its deletion takes', async () => {
+  await setFinalizers(['example.com/hold']);
+  const clock = createSimulatedClock(0);
+  const sleep = vi.spyOn(clock, 'sleep');
+  const outcome = changeLive(lab, ref, changes, true, (...args) => recreate(...args, undefined, clock)).catch(
+    (error) => error,
+  );
+  for (let hours = 1; hours <= 20; hours++) {
+    await expect.poll(() => sleep.mock.calls.length).toBeGreaterThanOrEqual(hours);
+    await clock.advance(3_600_000);
+  }
+  expect(await outcome).toBeInstanceOf(StillDeleting);
+  await setFinalizers([]);
+  await (await outcome).done;
+  expect(await hostname()).toBe('new');
+});
+
+it('deletes nothing if the replacement is invalid, its copy can’t be saved, or a quota is overdrawn', async () => {
+  await expect(fix(lab, undefined, [{ path: ['spec', 'hostname'], value: '!' }])).rejects.toThrow('is invalid');
+  const fullDisk = { writeAtomic: () => Promise.reject(new Error('no space')) };
+  await expect(fix(lab, openWindow(undefined, fullDisk as never))).rejects.toThrow('no space');
+  await setQuota('0');
+  await expect(fix(lab)).rejects.toThrow('exceeded quota');
+  expect((await pods.get(ref)).metadata.uid).toBe(uid);
+});
+
+it('takes the place of the old object in a full quota, and keeps no copy', async () => {
+  await setQuota('1');
+  await fix(lab);
+  expect(await hostname()).toBe('new');
+  await pods.delete(ref);
+  await openWindow(lab).offerUnfinished();
+  expect(warn).not.toHaveBeenCalled();
+});
+
+it('puts the original back if the replacement is refused after all', async () => {
+  await expect(fix(guarded(vi.fn().mockRejectedValueOnce(refusal)))).rejects.toThrow('denied');
+  expect(await hostname()).toBe('old');
+  await openWindow(lab).offerUnfinished();
+  expect(warn).not.toHaveBeenCalled();
+});
+
+it('offers its copy at once if the original is refused too, and again until the user discards it', async () => {
+  await expect(
+    fix(
+      guarded(() => Promise.reject(refusal)),
+      openWindow(lab),
+    ),
+  ).rejects.toThrow('denied');
+  await expect.poll(() => warn.mock.calls).toHaveLength(1);
+  warn.mockResolvedValue('Discard');
+  await openWindow(lab).offerUnfinished();
+  await openWindow(lab).offerUnfinished();
+  expect(warn).toHaveBeenCalledTimes(2);
+});
+
+it('is finished by the next window of the same cluster, if its own has closed', async () => {
+  const neverAnswered = vi.fn(() => new Promise<void>(() => undefined));
+  void fix(guarded(neverAnswered));
+  await expect.poll(() => neverAnswered.mock.calls).toHaveLength(1);
+  warn.mockResolvedValue('Create');
+  await openWindow({ ...lab, kubeconfigPath: 'other' } as ClusterSession).offerUnfinished();
+  expect(await hostname()).toBeUndefined();
+  await openWindow(lab).offerUnfinished();
+  expect(await hostname()).toBe('new');
+});
+
+it('creates the object from its changed file, unless that has another mistake', async () => {
+  const click = (more: object) => {
+    const spec = { hostname: 'new', containers: [{ name: 'a', image: 'nginx' }], ...more };
+    changeFile.mockResolvedValue({
+      manifest: { body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec } },
+    });
+    const tools = { recreations: openWindow(undefined), language: { clusterChanged: vi.fn() } };
+    return applyFix(lab, tools as never, { kind: 'change', title: message('New'), object: ref, changes });
+  };
+  await expect(click({ volums: [] })).rejects.toThrow('unknown field');
+  expect((await pods.get(ref)).metadata.uid).toBe(uid);
+  await click({});
+  expect(await hostname()).toBe('new');
+  expect((await pods.get(ref)).metadata.annotations).toHaveProperty([
+    'kubectl.kubernetes.io/last-applied-configuration',
+  ]);
+});
