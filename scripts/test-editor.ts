@@ -12,11 +12,17 @@ export interface EditorMeans {
   readonly hasDesktopCode: boolean;
 }
 
+/** What a test drives: pages in a browser, a window of VS Code, or only its extension host. */
+export type EditorNeed = 'browser' | 'window' | 'extension host';
+
 /** Why the extension host's tests or a walk can't run here. */
-export function findObstacle(name: string, { platform, hasBrowser, hasDesktopCode }: EditorMeans): string | undefined {
-  if (name === 'extension host' && hasDesktopCode) return undefined;
+export function findObstacle(
+  need: EditorNeed,
+  { platform, hasBrowser, hasDesktopCode }: EditorMeans,
+): string | undefined {
+  if (need === 'extension host' && hasDesktopCode) return undefined;
   if (!hasBrowser) return 'no Chromium, Chrome or Edge starts here; install one, or name it in CHROMIUM';
-  if (name === 'panels' || platform !== 'win32' || hasDesktopCode) return undefined;
+  if (need === 'browser' || platform !== 'win32' || hasDesktopCode) return undefined;
   return 'code-server does not run on Windows; name a desktop VS Code in DESKTOP_CODE';
 }
 

@@ -15,6 +15,8 @@ export const tags = [
   { name: 'mocks', description: 'Replaces modules.' },
   { name: 'mocks-vscode', description: 'Replaces vscode, or modules of the extension.' },
   { name: 'cpu-bound', description: 'Takes seconds and never waits in real time, so it runs at a low priority.' },
+  { name: 'browser-only', description: 'A walk that opens pages without VS Code.' },
+  { name: 'hours', description: 'A walk that may take three hours.', timeout: 10_800_000 },
 ] as const;
 
 type Tag = (typeof tags)[number]['name'];
@@ -23,20 +25,36 @@ type Tag = (typeof tags)[number]['name'];
 const coreFolders: readonly string[] =
   'base control-plane differential docs editor formats kubernetes nodes platform releases tidy'.split(' ');
 
+/** The folders of test/ whose files are in the long suite, unless a tag names another. */
+const longFolders: readonly string[] = ['browser', 'long'];
+
 const tagsByFile = new Map<string, readonly string[]>();
 
-/** All of vitest's files, relative to the root. */
-export function findTestFiles(): string[] {
-  return globSync('test/**/*.test.ts', { cwd: root })
+const findFiles = (pattern: string): string[] =>
+  globSync(pattern, { cwd: root })
     .map((file) => file.replaceAll(path.sep, '/'))
     .sort();
-}
+
+/** True for an end-to-end test in a browser. These have a configuration of their own, and need the packaged extension. */
+const isWalk = (file: string): boolean => file.startsWith('test/browser/');
+
+/** All of vitest's files but the walks, relative to the root. */
+export const findTestFiles = (): string[] => findFiles('test/**/*.test.ts').filter((file) => !isWalk(file));
+
+/** The files of the walks, relative to the root. */
+export const findWalks = (): string[] => findFiles('test/browser/*.test.ts');
+
+/** What the command line and the results call a walk, such as `walks/first`. */
+export const nameOfWalk = (file: string): string => `walks/${path.basename(file, '.test.ts')}`;
+
+/** vitest's configuration for the walks. */
+export const walksConfig = 'test/browser/vitest.config.ts';
 
 /** The suite that a file's tag names, or else that of its folder. */
 export function suiteOf(file: string): Suite {
   const folder = file.split('/')[1] ?? '';
   const tagged = (['core', 'rest', 'long'] as const).find((suite) => hasTag(file, suite));
-  return tagged ?? (folder === 'long' ? 'long' : coreFolders.includes(folder) ? 'core' : 'rest');
+  return tagged ?? (longFolders.includes(folder) ? 'long' : coreFolders.includes(folder) ? 'core' : 'rest');
 }
 
 /** True if npm run test:long runs a test file. */

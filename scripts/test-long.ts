@@ -1,19 +1,16 @@
-import { spawn } from 'node:child_process';
-import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from './root.ts';
 import { readFingerprints } from './test-fingerprint.ts';
-import { findTestFiles, isInLongSuite } from './test-kinds.ts';
-import { exitStatusOf, runSuite } from './test-process.ts';
+import { findTestFiles, findWalks, isInLongSuite, nameOfWalk, walksConfig } from './test-kinds.ts';
+import { extensionHostScript, runExtensionHost, runVitest } from './test-process.ts';
 import { type Part, runParts } from './test-resume.ts';
-import { exitWithTallies, tallyArguments, tallyOfVitest } from './test-tally.ts';
-import { chooseWalks } from './test-walks.ts';
+import { exitWithTallies } from './test-tally.ts';
 
 /*
  * test-long [NAME …] [--resume] [--list] [--shard 2/8] [-t PATTERN]: runs the tests that take minutes (kills, soaks,
- * many seeds, walks); with a NAME, only the files and walks whose names contain it.
- * Other flags go to vitest, as --flag=value.
+ * many seeds, walks); with a NAME, only the files and walks whose names contain it. The whole name of a walk
+ * also selects one of another suite. -t selects walks by these names too. Other flags go to vitest, as --flag=value.
  * The top of each test says which environment variable makes it longer or shorter.
  */
 const { values, positionals: names } = parseArgs({
@@ -29,20 +26,17 @@ const [shardNumber = 0, shardCount = 0] = /^(\d+)\/(\d+)$/.exec(String(shard))?.
 const vitestFlags = Object.entries(others).map(([flag, value]) =>
   value === true ? `--${flag}` : `--${flag}=${value}`,
 );
+const extensionHostMsMax = 1_800_000;
 const interruption = new AbortController();
 const { signal } = interruption;
 let built: Promise<void> | undefined;
 let packaged: Promise<string> | undefined;
 
 const walks = [
-  ...chooseWalks()
-    .filter(({ suite }) => suite === 'long')
-    .map(({ name, file }) => ({
-      ...walkPart(name, 'test/browser/run.ts', name),
-      entries: ['test/browser/run.ts', `test/browser/${file}`],
-    })),
-  walkPart('extension-host', 'test/extension-host/run.ts', '(long)'),
-  walkPart('npm-start', 'test/browser/start.ts'),
+  ...findWalks()
+    .filter((file) => isInLongSuite(file) || names.includes(nameOfWalk(file)))
+    .map(walkPart),
+  extensionHostPart(),
 ].filter(({ name }) => new RegExp(String(values.testNamePattern ?? '')).test(name));
 const all = [...findTestFiles().filter(isInLongSuite).map(filePart), ...walks];
 const matches = (part: Part, name: string): boolean =>
@@ -80,30 +74,38 @@ function filePart(file: string): Part {
         built ??= import('./build.ts').then(({ buildAll }) => buildAll());
       await built;
       const env = { DRYDOCK_TEST_DIST: path.join(root, 'dist'), ...process.env }; // tests copy these bundles
-      const tallyFile = path.join(root, '.vscode-test', `tally-${process.pid}.json`);
-      const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'test/long/vitest.config.ts'];
-      const args = [...vitest, file, ...tallyArguments(tallyFile), ...vitestFlags];
-      const status = await exitStatusOf(spawn(process.execPath, args, { cwd: root, env, stdio: 'inherit', signal }));
-      const tally = tallyOfVitest(file, tallyFile, signal.aborted ? 'an interruption' : status);
-      rmSync(tallyFile, { force: true });
-      return tally;
+      return runVitest(file, ['--config', 'test/long/vitest.config.ts', file, ...vitestFlags], { env, signal });
     },
   };
 }
 
-function walkPart(walk: string, script: string, ...args: readonly string[]): Part {
-  const name = `walks/${walk}`;
+function walkPart(file: string): Part {
+  const flags = vitestFlags.filter((flag) => !flag.startsWith('--testNamePattern'));
   return {
-    name,
-    entries: [script],
+    name: nameOfWalk(file),
+    entries: [file, walksConfig],
     async run() {
-      packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
-      await packaged;
-      // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.
-      const timeout = AbortSignal.timeout(
-        ['whole-course', 'real-node', 'wine'].includes(walk) ? 10_800_000 : 1_800_000,
-      );
-      return runSuite(name, script, args, { signal: AbortSignal.any([signal, timeout]) });
+      await packageOnce();
+      return runVitest(file, ['--config', walksConfig, file, ...flags], { signal });
     },
   };
+}
+
+function extensionHostPart(): Part {
+  const name = 'walks/extension-host';
+  return {
+    name,
+    entries: [extensionHostScript],
+    async run() {
+      await packageOnce();
+      // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.
+      const timeout = AbortSignal.timeout(extensionHostMsMax);
+      return runExtensionHost(name, ['(long)'], { signal: AbortSignal.any([signal, timeout]) });
+    },
+  };
+}
+
+function packageOnce(): Promise<string> {
+  packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
+  return packaged;
 }

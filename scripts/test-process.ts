@@ -1,16 +1,43 @@
 import { type ChildProcess, spawn, type SpawnOptions } from 'node:child_process';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './root.ts';
-import { type ExitStatus, type Tally, tallyOfSuite } from './test-tally.ts';
+import { type ExitStatus, type Tally, tallyArguments, tallyOfMocha, tallyOfVitest } from './test-tally.ts';
 
-/** Runs a suite in a program of its own. The program's last line must be `N passed, N failed, N skipped`. */
-export async function runSuite(
+let vitestCount = 0;
+
+/** Runs vitest with these arguments. `onSpawn` gets its process, whose output is not piped unless the options say so. */
+export async function runVitest(
   name: string,
-  script: string,
+  args: readonly string[],
+  options: SpawnOptions = {},
+  onSpawn?: (child: ChildProcess) => void,
+): Promise<Tally> {
+  const tallyFile = path.join(root, '.vscode-test', `tally-${process.pid}-${++vitestCount}.json`);
+  const vitest = [
+    path.join(root, 'node_modules', 'vitest', 'vitest.mjs'),
+    'run',
+    ...args,
+    ...tallyArguments(tallyFile),
+  ];
+  const child = spawn(process.execPath, vitest, { cwd: root, stdio: 'inherit', ...options });
+  onSpawn?.(child);
+  const status = await exitStatusOf(child);
+  const tally = tallyOfVitest(name, tallyFile, options.signal?.aborted ? 'an interruption' : status);
+  rmSync(tallyFile, { force: true });
+  return tally;
+}
+
+/** The program that runs Mocha inside VS Code, where vitest can't run. */
+export const extensionHostScript = 'test/extension-host/run.ts';
+
+/** Runs the extension host's tests; with words as `args`, those that have them in their names. */
+export async function runExtensionHost(
+  name: string,
   args: readonly string[],
   options: SpawnOptions = {},
 ): Promise<Tally> {
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', path.join(root, script), ...args], {
+  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', extensionHostScript, ...args], {
     ...options,
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
@@ -22,11 +49,11 @@ export async function runSuite(
       process[stream].write(chunk);
     });
   const status = await exitStatusOf(child);
-  return tallyOfSuite(name, printed.stdout, printed.stderr, status);
+  return tallyOfMocha(name, printed.stdout, printed.stderr, status);
 }
 
 /** Waits for the rest of the output too, but not for long: a program that the child has left behind may hold its pipes. */
-export function exitStatusOf(child: ChildProcess): Promise<ExitStatus> {
+function exitStatusOf(child: ChildProcess): Promise<ExitStatus> {
   return new Promise((resolve) => {
     const end = () => resolve(child.exitCode ?? String(child.signalCode));
     child.once('error', ({ message }) => resolve(message));

@@ -2,7 +2,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from './root.ts';
-import { findTestFiles } from './test-kinds.ts';
+import { findTestFiles, walksConfig } from './test-kinds.ts';
 import { touchedTests, touchedWalks } from './touched-tests.ts';
 
 /*
@@ -39,9 +39,11 @@ const results = await Promise.all([
   run(...tsc, '.'),
   run(...tsc, 'webview'),
 ]);
-if (tests.length > 0) results.push(await run('node_modules/vitest/vitest.mjs', 'run', ...tests));
+const vitest = ['node_modules/vitest/vitest.mjs', 'run'];
+if (tests.length > 0) results.push(await run(...vitest, ...tests));
 if (lessons.length > 0) results.push(await run('scripts/lesson.ts', 'check', ...lessons));
-if (walks.length > 0) results.push((await run('scripts/package.ts')) && (await run('test/browser/run.ts', ...walks)));
+if (walks.length > 0)
+  results.push((await run('scripts/package.ts')) && (await run(...vitest, '--config', walksConfig, ...walks)));
 process.exit(results.every(Boolean) ? 0 : 1);
 
 /** Runs a script with this Node.js. Resolves with true if it succeeds. */

@@ -3,6 +3,12 @@ import path from 'node:path';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
 import type { Tally } from './test-tally.ts';
 
+/** What a walk keeps in `meta.steps`. Its steps count in place of the test, and each failed step is one of its errors. */
+export interface StepCounts {
+  passed: number;
+  readonly skips: string[];
+}
+
 /** Writes a Tally. vitest's JSON reporter leaves out the errors of hooks, unhandled errors and crashed workers. */
 export default class TallyReporter implements Reporter {
   private file = '';
@@ -36,8 +42,10 @@ export default class TallyReporter implements Reporter {
         for (const { message } of suite.errors()) fail(suite.fullName, message);
       for (const test of module.children.allTests()) {
         const result = test.result();
-        const { skipReason } = test.meta() as { skipReason?: string };
-        if (result.state === 'passed') tally.passed++;
+        const { skipReason, steps } = test.meta() as { skipReason?: string; steps?: StepCounts };
+        tally.passed += steps?.passed ?? Number(result.state === 'passed');
+        tally.skips.push(...(steps?.skips ?? []).map((reason) => join(test.fullName, reason)));
+        if (result.state === 'failed' && steps) for (const { message } of result.errors) fail(message);
         else if (result.state === 'failed') fail(test.fullName, result.errors[0]?.message);
         else if (result.state === 'skipped') tally.skips.push(join(test.fullName, skipReason ?? result.note));
       }

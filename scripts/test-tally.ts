@@ -32,8 +32,8 @@ export function tallyOfVitest(name: string, file: string, status: ExitStatus): T
   return { ...tally, failures: [`${name}: ended with ${status} outside any test`] };
 }
 
-/** Reads a suite's output: `  ✖ NAME` for a failure, `skipped: NAME` for a skip, and at last `N passed, N failed, N skipped`. */
-export function tallyOfSuite(name: string, stdout: string, stderr: string, status: ExitStatus): Tally {
+/** Reads the extension host's output: `  ✖ NAME` for a failure, `skipped: NAME` for a skip, and at last `N passed, N failed, N skipped`. */
+export function tallyOfMocha(name: string, stdout: string, stderr: string, status: ExitStatus): Tally {
   const counted = [...stdout.matchAll(/^(\d+) passed, (\d+) failed, (\d+) skipped$/gm)].at(-1);
   const [passed = 0, failed = 0, skipped = 0] = (counted ?? []).slice(1).map(Number);
   const named = (pattern: RegExp, count: number) => {

@@ -1,4 +1,4 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { type ChildProcess, execFile } from 'node:child_process';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { constants, getPriority, setPriority } from 'node:os';
 import path from 'node:path';
@@ -9,11 +9,18 @@ import { canRunDesktopCode, namedDesktopCode } from './desktop-code.ts';
 import { generateSchema } from './generate-schema.ts';
 import { packageVsix } from './package.ts';
 import { root } from './root.ts';
-import { ensureChromium, findObstacle, tallyOfObstacle } from './test-editor.ts';
-import { findTestFiles, type Suite, suiteOf } from './test-kinds.ts';
-import { exitStatusOf, runSuite } from './test-process.ts';
-import { exitWithTallies, type Tally, tallyArguments, tallyOfVitest } from './test-tally.ts';
-import { chooseWalks } from './test-walks.ts';
+import { type EditorNeed, ensureChromium, findObstacle, tallyOfObstacle } from './test-editor.ts';
+import { findTestFiles, findWalks, hasTag, nameOfWalk, type Suite, suiteOf, walksConfig } from './test-kinds.ts';
+import { runExtensionHost, runVitest } from './test-process.ts';
+import { exitWithTallies, type Tally } from './test-tally.ts';
+
+/** A walk, or the extension host's tests. */
+interface EditorTest {
+  readonly name: string;
+  readonly suite: Suite;
+  readonly need: EditorNeed;
+  run(): Promise<Tally>;
+}
 
 /*
  * test [--all | --rest]: runs the core suite; with --all, the rest too; with --rest, only the rest.
@@ -34,7 +41,8 @@ await part('schema', generateSchema); // the types and the tests need it
 const background = checkInBackground();
 const { runnable, blocked } = await planEditorTests();
 for (const { skips, failures } of blocked) console.log(...skips, ...failures);
-const download = runnable.some((name) => name !== 'panels') && downloadVsCode().catch(console.error);
+const inVsCode = runnable.filter(({ need }) => need !== 'browser');
+const download = inVsCode.length > 0 && downloadVsCode().catch(console.error);
 console.log('Building and packaging the extension …');
 await part('build and package', async () => {
   await packageVsix();
@@ -43,9 +51,7 @@ await part('build and package', async () => {
 await vitest('foreground');
 await download;
 // The tests in VS Code often wait, and the panels need no VS Code, so they share the cores.
-const panels = runnable.includes('panels') && testEditor('panels');
-for (const name of runnable) if (name !== 'panels') await testEditor(name);
-await panels;
+await Promise.all([testEditor(runnable.filter(({ need }) => need === 'browser')), testEditor(inVsCode)]);
 await background;
 
 await saveCpuTimes();
@@ -70,14 +76,30 @@ function describeLeftOut(): string {
   );
 }
 
-async function planEditorTests(): Promise<{ runnable: string[]; blocked: Tally[] }> {
+async function planEditorTests(): Promise<{ runnable: EditorTest[]; blocked: Tally[] }> {
   const means = { platform: process.platform, hasBrowser: ensureChromium(), hasDesktopCode: await canRunDesktopCode() };
-  const plan = { runnable: [] as string[], blocked: [] as Tally[] };
-  for (const { name, suite } of [{ name: 'extension host', suite: 'rest' } as const, ...chooseWalks()]) {
-    if (!suites.includes(suite)) continue;
-    const obstacle = findObstacle(name, means);
-    if (obstacle === undefined) plan.runnable.push(name);
-    else plan.blocked.push(tallyOfObstacle(name, obstacle, process.env));
+  const tests: readonly EditorTest[] = [
+    {
+      name: 'extension host',
+      suite: 'rest',
+      need: 'extension host',
+      run: () => runExtensionHost('extension host', []),
+    },
+    ...findWalks().map(
+      (file): EditorTest => ({
+        name: nameOfWalk(file),
+        suite: suiteOf(file),
+        need: hasTag(file, 'browser-only') ? 'browser' : 'window',
+        run: () => runVitest(file, ['--config', walksConfig, file], { stdio: 'pipe' }, forwardOutput),
+      }),
+    ),
+  ];
+  const plan = { runnable: [] as EditorTest[], blocked: [] as Tally[] };
+  for (const test of tests) {
+    if (!suites.includes(test.suite)) continue;
+    const obstacle = findObstacle(test.need, means);
+    if (obstacle === undefined) plan.runnable.push(test);
+    else plan.blocked.push(tallyOfObstacle(test.name, obstacle, process.env));
   }
   return plan;
 }
@@ -113,35 +135,32 @@ async function part(name: string, check: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Runs a half of the test files. Through a pipe, vitest prints whole lines, which can mix with those of others. */
+/** Runs a half of the test files. */
 async function vitest(half: 'foreground' | 'background'): Promise<void> {
-  const output = path.join(results, `vitest-${half}.json`);
-  const tallyFile = path.join(results, `tally-${half}.json`);
-  const program = path.join(root, 'node_modules', 'vitest', 'vitest.mjs');
-  const child = spawn(
-    process.execPath,
-    [program, 'run', ...tallyArguments(tallyFile), '--reporter=json', `--outputFile.json=${output}`],
-    {
-      cwd: root,
-      env: { ...process.env, DRYDOCK_TEST_HALF: half, DRYDOCK_TEST_SUITES: suites.join() },
-      stdio: 'pipe',
-    },
-  );
-  if (half === 'background') lowerPriority(child);
-  for (const stream of [child.stdout, child.stderr]) stream.pipe(process.stdout);
-  const status = await exitStatusOf(child);
-  tallies.push(tallyOfVitest(`vitest, ${half} half`, tallyFile, status));
+  const args = ['--reporter=json', `--outputFile.json=${path.join(results, `vitest-${half}.json`)}`];
+  const env = { ...process.env, DRYDOCK_TEST_HALF: half, DRYDOCK_TEST_SUITES: suites.join() };
+  const tally = await runVitest(`vitest, ${half} half`, args, { env, stdio: 'pipe' }, (child) => {
+    if (half === 'background') lowerPriority(child);
+    forwardOutput(child);
+  });
+  tallies.push(tally);
 }
 
-async function testEditor(name: string): Promise<void> {
-  const started = performance.now();
-  const tally = await (name === 'extension host'
-    ? runSuite(name, 'test/extension-host/run.ts', [])
-    : runSuite(name, 'test/browser/run.ts', [name]));
-  tallies.push(tally);
-  console.log(
-    `${tally.failures.length === 0 ? 'ok   ' : 'FAIL '} ${name} (${Math.round(performance.now() - started)} ms)`,
-  );
+/** Through a pipe, vitest prints whole lines, which can mix with those of others. */
+function forwardOutput({ stdout, stderr }: ChildProcess): void {
+  for (const stream of [stdout, stderr]) stream?.pipe(process.stdout);
+}
+
+/** Runs these tests one after another. */
+async function testEditor(tests: readonly EditorTest[]): Promise<void> {
+  for (const { name, run } of tests) {
+    const started = performance.now();
+    const tally = await run();
+    tallies.push(tally);
+    console.log(
+      `${tally.failures.length === 0 ? 'ok   ' : 'FAIL '} ${name} (${Math.round(performance.now() - started)} ms)`,
+    );
+  }
 }
 
 /** Runs a program of a package at a low priority. If it fails, the error has what it printed. */

@@ -11,7 +11,7 @@ const readers: readonly (readonly [files: RegExp, tests: readonly string[]])[] =
   [/^media\/l10n/, ['editor/lessons/voice.']],
 ];
 
-/** The walks that draw a changed page. All but `panels` start VS Code. */
+/** The files of the walks that draw a changed page. All but `panels` start VS Code. */
 export function touchedWalks(changed: readonly string[]): string[] {
   const byPage: Readonly<Record<string, string>> = {
     course: 'course',
@@ -21,7 +21,7 @@ export function touchedWalks(changed: readonly string[]): string[] {
     welcome: 'first',
   };
   const pages = changed.flatMap((file) => /^webview\/([^/]+)\/(?!.*\.md$)/.exec(file)?.[1] ?? []);
-  return [...new Set(pages.map((page) => byPage[page] ?? 'panels'))];
+  return [...new Set(pages.map((page) => `test/browser/${byPage[page] ?? 'panels'}.test.ts`))];
 }
 
 /**

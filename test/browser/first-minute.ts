@@ -11,7 +11,7 @@ import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/wa
  * The first minute of somebody who has nothing but VS Code: the welcome page, its one button, and then the whole first
  * lesson, command by command as its page shows them.
  */
-export async function firstMinuteWalk(walk: Walk): Promise<void> {
+export async function takeFirstMinute(walk: Walk): Promise<void> {
   const { scratch, step } = walk;
   const home = path.join(scratch, 'home');
   const bin = path.join(home, 'bin');

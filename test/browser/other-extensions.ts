@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict';
 import { systemKeys } from '../../scripts/browser.ts';
-import { helpers, modalKeys, redHatYaml } from './stand-ins.ts';
-import { checkKeys } from './typing.ts';
-import { inWindow, type Window } from './typing-window.ts';
+import type { Window } from './typing-window.ts';
 import { typeText } from '../support/window/typist.ts';
 import { partsOf, type Walk } from '../support/window/walk.ts';
 
@@ -10,11 +8,11 @@ import { partsOf, type Walk } from '../support/window/walk.ts';
 type Case = readonly [name: string, before: string, keys: readonly string[], after: string];
 
 const head = 'apiVersion: v1\nkind: Service\n';
-const settings = { 'editor.formatOnSave': true, 'drydock.autoStart': 'never' };
+export const settings = { 'editor.formatOnSave': true, 'drydock.autoStart': 'never' };
 const ports = `spec:\n  ports:\n    - port: 1\n      protocol: \n---\n${head}spec:\n  ports:\n  - port: 1\n    protocol: `;
 const twoCursors = ['<Home>', '<ControlOrMeta+Shift+L>', '<End>'];
 
-const everywhere: readonly Case[] = [
+export const everywhere: readonly Case[] = [
   ['the other formatter runs at the first save', "metadata:\n  name: 'a", ["'"], 'metadata:\n  name: "a"'],
   ['the other formatter runs at the next save', "metadata:\n  name: 'b", ["'"], 'metadata:\n  name: "b"'],
   ['Enter leaves no spaces on a blank line', 'spec:', ['\n\n#'], 'spec:\n\n  #'],
@@ -32,7 +30,7 @@ const everywhere: readonly Case[] = [
   ],
 ];
 
-const withHelpers: readonly Case[] = [
+export const withHelpers: readonly Case[] = [
   ...[process.platform === 'darwin' ? 'Control+N' : 'Control+ArrowDown', 'PageDown'].map(
     (key): Case => [
       `Enter takes the word chosen with ${key}`,
@@ -46,32 +44,7 @@ const withHelpers: readonly Case[] = [
   ['an inline suggestion follows Enter', 'status:', ['\n', '…ghost', '<Tab>'], 'status:\n  ghost'],
 ];
 
-/** Red Hat's YAML turns VS Code's indentation off, and brings a formatter. */
-export const besideRedHatWalk = (walk: Walk) =>
-  inWindow(walk, { language: 'en', beside: redHatYaml, settings }, async (window) => {
-    await checkCases(walk, window, everywhere);
-    await checkBusyWindow(walk, window);
-    await checkKeys(walk, window);
-  });
-
-/** The formatter, snippets and inline suggestions of an unknown extension. */
-export const besideHelpersWalk = (walk: Walk) =>
-  inWindow(walk, { language: 'en', beside: helpers, settings }, async (window) => {
-    await checkCases(walk, window, [...everywhere, ...withHelpers]);
-    await checkBusyWindow(walk, window);
-  });
-
-/** An extension that handles typed keys gets Enter too. */
-export const besideModalKeysWalk = (walk: Walk) =>
-  inWindow(walk, { language: 'en', beside: modalKeys, settings }, (window) =>
-    checkCases(walk, window, [
-      ['Enter types nothing in its normal mode', 'spec:', ['~\n~ a', '@8'], 'spec: a\n'],
-      ['Enter indents in its insert mode', '', ['spec:\n', '=', '@3', '#', '@4'], 'spec:\n  #\n'],
-      ['Drydock formats on save if no other does', 'a:   1\nspec', [':', '@6'], 'a: 1\nspec:\n'],
-    ]),
-  );
-
-async function checkCases({ step }: Walk, window: Window, cases: readonly Case[]): Promise<void> {
+export async function checkCases({ step }: Walk, window: Window, cases: readonly Case[]): Promise<void> {
   const { page, clear, saved } = window;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   for (const [name, before, keys, after] of cases)
@@ -107,7 +80,7 @@ async function roundTrip({ page }: Window): Promise<void> {
   }
 }
 
-function checkBusyWindow({ step }: Walk, window: Window): Promise<void> {
+export function checkBusyWindow({ step }: Walk, window: Window): Promise<void> {
   const { page, clear, saved, name } = window;
   return step(`${name}: no indent drops out in a busy window`, async () => {
     const text = `${head}${'a:\n  b:\n    - c:\n        d: 1\n      e: 2\n'.repeat(3)}`;

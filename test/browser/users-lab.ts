@@ -11,6 +11,7 @@ import { lockHolder, readOpenPorts } from '../../src/platform/real/index.ts';
 import { argoCdManifest } from '../add-ons/argo-cd/argo-cd-manifest.ts';
 import { connectToLab } from '../support/window/lesson-labs.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
+import type { Walk } from '../support/window/walk.ts';
 
 /** It refuses every new pod. Other writes pass, so that a lesson's stray write leaves a trace. */
 const webhook = `apiVersion: admissionregistration.k8s.io/v1
@@ -50,9 +51,14 @@ const volatileKinds = [
  * Fills the user's lab with what once stopped lessons: add-ons, an app behind an Ingress on port 80, and a dead webhook.
  * Resolves with a function that asserts that the lab is unchanged, and that its app responds.
  */
-export async function fillUsersLab(page: Page, lab: string, workspace: string): Promise<() => Promise<void>> {
+export async function fillUsersLab(
+  { skipStep }: Walk,
+  page: Page,
+  lab: string,
+  workspace: string,
+): Promise<() => Promise<void>> {
   const mayUsePort80 = await canListen(80);
-  if (!mayUsePort80) console.log('skipped: port 80 is taken or needs root, so the user’s Ingress has another port');
+  if (!mayUsePort80) skipStep('port 80 is taken or needs root, so the user’s Ingress has another port');
   writeFileSync(path.join(workspace, 'argo-cd.yaml'), argoCdManifest('argocd'));
   writeFileSync(path.join(workspace, 'webhook.yaml'), webhook);
   const terminal = terminalOf(page);

@@ -4,36 +4,43 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { findTestFiles, hasTag } from '../../scripts/test-kinds.ts';
-import { chooseWalks } from '../../scripts/test-walks.ts';
+import { findTestFiles, findWalks, hasTag, nameOfWalk, suiteOf } from '../../scripts/test-kinds.ts';
 import longConfig from '../long/vitest.config.ts';
 import { readSourceFiles } from '../support/source-files.ts';
 
 const node = (...args: string[]) => spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
 const glob = (patterns: string[]) => globSync(patterns, { cwd: root }).map((file) => file.replaceAll(path.sep, '/'));
 const listed = node('scripts/test-long.ts', '--list').stdout.split('\n');
-const walks = chooseWalks();
+const walks = findWalks();
 
 it('has each walk in one suite', () => {
-  expect(walks.filter(({ name }) => !listed.includes(`walks/${name}`))).toEqual(
-    walks.filter(({ suite }) => suite !== 'long'),
-  );
+  const others = walks.filter((file) => !listed.includes(nameOfWalk(file)));
+  expect(others.map((file) => [nameOfWalk(file), suiteOf(file)])).toEqual([
+    ['walks/first', 'core'],
+    ['walks/panels', 'rest'],
+    ['walks/typing', 'rest'],
+  ]);
 });
 
-it('lists each exported walk that is not a part of another', () => {
-  const code = readSourceFiles('test/browser')
-    .map((source) => source.code)
-    .join('');
-  const exported = code.match(/(?<=^export [a-z ]+ )[a-z]\w*Walk\b/gm) ?? [];
-  expect(walks.map((walk) => walk.exported).sort()).toEqual(
-    exported.filter((name) => !code.includes(`await ${name}(`)).sort(),
-  );
+it('takes a walk of another suite by its whole name', () => {
+  expect(node('scripts/test-long.ts', '--list', 'walks/first').stdout).toBe('walks/first\n');
+});
+
+it('loads the helpers that open a window without vitest, so that plain scripts can use them', () => {
+  const helpers = ['scripts/browser.ts', 'test/support/window/walk.ts', 'test/support/window/take-lesson.ts'];
+  const sources = new Map(readSourceFiles('scripts', 'test/support').map((source) => [source.path, source.imports]));
+  const loaded = new Set(helpers);
+  for (const file of loaded)
+    for (const { target, specifier, typeOnly } of sources.get(file) ?? [])
+      if (!typeOnly) loaded.add(target ?? specifier);
+  expect(loaded).toContain('playwright-core');
+  expect(loaded).not.toContain('vitest');
 });
 
 it('has no browser test that no suite or benchmark loads', () => {
   const sources = readSourceFiles('test/browser');
   const loaded = new Set([
-    ...['run.ts', 'start.ts', ...walks.map(({ file }) => file)].map((file) => `test/browser/${file}`),
+    ...walks,
     ...[...sources, ...readSourceFiles('scripts/bench')].flatMap(({ imports }) => imports.map(({ target }) => target)),
   ]);
   const tests = sources.filter(({ text }) => text.includes("'node:assert")).map((source) => source.path);
@@ -65,7 +72,6 @@ it('has each long test in one shard, and refuses a shard that does not exist', (
 });
 
 it('fails for an unknown name, also beside a known one', () => {
-  expect(() => chooseWalks(['first', 'frist'])).toThrow('No walk is named "frist".');
   expect(node('scripts/test-long.ts', '--list', 'walks', 'frist')).toMatchObject({
     status: 1,
     stdout: 'failed: no long test or walk has "frist" in its name; see --list\n\n0 passed, 1 failed, 0 skipped\n',

@@ -9,14 +9,15 @@ import { findObstacle, tallyOfObstacle } from '../../scripts/test-editor.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it.each([
-  ['linux', true, false, ['panels', 'extension host', 'first']],
+  ['linux', true, false, ['browser', 'extension host', 'window']],
   ['linux', false, false, []],
   ['darwin', false, true, ['extension host']],
-  ['win32', true, false, ['panels']],
-  ['win32', true, true, ['panels', 'extension host', 'first']],
+  ['win32', true, false, ['browser']],
+  ['win32', true, true, ['browser', 'extension host', 'window']],
 ])('on %s (browser: %s, desktop VS Code: %s) runs %j', (platform, hasBrowser, hasDesktopCode, names) => {
   const means = { platform, hasBrowser, hasDesktopCode };
-  expect(['panels', 'extension host', 'first'].filter((name) => !findObstacle(name, means))).toEqual(names);
+  const needs = ['browser', 'extension host', 'window'] as const;
+  expect(needs.filter((need) => !findObstacle(need, means))).toEqual(names);
 });
 
 it('fails without the editor only if CI is set', () => {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { formatTallies, tallyArguments, tallyOfSuite, tallyOfVitest } from '../../scripts/test-tally.ts';
+import { formatTallies, tallyArguments, tallyOfMocha, tallyOfVitest } from '../../scripts/test-tally.ts';
 
 it('names each way in which a test file can fail', async ({ onTestFinished }) => {
   const cwd = realpathSync(mkdtempSync(path.join(tmpdir(), 'drydock-tally-')));
@@ -38,13 +38,13 @@ it('names each way in which a test file can fail', async ({ onTestFinished }) =>
   });
 });
 
-it('names the failures of suites, also of one that crashes', () => {
+it('names the failures of the extension host, also if it crashes', () => {
   expect(
     formatTallies([
-      tallyOfSuite('a', '  ✖ pods: step 1\n      not ready\nskipped: slow\n3 passed, 2 failed, 1 skipped\n', '', 1),
-      tallyOfSuite('b', '  ✖ first\n', 'run.ts:1\nTypeError: no page\n    at run.ts\n', 1),
-      tallyOfSuite('c', '1 passed, 0 failed, 0 skipped\n', 'out of memory\n', 'SIGABRT'),
-      tallyOfSuite('d', '1 passed, 0 failed, 0 skipped\n', 'a warning\n', 0),
+      tallyOfMocha('a', '  ✖ pods: step 1\n      not ready\nskipped: slow\n3 passed, 2 failed, 1 skipped\n', '', 1),
+      tallyOfMocha('b', '  ✖ first\n', 'run.ts:1\nTypeError: no page\n    at run.ts\n', 1),
+      tallyOfMocha('c', '1 passed, 0 failed, 0 skipped\n', 'out of memory\n', 'SIGABRT'),
+      tallyOfMocha('d', '1 passed, 0 failed, 0 skipped\n', 'a warning\n', 0),
     ]),
   ).toBe(`skipped: a: slow
 failed: a: pods: step 1 not ready

@@ -1,8 +1,7 @@
 import { globSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { findTestFiles } from '../../scripts/test-kinds.ts';
-import { chooseWalks } from '../../scripts/test-walks.ts';
+import { findTestFiles, findWalks } from '../../scripts/test-kinds.ts';
 import { touchedTests, touchedWalks } from '../../scripts/touched-tests.ts';
 
 const tests = new Map([
@@ -45,6 +44,10 @@ it.each([
 });
 
 it('has a walk for each source file of a page', () => {
+  const walks = findWalks();
   for (const file of globSync('webview/*/**/*.{ts,tsx}', { cwd: root }))
-    expect(chooseWalks(touchedWalks([file.replaceAll('\\', '/')])), file).toHaveLength(1);
+    expect(
+      touchedWalks([file.replaceAll('\\', '/')]).filter((walk) => walks.includes(walk)),
+      file,
+    ).toHaveLength(1);
 });

@@ -34,9 +34,6 @@ const startMsMax = 180_000;
 const quitMsMax = 30_000;
 const running = new Set<ElectronApplication>();
 
-/** The open windows of every desktop VS Code that this process has started. */
-export const desktopPages = (): Page[] => [...running].flatMap((app) => app.windows());
-
 /** Prepares a profile for a desktop VS Code, which starts with its first window. */
 export async function prepareDesktop(executablePath: string, options: DesktopOptions): Promise<Windows> {
   // The executable may be a script that needs our PATH, so only extensions and terminals get the walk's.

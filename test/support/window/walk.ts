@@ -7,7 +7,7 @@ import { type CodeServer, ensureCodeServer, startCodeServer } from '../../../scr
 import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
 import { root } from '../../../scripts/root.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
-import { type DesktopOptions, desktopPages, prepareDesktop, type Windows } from './desktop.ts';
+import { type DesktopOptions, prepareDesktop, type Windows } from './desktop.ts';
 
 /** Each step leaves a picture here. Git ignores the folder. */
 export const screens = path.join(root, 'test', 'browser', 'screens');
@@ -36,16 +36,20 @@ export const quietSettings = {
   'editor.minimap.enabled': false,
 };
 
-/** Runs a step and reports how it went. Never rejects. */
+/** Runs a step and reports how it went. After a failed step, the test goes on, and fails at its end. */
 export type Step = (name: string, run: () => Promise<void>) => Promise<void>;
 
-/** Where a walk happens, and what it reports to. */
+/** Where a walk happens, and what it reports to. A test gets it from fixture.ts. */
 export interface Walk {
   readonly browser: Browser;
   readonly vsix: string;
   /** A folder of its own, short, since a unix socket lives below it. */
   readonly scratch: string;
   readonly step: Step;
+  /** Counts a part that can't run here as skipped. */
+  skipStep(reason: string): void;
+  /** Lets the fixture trace a VS Code, and stop it when the test ends. Without it, the caller has to stop VS Code. */
+  readonly manage?: (windows: Windows) => Windows;
   /** The VS Code to use in place of the usual one. */
   readonly codeServer?: CodeServer;
 }
@@ -67,7 +71,7 @@ interface Profile {
  * extension is installed once for all profiles.
  */
 export async function startVsCode(
-  { browser, vsix, scratch, codeServer }: Omit<Walk, 'step'>,
+  { browser, vsix, scratch, codeServer, manage }: Omit<Walk, 'step' | 'skipStep'>,
   name: string,
   profile: Profile = {},
 ): Promise<VsCode> {
@@ -81,10 +85,11 @@ export async function startVsCode(
     extraArgs: profile.asksForTrust ? [] : ['--disable-workspace-trust'],
     environment: { HOME: scratch, DRYDOCK_DOWNLOADS: 'off', ...profile.environment },
   };
-  const windows =
+  const started =
     namedDesktopCode && codeServer === undefined
       ? await prepareDesktop(namedDesktopCode, options)
       : await serveTo(browser, codeServer ?? (await ensureCodeServer(console.error)), options);
+  const windows = manage?.(started) ?? started;
   return {
     lab: path.join(userDataFolder, 'User', 'globalStorage', 'drydock.drydock', 'lab'),
     async open(folder) {
@@ -140,39 +145,6 @@ export async function applyInExplorer(page: Page, name: string): Promise<void> {
   await page.locator(`.explorer-folders-view .monaco-list-row[aria-label="${name}"]`).click({ button: 'right' });
   await page.locator('.monaco-menu .action-item', { hasText: 'Apply' }).hover();
   await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
-}
-
-/** Counts the steps of a program. A step that fails leaves pictures of all windows. `end` prints the sum and exits. */
-export function countSteps(
-  browser: Browser,
-  program: string,
-): { readonly step: Step; skip(reason: string): void; end(): never } {
-  mkdirSync(screens, { recursive: true });
-  let [passed, failed, skipped] = [0, 0, 0];
-  return {
-    async step(name, run) {
-      const startedMs = performance.now();
-      try {
-        await run();
-        passed++;
-        console.log(`  ✔ ${name} (${Math.round(performance.now() - startedMs)} ms)`);
-      } catch (error) {
-        failed++;
-        console.log(`  ✖ ${name}: ${error instanceof Error ? error.message.slice(0, 600) : String(error)}`);
-        const pages = [...browser.contexts().flatMap((context) => context.pages()), ...desktopPages()];
-        const slug = name.replace(/\W+/g, '-').slice(0, 60); // a number would repeat in the next walk's process
-        await Promise.allSettled(pages.map((page, at) => partsOf(page).picture(`failed-${program}-${slug}-${at}`)));
-      }
-    },
-    skip(reason) {
-      skipped++;
-      console.log(`skipped: ${reason}`);
-    },
-    end() {
-      console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
-      process.exit(failed === 0 ? 0 : 1);
-    },
-  };
 }
 
 /** By the label that the picker shows. */

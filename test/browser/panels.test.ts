@@ -1,0 +1,43 @@
+// @module-tag rest
+// @module-tag browser-only
+import path from 'node:path';
+import { checkDockerTab } from './docker-tab.ts';
+import { checkGraphBehaviour } from './graph-behaviour.ts';
+import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
+import { checkCloseUp } from './graph-close-up.ts';
+import { checkSeveralApps } from './graph-several-apps.ts';
+import { checkSubjects } from './graph-subject.ts';
+import { checkInsideBehaviour } from './inside-behaviour.ts';
+import { checkLessonBehaviour } from './lesson-behaviour.ts';
+import { checkLessonFit } from './lesson-fit.ts';
+import { checkLessonLook } from './lesson-look.ts';
+import { checkLessonReading } from './lesson-reading.ts';
+import { checkEntryPoints, checkObjectsBehaviour } from './objects-behaviour.ts';
+import { it } from '../support/window/fixture.ts';
+import { screens } from '../support/window/walk.ts';
+
+/** The panels in pages of their own, without VS Code. */
+it('the panels can be used', async ({ walk }) => {
+  const { browser, step } = walk;
+  await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
+  await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
+  await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
+  await step('each tab shows a step’s subject, and a pod all its containers', () => checkSubjects(browser));
+  await step('calls end on their Service, one app opens up close, and a lab leaves no trace', () =>
+    checkSeveralApps(browser),
+  );
+  await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
+    checkObjectsBehaviour(browser),
+  );
+  await step('a Service shows its type, and an Ingress that it has no address', () => checkEntryPoints(browser));
+  await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));
+  await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
+  await step('replies and results of a lesson come into sight', () =>
+    checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
+  );
+  await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser, screens));
+  await step('a reading stays one click away, and its picture can be stepped through', () =>
+    checkLessonReading(browser),
+  );
+  await step('each task of the course is in view on a laptop’s screen', () => checkLessonFit(browser));
+});

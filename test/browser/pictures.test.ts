@@ -1,0 +1,29 @@
+// @module-tag browser-only
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import { measureGraphFrames } from './graph-frames.ts';
+import { takeGraphPictures } from './graph-pictures.ts';
+import { takeInsidePictures } from './inside-pictures.ts';
+import { takeObjectsPictures } from './objects-behaviour.ts';
+import { takeRaftPictures } from './raft-pictures.ts';
+import { it } from '../support/window/fixture.ts';
+import { screens } from '../support/window/walk.ts';
+
+/** The graph in all its looks, and at its largest. */
+it('the graph can be read', async ({ walk }) => {
+  const { browser, step } = walk;
+  await step('the graph can be read in all themes and sizes', () =>
+    takeGraphPictures(browser, ['fourteen', 'why', 'faults', 'parts', 'gitops', 'sixhundred']),
+  );
+  await step('nothing in the view Objects is cut off or overlaps', () => takeObjectsPictures(browser));
+  await step('nothing overlaps or is cut off in the tab Inside', () => takeInsidePictures(browser));
+  await step('the Raft view can be read in all themes and sizes', () => takeRaftPictures(browser));
+  await step('the graph shows 10,000 pods on 100 nodes while they change', async () => {
+    const times = await measureGraphFrames(browser, path.join(screens, '20-graph-10000.png'));
+    const text = Object.entries(times)
+      .map(([name, value]: [string, number]) => `${name} ${name === 'frames' ? value : value.toFixed(1)}`)
+      .join(', ');
+    console.log(`    ${text}`);
+    assert.ok(times.frames > 0, text); // npm run bench -- graph measures the speed
+  });
+});

@@ -1,0 +1,23 @@
+import { readdirSync } from 'node:fs';
+import type { Frame, Page } from 'playwright-core';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { inKorean } from '../support/window/korean.ts';
+
+export const press = (frame: Frame, text: string, ...values: (string | number)[]) =>
+  frame.getByRole('button', { name: inKorean(text, ...values), exact: true }).click();
+
+export const startShortExam = (map: Frame, curriculum: string): Promise<void> =>
+  map.getByRole('button', { name: `${curriculum}: ${inKorean('{0} tasks in {1} minutes', 5, 30)}` }).click();
+
+export const agree = (page: Page, text: string) =>
+  page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(text) }).click();
+
+export const reload = (page: Page) =>
+  Promise.all([page.waitForEvent('domcontentloaded'), runCommand(page, 'Developer: Reload Window')]);
+
+export const storedIn = (folder: string) => readdirSync(folder).filter((name) => name.startsWith('practice-'));
+
+export async function openPractice(page: Page): Promise<Frame> {
+  await runCommand(page, 'Drydock: Practise');
+  return webviewWith(page, '.practice h2');
+}

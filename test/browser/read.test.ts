@@ -1,0 +1,93 @@
+import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Page } from 'playwright-core';
+import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { it } from '../support/window/fixture.ts';
+import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+
+const themes = { ko: 'Default Light Modern', en: 'Default Dark Modern' };
+
+/** A reader in each language uses the course as a book, and never starts the cluster. */
+it('the course can be read as a book', async ({ walk }) => {
+  for (const [language, theme] of Object.entries(themes)) {
+    const folder = path.join(walk.scratch, `book-${language}`);
+    cpSync(path.join(root, 'media', 'my-lesson'), path.join(folder, '.drydock', 'lessons', 'my-lesson'), {
+      recursive: true,
+    });
+    const settings = { 'drydock.language': language, 'drydock.autoStart': 'never', 'workbench.colorTheme': theme };
+    const code = await startVsCode(walk, `read-${language}`, { settings });
+    try {
+      const page = await code.open(folder);
+      await page.setViewportSize({ width: 1366, height: 768 });
+      await closeWelcome(page);
+      await readSteps(page, walk, language);
+      await walk.step(`the handbook is one file that loads nothing (${language})`, () =>
+        saveHandbook(page, walk, path.join(folder, `handbook-${language}.html`)),
+      );
+    } finally {
+      await code.stop();
+    }
+  }
+});
+
+async function readSteps(page: Page, { step }: Walk, language: string): Promise<void> {
+  const picture = (name: string) => partsOf(page).picture(`68-read-${name}-${language}`);
+  const openMap = async () => {
+    await runCommand(page, 'Drydock: Open Course Map');
+    return webviewWith(page, '[role=searchbox]');
+  };
+  await step(`the course map marks the core path, and opens a teacher’s lesson to read (${language})`, async () => {
+    const map = await openMap();
+    await map.locator('.lesson .core').first().waitFor();
+    await picture('map');
+    await map.locator('.read').last().click();
+    const book = await webviewWith(page, '[id="teacher.my-lesson/"] h1:focus');
+    await picture('teacher');
+    await book.locator('.neighbours button').first().press('Enter');
+    await book.locator('[id="join-node/"] h1:focus').waitFor();
+  });
+  await step(`the search leads to a passage, and the keyboard goes on from there (${language})`, async () => {
+    const map = await openMap();
+    await map.getByRole('searchbox').fill('pod');
+    await map.locator('.passage mark').first().waitFor();
+    assert.equal(await map.evaluate('document.querySelector("main").scrollTop'), 0);
+    await picture('search');
+    await map.locator('.passage').first().click();
+    const book = await webviewWith(page, 'section[id^="pods/"] h2:focus');
+    await picture('passage');
+    await book.locator('.contents [href="#pods/lifecycle"]').press('Enter');
+    await book.locator('[id="pods/lifecycle"] h2:focus').waitFor();
+    await book.locator('[data-target] .offered').press('Enter');
+    await book.locator('[data-target] .frame-buttons', { hasText: '2' }).waitFor();
+    await book.locator('.contents [href="#pods/shared-files"]').click();
+    await picture('work');
+  });
+  await step(`a reload keeps the page, and reading has started nothing (${language})`, async () => {
+    await reloadWindow(page);
+    await webviewWith(page, 'section[id^="pods/"][data-target]');
+    const map = await openMap();
+    await map.locator('.lesson').first().waitFor();
+    assert.equal(await map.locator('.way :is(.begun, .done)').count(), 0);
+    assert.match(await page.locator('.statusbar-item[id$="drydock.status"]').innerText(), /stopped|중지/);
+  });
+}
+
+async function saveHandbook(page: Page, { browser }: Walk, file: string): Promise<void> {
+  await runCommand(page, 'Drydock: Save the Course as a Handbook');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
+  await page.locator('.quick-input-widget input[type=text]').fill(file);
+  await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
+  await page.locator('.notification-toast', { hasText: file }).waitFor();
+  const book = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+  const requests: string[] = [];
+  book.on('request', (request) => requests.push(request.url()));
+  await book.goto(pathToFileURL(file).href);
+  await partsOf(book).picture(`68-read-${path.basename(file, '.html')}`);
+  await book.locator('[href="#teacher.my-lesson/"]').click();
+  await book.locator('article:target').waitFor();
+  assert.deepEqual(requests, [pathToFileURL(file).href]);
+  await book.close();
+}

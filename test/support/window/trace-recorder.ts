@@ -1,0 +1,69 @@
+import { rmSync } from 'node:fs';
+import path from 'node:path';
+import type { BrowserContext } from 'playwright-core';
+
+/** Snapshots of VS Code's DOM and a film of the screen cost much CPU time, so only TRACE=full adds them to the actions. */
+const isFull = process.env['TRACE'] === 'full';
+const traceOptions = { snapshots: isFull, screenshots: isFull, sources: true };
+/** A window that hangs gives no screenshot. */
+const screenshotMsMax = 20_000;
+
+/** Records Playwright's trace of browser contexts, and keeps only the parts that have failed. Its methods never reject. */
+export class TraceRecorder {
+  private readonly folder: string;
+  /** The last request to each open context's tracing, which takes one at a time. */
+  private readonly requests = new Map<BrowserContext, Promise<unknown>>();
+  private savedCount = 0;
+
+  /** Deletes what an earlier run has left in the folder. */
+  constructor(folder: string) {
+    this.folder = folder;
+    rmSync(folder, { recursive: true, force: true });
+  }
+
+  /** Traces a context until it closes. */
+  watch(context: BrowserContext): void {
+    if (this.requests.has(context)) return;
+    this.requests.set(context, context.tracing.start(traceOptions).catch(this.reportFor(context)));
+    context.once('close', () => this.requests.delete(context));
+  }
+
+  /** Drops what has been recorded, so that the trace of a test that runs for hours stays small. */
+  async discard(): Promise<void> {
+    await Promise.all([...this.requests.keys()].map((context) => this.endChunk(context)));
+  }
+
+  /** Saves a screenshot of each open page and the trace of each context, and prints their paths. */
+  async save(title: string): Promise<void> {
+    const slug = title.replace(/\W+/g, '-').slice(0, 60);
+    const stem = path.join(this.folder, `${++this.savedCount}-${slug}`);
+    for (const [contextIndex, context] of [...this.requests.keys()].entries()) {
+      for (const [pageIndex, page] of context.pages().entries()) {
+        const file = `${stem}-${contextIndex}-${pageIndex}.png`;
+        await page
+          .screenshot({ path: file, timeout: screenshotMsMax })
+          .then(() => console.log(`    screenshot: ${file}`), this.reportFor(context));
+      }
+      await this.endChunk(context, `${stem}-${contextIndex}.zip`);
+    }
+  }
+
+  private async endChunk(context: BrowserContext, file?: string): Promise<void> {
+    const request = this.requests.get(context)?.then(async () => {
+      await context.tracing.stopChunk(file === undefined ? {} : { path: file });
+      if (file !== undefined) console.log(`    trace: npx playwright-core show-trace ${file}`);
+      await context.tracing.startChunk();
+    });
+    if (request === undefined) return;
+    const settled = request.catch(this.reportFor(context));
+    this.requests.set(context, settled);
+    await settled;
+  }
+
+  /** A test may close a context at any moment, which is no error. */
+  private reportFor(context: BrowserContext): (error: unknown) => void {
+    return (error) => {
+      if (this.requests.has(context)) console.log(`    not recorded: ${String(error)}`);
+    };
+  }
+}
