@@ -34,69 +34,63 @@ it('kubectl and the editor’s Apply work on the same objects', async ({ walk })
   writeFileSync(path.join(workspace, 'site.yaml'), unprivileged);
   for (const [name, text] of Object.entries(linkFiles)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(walk, 'apply', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await webviewWith(page, 'button.start', 3 * waitMsMax);
-    await closeWelcome(page);
-    const { picture } = partsOf(page);
-    const terminal = terminalOf(page);
-    const lens = (hasText: string) => page.locator('.codelens-decoration a:visible', { hasText }).first();
-    await step('a Deployment that is applied in the terminal crashes', async () => {
-      await openFile(page, 'web.yaml');
-      await runCommand(page, 'Drydock: Open Drydock Terminal');
-      await terminal.prompt();
-      await terminal.enter(
-        'kubectl apply -f web.yaml; until kubectl get pods | grep -E "Error|Crash"; do sleep 1; done',
-      );
-      await terminal.shows(/0\/1 +(Error|CrashLoopBackOff)/);
-      await picture('apply-crashing');
-    });
-    await step('deleting one line and clicking Apply repairs it', async () => {
-      await page.locator('.view-line', { hasText: 'command:' }).click();
-      await page.keyboard.press('ControlOrMeta+Shift+K');
-      await page.locator('.view-line', { hasText: 'command:' }).waitFor({ state: 'detached' });
-      await page.keyboard.press('ControlOrMeta+S');
-      await lens(t('changes not applied')).waitFor();
-      await lens(t('Apply')).click();
-      await terminal.enter('clear; kubectl wait deployment/web --for=condition=Available; kubectl apply -f web.yaml');
-      await terminal.shows(/condition met\s+deployment.apps\/web unchanged/);
-      await picture('apply-repaired');
-    });
-    await step('Apply asks before it undoes kubectl scale', async () => {
-      await terminal.enter('kubectl scale deployment web --replicas=3');
-      await terminal.shows('web scaled');
-      await lens(t('Apply')).click();
-      const dialog = page.locator('.monaco-dialog-box');
-      assert.match(await dialog.innerText(), /spec\.replicas/);
-      await picture('apply-question');
-      await dialog.locator('.monaco-button', { hasText: t('Force') }).click();
-      await terminal.enter("clear; kubectl wait deployment/web --for='jsonpath={.spec.replicas}=1' && echo back-$?");
-      await terminal.shows('back-0');
-    });
-    await step('nginx without root is marked before Apply, crashes, and a fix of Why? repairs its file', async () => {
-      await openFile(page, 'site.yaml');
-      await page.locator('.squiggly-warning').first().waitFor();
-      await page.keyboard.press('F8');
-      await page.locator('.marker-widget', { hasText: '/var/cache/nginx' }).waitFor();
-      await picture('apply-warning');
-      await page.keyboard.press('Escape');
-      await page.keyboard.press(systemKeys.fileStart);
-      await lens(t('Apply')).click();
-      await runCommand(page, 'Drydock: Open Graph');
-      const graph = await webviewWith(page, '.problems');
-      await graph.locator('.problems').click();
-      const fix = graph.locator('.action', { hasText: 'emptyDir' }).first();
-      await fix.waitFor();
-      await picture('apply-why');
-      await fix.click();
-      await terminal.enter('clear; kubectl wait deployment/site --for=condition=Available');
-      await terminal.shows('site condition met');
-      assert.match(readFileSync(path.join(workspace, 'site.yaml'), 'utf8'), /mountPath: \/var\/cache\/nginx/);
-      await picture('apply-fixed');
-    });
-    await linkSteps(page, step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await webviewWith(page, 'button.start', 3 * waitMsMax);
+  await closeWelcome(page);
+  const { picture } = partsOf(page);
+  const terminal = terminalOf(page);
+  const lens = (hasText: string) => page.locator('.codelens-decoration a:visible', { hasText }).first();
+  await step('a Deployment that is applied in the terminal crashes', async () => {
+    await openFile(page, 'web.yaml');
+    await runCommand(page, 'Drydock: Open Drydock Terminal');
+    await terminal.prompt();
+    await terminal.enter('kubectl apply -f web.yaml; until kubectl get pods | grep -E "Error|Crash"; do sleep 1; done');
+    await terminal.shows(/0\/1 +(Error|CrashLoopBackOff)/);
+    await picture('apply-crashing');
+  });
+  await step('deleting one line and clicking Apply repairs it', async () => {
+    await page.locator('.view-line', { hasText: 'command:' }).click();
+    await page.keyboard.press('ControlOrMeta+Shift+K');
+    await page.locator('.view-line', { hasText: 'command:' }).waitFor({ state: 'detached' });
+    await page.keyboard.press('ControlOrMeta+S');
+    await lens(t('changes not applied')).waitFor();
+    await lens(t('Apply')).click();
+    await terminal.enter('clear; kubectl wait deployment/web --for=condition=Available; kubectl apply -f web.yaml');
+    await terminal.shows(/condition met\s+deployment.apps\/web unchanged/);
+    await picture('apply-repaired');
+  });
+  await step('Apply asks before it undoes kubectl scale', async () => {
+    await terminal.enter('kubectl scale deployment web --replicas=3');
+    await terminal.shows('web scaled');
+    await lens(t('Apply')).click();
+    const dialog = page.locator('.monaco-dialog-box');
+    assert.match(await dialog.innerText(), /spec\.replicas/);
+    await picture('apply-question');
+    await dialog.locator('.monaco-button', { hasText: t('Force') }).click();
+    await terminal.enter("clear; kubectl wait deployment/web --for='jsonpath={.spec.replicas}=1' && echo back-$?");
+    await terminal.shows('back-0');
+  });
+  await step('nginx without root is marked before Apply, crashes, and a fix of Why? repairs its file', async () => {
+    await openFile(page, 'site.yaml');
+    await page.locator('.squiggly-warning').first().waitFor();
+    await page.keyboard.press('F8');
+    await page.locator('.marker-widget', { hasText: '/var/cache/nginx' }).waitFor();
+    await picture('apply-warning');
+    await page.keyboard.press('Escape');
+    await page.keyboard.press(systemKeys.fileStart);
+    await lens(t('Apply')).click();
+    await runCommand(page, 'Drydock: Open Graph');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.problems').click();
+    const fix = graph.locator('.action', { hasText: 'emptyDir' }).first();
+    await fix.waitFor();
+    await picture('apply-why');
+    await fix.click();
+    await terminal.enter('clear; kubectl wait deployment/site --for=condition=Available');
+    await terminal.shows('site condition met');
+    assert.match(readFileSync(path.join(workspace, 'site.yaml'), 'utf8'), /mountPath: \/var\/cache\/nginx/);
+    await picture('apply-fixed');
+  });
+  await linkSteps(page, step);
 });

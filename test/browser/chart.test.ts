@@ -17,59 +17,55 @@ it('a chart’s output follows its template', async ({ walk }) => {
   const code = await startVsCode(walk, 'chart', {
     settings: { 'drydock.language': 'ko', 'drydock.autoStart': 'never' },
   });
-  try {
-    const page = await code.open(folder);
-    const { picture, lens } = partsOf(page);
-    const line = (text: string | RegExp) => page.locator('.view-line', { hasText: text }).first();
-    await step('the output of a template is shown beside it, and follows the values on the disk', async () => {
-      await closeWelcome(page);
-      await openFile(page, 'deployment.yaml');
-      await lens('렌더링된 매니페스트 보기').click();
-      await line('image: nginx:1.29').waitFor();
-      const values = path.join(folder, 'values.yaml');
-      writeFileSync(values, readFileSync(values, 'utf8').replace('nginx', 'httpd'));
-      await line('image: httpd:1.29').waitFor();
-      assert.equal(await page.locator('.squiggly-error, .squiggly-warning').count(), 0);
-    });
-    await step('values are offered with their comments, and the output follows each key', async () => {
-      await line('name: {{ .Release.Name }}').click();
-      await page.keyboard.press('End');
-      await page.keyboard.type('-{{ .Values.', { delay: 100 });
-      await page.locator('.suggest-widget .monaco-list-row', { hasText: 'replicaCount' }).waitFor();
-      await page.keyboard.type('re', { delay: 100 });
-      await page.keyboard.press('Control+Space');
-      await page.locator('.suggest-details', { hasText: 'How many pods run.' }).waitFor();
-      await picture('74-chart-completion');
-      await page.keyboard.press('Enter');
-      await line('name: release-name-2').waitFor();
-    });
-    await step('a mistake is told on its line, and the last output stays', async () => {
-      await page.keyboard.type('.x');
-      await page.keyboard.press('Escape');
-      await page.locator('.squiggly-error').first().waitFor();
-      await line('템플릿에 오류가 있습니다').waitFor();
-      await line('name: release-name-2').waitFor();
-      await picture('75-chart-error');
-      for (const key of ['Backspace', 'Backspace', 'Escape', 'ArrowLeft']) await page.keyboard.press(key);
-      await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
-    });
-    await step('a value has a hover and a definition', async () => {
-      for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
-      await page.locator('.monaco-hover', { hasText: 'How many pods run.' }).waitFor();
-      await picture('76-chart-hover');
-      await page.keyboard.press('F12');
-      await page.locator('.tab.active', { hasText: 'values.yaml' }).waitFor();
-      await setTheme(page, 'Dark High Contrast');
-      await picture('77-chart-high-contrast');
-      await setTheme(page, 'Light Modern');
-      await picture('78-chart-light');
-    });
-    await step("a template can't read a file outside the chart through a link", async () => {
-      await openFile(page, 'spy.yaml');
-      await lens('렌더링된 매니페스트 보기').click();
-      await line('# found: []').waitFor();
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(folder);
+  const { picture, lens } = partsOf(page);
+  const line = (text: string | RegExp) => page.locator('.view-line', { hasText: text }).first();
+  await step('the output of a template is shown beside it, and follows the values on the disk', async () => {
+    await closeWelcome(page);
+    await openFile(page, 'deployment.yaml');
+    await lens('렌더링된 매니페스트 보기').click();
+    await line('image: nginx:1.29').waitFor();
+    const values = path.join(folder, 'values.yaml');
+    writeFileSync(values, readFileSync(values, 'utf8').replace('nginx', 'httpd'));
+    await line('image: httpd:1.29').waitFor();
+    assert.equal(await page.locator('.squiggly-error, .squiggly-warning').count(), 0);
+  });
+  await step('values are offered with their comments, and the output follows each key', async () => {
+    await line('name: {{ .Release.Name }}').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type('-{{ .Values.', { delay: 100 });
+    await page.locator('.suggest-widget .monaco-list-row', { hasText: 'replicaCount' }).waitFor();
+    await page.keyboard.type('re', { delay: 100 });
+    await page.keyboard.press('Control+Space');
+    await page.locator('.suggest-details', { hasText: 'How many pods run.' }).waitFor();
+    await picture('74-chart-completion');
+    await page.keyboard.press('Enter');
+    await line('name: release-name-2').waitFor();
+  });
+  await step('a mistake is told on its line, and the last output stays', async () => {
+    await page.keyboard.type('.x');
+    await page.keyboard.press('Escape');
+    await page.locator('.squiggly-error').first().waitFor();
+    await line('템플릿에 오류가 있습니다').waitFor();
+    await line('name: release-name-2').waitFor();
+    await picture('75-chart-error');
+    for (const key of ['Backspace', 'Backspace', 'Escape', 'ArrowLeft']) await page.keyboard.press(key);
+    await page.locator('.squiggly-error').first().waitFor({ state: 'detached' });
+  });
+  await step('a value has a hover and a definition', async () => {
+    for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
+    await page.locator('.monaco-hover', { hasText: 'How many pods run.' }).waitFor();
+    await picture('76-chart-hover');
+    await page.keyboard.press('F12');
+    await page.locator('.tab.active', { hasText: 'values.yaml' }).waitFor();
+    await setTheme(page, 'Dark High Contrast');
+    await picture('77-chart-high-contrast');
+    await setTheme(page, 'Light Modern');
+    await picture('78-chart-light');
+  });
+  await step("a template can't read a file outside the chart through a link", async () => {
+    await openFile(page, 'spy.yaml');
+    await lens('렌더링된 매니페스트 보기').click();
+    await line('# found: []').waitFor();
+  });
 });

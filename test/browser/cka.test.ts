@@ -21,15 +21,11 @@ it('a learner takes the mock CKA in throw-away labs', async ({ walk }) => {
   const workspace = path.join(walk.scratch, 'cka-class');
   mkdirSync(workspace, { recursive: true });
   const code = await startVsCode(walk, 'cka', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await exam(page, walk.step, path.join(path.dirname(code.lab), 'exercises'));
-    await puzzle(page, walk.step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  await exam(page, walk.step, path.join(path.dirname(code.lab), 'exercises'));
+  await puzzle(page, walk.step);
 });
 
 async function openCode(page: Page, code: string): Promise<void> {

@@ -187,6 +187,6 @@ it('an engineer works on another cluster', async ({ walk }) => {
     });
   } finally {
     admin.dispose();
-    await Promise.all([code.stop(), other.stop()]);
+    await other.stop();
   }
 });

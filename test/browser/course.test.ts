@@ -16,11 +16,7 @@ it('the course map, the glossary and a teacher’s lesson work', async ({ walk: 
   const workspace = path.join(options.scratch, 'class');
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   const code = await startVsCode(options, 'course');
-  try {
-    await walk(await code.open(workspace), workspace, code.lab, options.step);
-  } finally {
-    await code.stop();
-  }
+  await walk(await code.open(workspace), workspace, code.lab, options.step);
 });
 
 async function walk(page: Page, workspace: string, lab: string, step: Step): Promise<void> {

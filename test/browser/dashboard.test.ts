@@ -42,13 +42,9 @@ it('the dashboards show a cluster’s metrics', async ({ walk: options }) => {
   mkdirSync(workspace);
   writeFileSync(path.join(workspace, 'mine.json'), mine('Targets'));
   const code = await startVsCode(options, 'dashboard');
-  try {
-    const page = await code.open(workspace);
-    await walkBuiltIn(code, page, options);
-    await walkOwn(workspace, page, options);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await walkBuiltIn(code, page, options);
+  await walkOwn(workspace, page, options);
 });
 
 async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<void> {

@@ -7,30 +7,26 @@ import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
 /** A learner who reads Korean gets the text for a bug report, beside a running lab. */
 it('a learner gets the text for a bug report', async ({ walk: options }) => {
   const code = await startVsCode(options, 'doctor', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(path.join(options.scratch, 'empty'));
-    const { picture, toast } = partsOf(page);
-    await options.step('Check This Computer shows its report, and copies it', async () => {
-      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-      await page.locator('.statusbar-item', { hasText: /노드 3/ }).waitFor({ timeout: 2 * waitMsMax });
-      await runCommand(page, 'Drydock: Check This Computer');
-      await page.locator('.view-line', { hasText: '실패한 검사가 없습니다.' }).waitFor();
-      await picture('90-check-computer');
-      await toast('버그 리포트').locator('.monaco-button', { hasText: '복사' }).click();
-      let copied = '';
-      for (let tries = 0; tries < 50 && copied === ''; tries++) {
-        await page.waitForTimeout(200);
-        copied = await page.evaluate<string>('navigator.clipboard.readText()');
-      }
-      assert.match(copied, /^.+ [\d.]+, (web|desktop), 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
-      assert.ok(!copied.includes(options.scratch), copied);
-    });
-    await options.step('Show Log has the start of the cluster', async () => {
-      await runCommand(page, 'Drydock: Show Log');
-      await page.locator('.view-line', { hasText: /the\scluster\sanswers/ }).waitFor();
-      await picture('91-show-log');
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(path.join(options.scratch, 'empty'));
+  const { picture, toast } = partsOf(page);
+  await options.step('Check This Computer shows its report, and copies it', async () => {
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.locator('.statusbar-item', { hasText: /노드 3/ }).waitFor({ timeout: 2 * waitMsMax });
+    await runCommand(page, 'Drydock: Check This Computer');
+    await page.locator('.view-line', { hasText: '실패한 검사가 없습니다.' }).waitFor();
+    await picture('90-check-computer');
+    await toast('버그 리포트').locator('.monaco-button', { hasText: '복사' }).click();
+    let copied = '';
+    for (let tries = 0; tries < 50 && copied === ''; tries++) {
+      await page.waitForTimeout(200);
+      copied = await page.evaluate<string>('navigator.clipboard.readText()');
+    }
+    assert.match(copied, /^.+ [\d.]+, (web|desktop), 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
+    assert.ok(!copied.includes(options.scratch), copied);
+  });
+  await options.step('Show Log has the start of the cluster', async () => {
+    await runCommand(page, 'Drydock: Show Log');
+    await page.locator('.view-line', { hasText: /the\scluster\sanswers/ }).waitFor();
+    await picture('91-show-log');
+  });
 });

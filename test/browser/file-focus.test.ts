@@ -11,42 +11,38 @@ import { startVsCode, waitMsMax } from '../support/window/walk.ts';
 /** A learner on a slow laptop opens a lesson's file, for which the rows are resized. */
 it('a lesson’s file gets the focus', async ({ walk }) => {
   const code = await startVsCode(walk, 'focus');
-  try {
-    const workspace = path.join(walk.scratch, 'focus-work');
-    const title = addPanesLesson(workspace);
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    const height = async () => (await page.locator('.editor-group-container').nth(1).boundingBox())?.height ?? 0;
-    const lesson = await openLesson(page, title);
-    await goOn(lesson);
-    await lesson.locator('.option').first().click();
-    await goOn(lesson);
-    const link = lesson.locator('main button, main .link').filter({ hasText: 'Dockerfile' }).first();
-    const editor = page.locator('.monaco-editor.focused[data-uri$="/Dockerfile"]');
-    await walk.step('a file gets the focus, also if VS Code hears late of the click in the lesson', async () => {
-      await terminalOf(page).prompt();
-      const before = await height();
-      await reportFocusLate(lesson);
-      await link.click();
-      await until(
-        () => 'the editor gets no more height',
-        async () => (await height()) > before,
-      );
-      await editor.waitFor();
-    });
-    await walk.step('Ctrl+S saves that file, if VS Code hears of the click within half a second', async () => {
-      await reportFocusLate(lesson, 500);
-      await link.click();
-      await editor.waitFor();
-      await page.keyboard.type('# mine');
-      await page.locator('.tab.dirty', { hasText: 'Dockerfile' }).waitFor();
-      await page.keyboard.press('ControlOrMeta+S');
-      await page.locator('.tab:not(.dirty)', { hasText: 'Dockerfile' }).waitFor({ timeout: 20_000 });
-    });
-  } finally {
-    await code.stop();
-  }
+  const workspace = path.join(walk.scratch, 'focus-work');
+  const title = addPanesLesson(workspace);
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  const height = async () => (await page.locator('.editor-group-container').nth(1).boundingBox())?.height ?? 0;
+  const lesson = await openLesson(page, title);
+  await goOn(lesson);
+  await lesson.locator('.option').first().click();
+  await goOn(lesson);
+  const link = lesson.locator('main button, main .link').filter({ hasText: 'Dockerfile' }).first();
+  const editor = page.locator('.monaco-editor.focused[data-uri$="/Dockerfile"]');
+  await walk.step('a file gets the focus, also if VS Code hears late of the click in the lesson', async () => {
+    await terminalOf(page).prompt();
+    const before = await height();
+    await reportFocusLate(lesson);
+    await link.click();
+    await until(
+      () => 'the editor gets no more height',
+      async () => (await height()) > before,
+    );
+    await editor.waitFor();
+  });
+  await walk.step('Ctrl+S saves that file, if VS Code hears of the click within half a second', async () => {
+    await reportFocusLate(lesson, 500);
+    await link.click();
+    await editor.waitFor();
+    await page.keyboard.type('# mine');
+    await page.locator('.tab.dirty', { hasText: 'Dockerfile' }).waitFor();
+    await page.keyboard.press('ControlOrMeta+S');
+    await page.locator('.tab:not(.dirty)', { hasText: 'Dockerfile' }).waitFor({ timeout: 20_000 });
+  });
 });
 
 /**

@@ -22,83 +22,80 @@ export async function takeFirstMinute(walk: Walk): Promise<void> {
     settings: { 'drydock.lessonButtons': 'all' },
     environment: { HOME: home, PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { picture } = partsOf(page);
-    await step('a welcome page opens by itself; its one button starts an app, which the graph shows', async () => {
-      const welcome = await webviewWith(page, 'button.start', 3 * waitMsMax); // a busy machine starts slowly
-      await welcome.locator('p', { hasText: 'called nodes, and nothing on them yet.' }).waitFor();
-      const graph = await webviewWith(page, '.empty:visible:has-text("Your app will appear in this row.")');
-      await picture('40-welcome');
-      await page.keyboard.press('Enter'); // the button has the focus
-      await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
-      await graph.locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
-      await graph.locator('.pod:visible').nth(1).waitFor();
-      assert.equal(await graph.locator('.diagram').count(), 0);
-      await picture('41-first-pods');
-    });
-    await step('a click shows its start in the tab Inside', async () => {
-      await (await webviewWith(page, 'button.start')).getByText('See what happened inside').click();
-      const graph = await webviewWith(page, '.diagram');
-      const back = graph.locator('[data-do=back][aria-disabled=false]');
-      // A recent start plays by itself, and may be at any step by now. An older one waits.
-      await graph.locator('[data-do=forth]').waitFor();
-      while (!(await back.isVisible())) await graph.locator('[data-do=forth]').click();
-      while (await back.isVisible()) await back.click();
-      await graph.locator('[data-do=forth]').click();
-      await graph.locator('.sentence', { hasText: 'The API server runs authentication' }).waitFor();
-      assert.equal(await graph.locator('.inside-pod').count(), 0);
-      for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();
-      await graph.locator('.sentence', { hasText: 'The scheduler chooses a node for each of the 2 pods' }).waitFor();
-      await picture('41-first-app');
-    });
-    await step('the whole diagram is in sight on a laptop, and the side bar stays', async () => {
-      const graph = await webviewWith(page, '.diagram');
-      const cutOffPx = await graph.evaluate<number>(
-        'document.querySelector(".diagram").getBoundingClientRect().right - innerWidth',
-      );
-      assert.ok(cutOffPx <= 0, `${cutOffPx} px are cut off`);
-      assert.ok(await page.locator('.part.sidebar').isVisible());
-    });
-    await step('the app’s page shows both pods, and a new one after a pod is deleted', () => deletePodOfApp(page));
-    await step('a manifest is typed key by key, applied and drawn', () => typeAndApply(page));
-    await step('a secondary button has a border, also in a theme that gives it none', async () => {
-      const welcome = await webviewWith(page, 'button.secondary');
-      const border = await welcome.evaluate<string>(`
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { picture } = partsOf(page);
+  await step('a welcome page opens by itself; its one button starts an app, which the graph shows', async () => {
+    const welcome = await webviewWith(page, 'button.start', 3 * waitMsMax); // a busy machine starts slowly
+    await welcome.locator('p', { hasText: 'called nodes, and nothing on them yet.' }).waitFor();
+    const graph = await webviewWith(page, '.empty:visible:has-text("Your app will appear in this row.")');
+    await picture('40-welcome');
+    await page.keyboard.press('Enter'); // the button has the focus
+    await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
+    await graph.locator('.summary', { hasText: '2 of 2 pods ready' }).waitFor();
+    await graph.locator('.pod:visible').nth(1).waitFor();
+    assert.equal(await graph.locator('.diagram').count(), 0);
+    await picture('41-first-pods');
+  });
+  await step('a click shows its start in the tab Inside', async () => {
+    await (await webviewWith(page, 'button.start')).getByText('See what happened inside').click();
+    const graph = await webviewWith(page, '.diagram');
+    const back = graph.locator('[data-do=back][aria-disabled=false]');
+    // A recent start plays by itself, and may be at any step by now. An older one waits.
+    await graph.locator('[data-do=forth]').waitFor();
+    while (!(await back.isVisible())) await graph.locator('[data-do=forth]').click();
+    while (await back.isVisible()) await back.click();
+    await graph.locator('[data-do=forth]').click();
+    await graph.locator('.sentence', { hasText: 'The API server runs authentication' }).waitFor();
+    assert.equal(await graph.locator('.inside-pod').count(), 0);
+    for (let count = 0; count < 4; count++) await graph.locator('[data-do=forth]').click();
+    await graph.locator('.sentence', { hasText: 'The scheduler chooses a node for each of the 2 pods' }).waitFor();
+    await picture('41-first-app');
+  });
+  await step('the whole diagram is in sight on a laptop, and the side bar stays', async () => {
+    const graph = await webviewWith(page, '.diagram');
+    const cutOffPx = await graph.evaluate<number>(
+      'document.querySelector(".diagram").getBoundingClientRect().right - innerWidth',
+    );
+    assert.ok(cutOffPx <= 0, `${cutOffPx} px are cut off`);
+    assert.ok(await page.locator('.part.sidebar').isVisible());
+  });
+  await step('the app’s page shows both pods, and a new one after a pod is deleted', () => deletePodOfApp(page));
+  await step('a manifest is typed key by key, applied and drawn', () => typeAndApply(page));
+  await step('a secondary button has a border, also in a theme that gives it none', async () => {
+    const welcome = await webviewWith(page, 'button.secondary');
+    const border = await welcome.evaluate<string>(`
         document.documentElement.style.removeProperty('--vscode-button-secondaryBorder');
         getComputedStyle(document.querySelector('button.secondary')).borderTopColor`);
-      assert.notEqual(border, 'rgba(0, 0, 0, 0)');
-    });
-    await step('the page and the graph change to Korean at once', async () => {
-      const welcome = await webviewWith(page, 'button.start');
-      await welcome.locator('button', { hasText: '한국어' }).click();
-      await welcome.locator('h1', { hasText: '첫 번째 앱이 실행 중입니다.' }).waitFor();
-      await (await webviewWith(page, '.pod')).locator('.pod', { hasText: '실행 중' }).first().waitFor();
-      await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
-      await picture('42-first-app-korean');
-      await welcome.locator('button', { hasText: 'English' }).click();
-      await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
-      await welcome.locator('button', { hasText: 'I know Docker' }).click();
-      await picture('42-docker-test');
-      for (const answer of ['Only the first container', '8080', 'The image in a registry'])
-        await welcome.locator('button.option', { hasText: answer }).click();
-      await welcome.locator('h1', { hasText: '3 of 3 right' }).waitFor();
-      await welcome.locator('button.start', { hasText: 'Begin with Kubernetes' }).click();
-    });
-    await step('the whole first lesson can be done with nothing on the PATH', () => doLesson(page, picture));
-    await step('the walkthrough ticks what was done before it was opened', async () => {
-      await runCommand(page, 'Welcome: Open Walkthrough');
-      const picker = page.locator('.quick-input-widget');
-      await picker.locator('.monaco-list-row', { hasText: 'Drydock' }).first().click();
-      for (const title of ['Start the cluster', 'See it live', 'Apply a manifest', 'Use kubectl', 'Take a lesson'])
-        await page.locator(`[role=checkbox][aria-label="${title}: Completed"]`).waitFor();
-      await picture('45-walkthrough');
-      await page.locator('.tab[aria-label^="Pods: your first app, Editor Group 1"]').click();
-    });
-  } finally {
-    await code.stop();
-  }
+    assert.notEqual(border, 'rgba(0, 0, 0, 0)');
+  });
+  await step('the page and the graph change to Korean at once', async () => {
+    const welcome = await webviewWith(page, 'button.start');
+    await welcome.locator('button', { hasText: '한국어' }).click();
+    await welcome.locator('h1', { hasText: '첫 번째 앱이 실행 중입니다.' }).waitFor();
+    await (await webviewWith(page, '.pod')).locator('.pod', { hasText: '실행 중' }).first().waitFor();
+    await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
+    await picture('42-first-app-korean');
+    await welcome.locator('button', { hasText: 'English' }).click();
+    await welcome.locator('h1', { hasText: 'This is your first app.' }).waitFor();
+    await welcome.locator('button', { hasText: 'I know Docker' }).click();
+    await picture('42-docker-test');
+    for (const answer of ['Only the first container', '8080', 'The image in a registry'])
+      await welcome.locator('button.option', { hasText: answer }).click();
+    await welcome.locator('h1', { hasText: '3 of 3 right' }).waitFor();
+    await welcome.locator('button.start', { hasText: 'Begin with Kubernetes' }).click();
+  });
+  await step('the whole first lesson can be done with nothing on the PATH', () => doLesson(page, picture));
+  await step('the walkthrough ticks what was done before it was opened', async () => {
+    await runCommand(page, 'Welcome: Open Walkthrough');
+    const picker = page.locator('.quick-input-widget');
+    await picker.locator('.monaco-list-row', { hasText: 'Drydock' }).first().click();
+    for (const title of ['Start the cluster', 'See it live', 'Apply a manifest', 'Use kubectl', 'Take a lesson'])
+      await page.locator(`[role=checkbox][aria-label="${title}: Completed"]`).waitFor();
+    await picture('45-walkthrough');
+    await page.locator('.tab[aria-label^="Pods: your first app, Editor Group 1"]').click();
+  });
+  await code.stop();
 }
 
 async function typeAndApply(page: Page): Promise<void> {

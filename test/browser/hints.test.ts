@@ -43,64 +43,60 @@ it('a learner’s mistakes get hints', async ({ walk }) => {
   mkdirSync(workspace);
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(workspace, name), content);
   const code = await startVsCode(walk, 'hints', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { picture, toast } = partsOf(page);
-    const terminal = terminalOf(page);
-    const untilAtLine = (line: number) => page.locator('.statusbar-item', { hasText: `Ln ${line},` }).waitFor();
-    await step('a refused Apply says its cause, and leads to the field and its Quick Fix', async () => {
-      await closeWelcome(page);
-      await applyInExplorer(page, 'ingress.yaml');
-      await toast('number: 8080').waitFor();
-      await toast('number: 8080').hover();
-      await picture('hints-refused');
-      await toast('number: 8080').getByText(t('Open {0}', 'ingress.yaml')).click();
-      await untilAtLine(13);
-      await partsOf(page).lens(t('Fix all problems')).waitFor();
-      for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
-      await page
-        .locator('.monaco-hover')
-        .getByText(/^Quick Fix/)
-        .first()
-        .waitFor();
-      await picture('hints-hover');
-      assert.equal(await page.locator('.squiggly-error').count(), 1);
-    });
-    await step('an image without its tag is named, opened and fixed', async () => {
-      await runCommand(page, 'Drydock: Open Drydock Terminal');
-      await terminal.prompt();
-      await terminal.enter(
-        'docker pull nginx; docker tag nginx guestbook-web:1; minikube image load guestbook-web:1; kubectl apply -f web.yaml',
-      );
-      // The Ingress ends its refusal, which leaves one problem.
-      await terminal.shows('web created');
-      await terminal.enter('kubectl create ingress site --rule=/=web:80; kubectl delete ingress site');
-      await terminal.shows('deleted');
-      await runCommand(page, 'Drydock: Open Graph');
-      const graph = await webviewWith(page, '.problems');
-      await graph.locator('.problems', { hasText: '1' }).click();
-      await graph
-        .locator('.action', { hasText: t('Open {0}', 'web.yaml') })
-        .first()
-        .click();
-      await untilAtLine(11);
-      await picture('hints-image');
-      await runCommand(page, 'Drydock: Open Graph');
-      await (await webviewWith(page, '.problems')).locator('.action', { hasText: 'guestbook-web:1' }).first().click();
-      await terminal.enter('kubectl rollout status deployment web');
-      await terminal.shows('successfully rolled out');
-    });
-    await step('the hints of the scheduler, of repair-nodes and of a node are Korean', async () => {
-      await terminal.enter(
-        `kubectl cordon node-1; kubectl run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'; kubectl wait pod/picky --for=condition=PodScheduled=false; kubectl get schedulingdecision picky -o jsonpath='{range ..remedy}{@}{"\\n"}{end}'; drydock repair-nodes; ssh node-1`,
-      );
-      await terminal.shows(/풀 수 있습니다\.\ndisk=ssd 조건.*설정이 바뀐 노드가 없습니다.*#$/s);
-      await terminal.enter('helm list');
-      await terminal.shows('helm: command not found\n힌트: 여기는 노드입니다.');
-      await picture('hints-terminal');
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { picture, toast } = partsOf(page);
+  const terminal = terminalOf(page);
+  const untilAtLine = (line: number) => page.locator('.statusbar-item', { hasText: `Ln ${line},` }).waitFor();
+  await step('a refused Apply says its cause, and leads to the field and its Quick Fix', async () => {
+    await closeWelcome(page);
+    await applyInExplorer(page, 'ingress.yaml');
+    await toast('number: 8080').waitFor();
+    await toast('number: 8080').hover();
+    await picture('hints-refused');
+    await toast('number: 8080').getByText(t('Open {0}', 'ingress.yaml')).click();
+    await untilAtLine(13);
+    await partsOf(page).lens(t('Fix all problems')).waitFor();
+    for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await page.keyboard.press(key);
+    await page
+      .locator('.monaco-hover')
+      .getByText(/^Quick Fix/)
+      .first()
+      .waitFor();
+    await picture('hints-hover');
+    assert.equal(await page.locator('.squiggly-error').count(), 1);
+  });
+  await step('an image without its tag is named, opened and fixed', async () => {
+    await runCommand(page, 'Drydock: Open Drydock Terminal');
+    await terminal.prompt();
+    await terminal.enter(
+      'docker pull nginx; docker tag nginx guestbook-web:1; minikube image load guestbook-web:1; kubectl apply -f web.yaml',
+    );
+    // The Ingress ends its refusal, which leaves one problem.
+    await terminal.shows('web created');
+    await terminal.enter('kubectl create ingress site --rule=/=web:80; kubectl delete ingress site');
+    await terminal.shows('deleted');
+    await runCommand(page, 'Drydock: Open Graph');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.problems', { hasText: '1' }).click();
+    await graph
+      .locator('.action', { hasText: t('Open {0}', 'web.yaml') })
+      .first()
+      .click();
+    await untilAtLine(11);
+    await picture('hints-image');
+    await runCommand(page, 'Drydock: Open Graph');
+    await (await webviewWith(page, '.problems')).locator('.action', { hasText: 'guestbook-web:1' }).first().click();
+    await terminal.enter('kubectl rollout status deployment web');
+    await terminal.shows('successfully rolled out');
+  });
+  await step('the hints of the scheduler, of repair-nodes and of a node are Korean', async () => {
+    await terminal.enter(
+      `kubectl cordon node-1; kubectl run picky --image=nginx --overrides='{"spec":{"nodeSelector":{"disk":"ssd"}}}'; kubectl wait pod/picky --for=condition=PodScheduled=false; kubectl get schedulingdecision picky -o jsonpath='{range ..remedy}{@}{"\\n"}{end}'; drydock repair-nodes; ssh node-1`,
+    );
+    await terminal.shows(/풀 수 있습니다\.\ndisk=ssd 조건.*설정이 바뀐 노드가 없습니다.*#$/s);
+    await terminal.enter('helm list');
+    await terminal.shows('helm: command not found\n힌트: 여기는 노드입니다.');
+    await picture('hints-terminal');
+  });
 });

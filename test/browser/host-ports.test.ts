@@ -72,6 +72,5 @@ it('a lesson works with another port', async ({ walk }) => {
     });
   } finally {
     other.close();
-    await code.stop();
   }
 });

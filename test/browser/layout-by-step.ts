@@ -29,32 +29,29 @@ export async function followSteps(walk: Walk): Promise<void> {
       'terminal.integrated.fontFamily': 'NanumGothicCoding',
     },
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize(laptop);
-    await closeWelcome(page);
-    const { bars } = await readLayout(page);
-    const lesson = await openLesson(page, title);
-    await readAndWork(lesson, walk.step);
-    await interruptReading(lesson, walk.step);
-    await keepDraggedSizes(lesson, code.lab, walk.step);
-    await walk.step('another lesson gets its panes, and closing a reading gives the window back', async () => {
-      const other = await openLesson(page, (await readLessonAt('manifest', 'ko')).title);
-      await other.locator('.option').first().click();
-      await pressNext(other);
-      await other.locator('main .reading').waitFor();
-      await expectPanes(page, 1);
-      await partsOf(page).picture('74-layout-course-reading');
-      await openLesson(page, title);
-      await expectPanes(page, 3);
-      await goTo(other, 'middle');
-      await expectPanes(page, 1);
-      await page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
-      await expectLayout(page, (layout) => [layout.groups.length, layout.bars], [1, bars]);
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize(laptop);
+  await closeWelcome(page);
+  const { bars } = await readLayout(page);
+  const lesson = await openLesson(page, title);
+  await readAndWork(lesson, walk.step);
+  await interruptReading(lesson, walk.step);
+  await keepDraggedSizes(lesson, code.lab, walk.step);
+  await walk.step('another lesson gets its panes, and closing a reading gives the window back', async () => {
+    const other = await openLesson(page, (await readLessonAt('manifest', 'ko')).title);
+    await other.locator('.option').first().click();
+    await pressNext(other);
+    await other.locator('main .reading').waitFor();
+    await expectPanes(page, 1);
+    await partsOf(page).picture('74-layout-course-reading');
+    await openLesson(page, title);
+    await expectPanes(page, 3);
+    await goTo(other, 'middle');
+    await expectPanes(page, 1);
+    await page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
+    await expectLayout(page, (layout) => [layout.groups.length, layout.bars], [1, bars]);
+  });
+  await code.stop();
 }
 
 /** Makes testdata/panes a teacher's lesson of a workspace. Returns its title. */

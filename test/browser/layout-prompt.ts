@@ -13,73 +13,70 @@ const press = (lesson: Frame, name: string) => lesson.getByRole('button', { name
 /** Whenever a lesson shows its terminal, the prompt is on the screen and not only in the buffer. */
 export async function keepPromptInView(walk: Walk): Promise<void> {
   const code = await startVsCode(walk, 'p');
-  try {
-    const page = await code.open(path.join(walk.scratch, 'prompt'));
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    const terminal = terminalOf(page);
-    const open = async (id: string) => openLesson(page, (await readLessonAt(id, 'en')).title);
-    const lesson = await open('desired-state');
+  const page = await code.open(path.join(walk.scratch, 'prompt'));
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  const terminal = terminalOf(page);
+  const open = async (id: string) => openLesson(page, (await readLessonAt(id, 'en')).title);
+  const lesson = await open('desired-state');
 
-    await walk.step('a second terminal takes keys as soon as it has the focus', async () => {
-      await lesson.locator('.option').first().click();
-      await goOn(lesson);
-      await terminal.prompt();
-      await terminal.enter('kubectl run extra --image=luksa/kubia --labels=app=kubia; kubectl describe rs kubia');
-      await lesson.locator('.option', { hasText: /controller/i }).click();
-      await goOn(lesson);
-      await terminal.enter('kubectl get pods -w');
-      await terminal.shows(/RESTARTS/);
-      await press(lesson, 'Open a second terminal');
-      await page.locator('.editor-group-container').nth(3).locator('.xterm.focus').waitFor();
-      await page.keyboard.type('echo early\n');
-      await expectOnScreen(page, /^early$/m);
-    });
-    await walk.step('the next lesson shows the prompt of a terminal that ran a watch behind another tab', async () => {
-      await terminal.enter('kubectl delete $(kubectl get pods -o name | head -1)');
-      await read(lesson);
-      await terminal.enter('kubectl scale rs/kubia --replicas=2');
-      await terminal.shows('scaled');
-      await open('expose');
-      await expectOnScreen(page, /expose \$$/);
-    });
-    await walk.step('the prompt is in view after a reading', async () => {
-      await lesson.locator('.option').first().click();
-      await read(lesson);
-      await expectOnScreen(page, /expose \$$/);
-    });
-    await walk.step('Open the terminal scrolls down to the prompt', async () => {
-      await scrollUp(page);
-      await press(lesson, 'Open the terminal');
-      await expectOnScreen(page, /expose \$$/);
-    });
-    await walk.step('it does so from behind another tab, and the terminal gets the keys', async () => {
-      await terminal.enter('seq 50');
-      await expectOnScreen(page, /^50$/m);
-      await runCommand(page, 'View: Unlock Editor Group');
-      await runCommand(page, 'Terminal: Create New Terminal in Editor Area');
-      await screenOf(page).filter({ hasNotText: 'expose' }).waitFor();
-      await page.setViewportSize({ width: 1366, height: 560 });
-      await press(lesson, 'Open the terminal');
-      await page.waitForTimeout(1000); // it is resized after it has appeared
-      await expectOnScreen(page, /^50\n.*expose \$$/ms);
-      await page.keyboard.type('echo back\n');
-      await expectOnScreen(page, /^back$/m);
-    });
-    await walk.step('the prompt stays in view when the window is resized', async () => {
-      await terminal.enter('seq 60');
-      for (const size of [
-        { width: 1920, height: 1400 },
-        { width: 1000, height: 600 },
-      ]) {
-        await page.setViewportSize(size);
-        await page.waitForTimeout(1000); // VS Code changes the columns later than the rows
-        await expectOnScreen(page, /^60\n.*expose \$$/ms);
-      }
-    });
-  } finally {
-    await code.stop();
-  }
+  await walk.step('a second terminal takes keys as soon as it has the focus', async () => {
+    await lesson.locator('.option').first().click();
+    await goOn(lesson);
+    await terminal.prompt();
+    await terminal.enter('kubectl run extra --image=luksa/kubia --labels=app=kubia; kubectl describe rs kubia');
+    await lesson.locator('.option', { hasText: /controller/i }).click();
+    await goOn(lesson);
+    await terminal.enter('kubectl get pods -w');
+    await terminal.shows(/RESTARTS/);
+    await press(lesson, 'Open a second terminal');
+    await page.locator('.editor-group-container').nth(3).locator('.xterm.focus').waitFor();
+    await page.keyboard.type('echo early\n');
+    await expectOnScreen(page, /^early$/m);
+  });
+  await walk.step('the next lesson shows the prompt of a terminal that ran a watch behind another tab', async () => {
+    await terminal.enter('kubectl delete $(kubectl get pods -o name | head -1)');
+    await read(lesson);
+    await terminal.enter('kubectl scale rs/kubia --replicas=2');
+    await terminal.shows('scaled');
+    await open('expose');
+    await expectOnScreen(page, /expose \$$/);
+  });
+  await walk.step('the prompt is in view after a reading', async () => {
+    await lesson.locator('.option').first().click();
+    await read(lesson);
+    await expectOnScreen(page, /expose \$$/);
+  });
+  await walk.step('Open the terminal scrolls down to the prompt', async () => {
+    await scrollUp(page);
+    await press(lesson, 'Open the terminal');
+    await expectOnScreen(page, /expose \$$/);
+  });
+  await walk.step('it does so from behind another tab, and the terminal gets the keys', async () => {
+    await terminal.enter('seq 50');
+    await expectOnScreen(page, /^50$/m);
+    await runCommand(page, 'View: Unlock Editor Group');
+    await runCommand(page, 'Terminal: Create New Terminal in Editor Area');
+    await screenOf(page).filter({ hasNotText: 'expose' }).waitFor();
+    await page.setViewportSize({ width: 1366, height: 560 });
+    await press(lesson, 'Open the terminal');
+    await page.waitForTimeout(1000); // it is resized after it has appeared
+    await expectOnScreen(page, /^50\n.*expose \$$/ms);
+    await page.keyboard.type('echo back\n');
+    await expectOnScreen(page, /^back$/m);
+  });
+  await walk.step('the prompt stays in view when the window is resized', async () => {
+    await terminal.enter('seq 60');
+    for (const size of [
+      { width: 1920, height: 1400 },
+      { width: 1000, height: 600 },
+    ]) {
+      await page.setViewportSize(size);
+      await page.waitForTimeout(1000); // VS Code changes the columns later than the rows
+      await expectOnScreen(page, /^60\n.*expose \$$/ms);
+    }
+  });
+  await code.stop();
 }
 
 /** Goes into a reading, and on to the step after it. */

@@ -32,19 +32,16 @@ async function borrowWindow(walk: Walk): Promise<void> {
   const code = await startVsCode(walk, 'layout', {
     settings: { 'workbench.editor.enablePreview': false },
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    const readSettings = () => readFileSync(path.join(code.lab, '..', '..', '..', 'settings.json'), 'utf8');
-    const settings = readSettings();
-    const own = await setUpWork(page);
-    await onLaptop(page, own, walk.step);
-    await laterOn(page, code.lab, own, walk.step);
-    await walk.step('no setting has changed', async () => assert.equal(readSettings(), settings));
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  const readSettings = () => readFileSync(path.join(code.lab, '..', '..', '..', 'settings.json'), 'utf8');
+  const settings = readSettings();
+  const own = await setUpWork(page);
+  await onLaptop(page, own, walk.step);
+  await laterOn(page, code.lab, own, walk.step);
+  await walk.step('no setting has changed', async () => assert.equal(readSettings(), settings));
+  await code.stop();
 }
 
 /** Two columns with an unsaved file, the side bar, and a terminal in the panel. */

@@ -16,15 +16,11 @@ it('links lead to lessons', async ({ walk }) => {
   mkdirSync(folder);
   writeFileSync(path.join(folder, 'pods.yaml'), `${podOf('web', 'nginx')}---\n${podOf('typo', 'ngnix')}`);
   const code = await startVsCode(walk, 'links', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(folder);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await objectSteps(page, walk.step);
-    await mapSteps(page, walk.step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(folder);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  await objectSteps(page, walk.step);
+  await mapSteps(page, walk.step);
 });
 
 const passageIn = (page: Page, lessonId: string): Promise<Frame> =>

@@ -20,14 +20,10 @@ it('the view Objects draws a file and a lab', async ({ walk }) => {
   writeFileSync(path.join(folder, 'web.yaml'), textOf(webApp(3)));
   writeFileSync(path.join(folder, 'next.yaml'), textOf(webApp(3, 'nginx:1.28').slice(1)));
   const code = await startVsCode(walk, 'objects', { settings: { 'files.simpleDialog.enable': true } });
-  try {
-    const page = await code.open(folder);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await previewSteps(page, walk.step);
-    await liveSteps(page, folder, walk.step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(folder);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await previewSteps(page, walk.step);
+  await liveSteps(page, folder, walk.step);
 });
 
 async function previewSteps(page: Page, step: Step): Promise<void> {

@@ -32,31 +32,27 @@ it('an app opens in the browser of a remote window', async ({ walk: options, ski
   mkdirSync(workspace);
   writeFileSync(path.join(workspace, 'shop.yaml'), manifests);
   const code = await startVsCode(options, 'open-in-browser');
-  try {
-    const page = await code.open(workspace);
-    const { row } = partsOf(page);
-    await options.step('an Ingress for shop.localhost opens through the address of VS Code', async () => {
-      await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor({ timeout: 2 * waitMsMax });
-      await closeWelcome(page);
-      await page.locator('.activitybar [aria-label^="Explorer"]').first().waitFor();
-      await applyInExplorer(page, 'shop.yaml');
-      await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
-      await row('Ingresses').click();
-      await row('shop.localhost').hover();
-      const opened = page.context().waitForEvent('page');
-      await row('shop.localhost').locator('[aria-label="Open in Browser"]').click();
-      const site = await opened;
-      await site.waitForURL(/books/);
-      assert.equal(new URL(site.url()).origin, new URL(page.url()).origin);
-      const shown = () => site.locator('body').innerText();
-      // The pod may still be starting.
-      for (let tries = 0; tries < 30 && !(await shown()).includes('hit'); tries++) {
-        await site.waitForTimeout(1000);
-        await site.reload();
-      }
-      assert.equal((await shown()).trim(), "You've hit shop");
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  const { row } = partsOf(page);
+  await options.step('an Ingress for shop.localhost opens through the address of VS Code', async () => {
+    await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor({ timeout: 2 * waitMsMax });
+    await closeWelcome(page);
+    await page.locator('.activitybar [aria-label^="Explorer"]').first().waitFor();
+    await applyInExplorer(page, 'shop.yaml');
+    await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
+    await row('Ingresses').click();
+    await row('shop.localhost').hover();
+    const opened = page.context().waitForEvent('page');
+    await row('shop.localhost').locator('[aria-label="Open in Browser"]').click();
+    const site = await opened;
+    await site.waitForURL(/books/);
+    assert.equal(new URL(site.url()).origin, new URL(page.url()).origin);
+    const shown = () => site.locator('body').innerText();
+    // The pod may still be starting.
+    for (let tries = 0; tries < 30 && !(await shown()).includes('hit'); tries++) {
+      await site.waitForTimeout(1000);
+      await site.reload();
+    }
+    assert.equal((await shown()).trim(), "You've hit shop");
+  });
 });

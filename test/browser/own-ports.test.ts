@@ -25,14 +25,10 @@ it('the user’s app and a lesson share port 80', async ({ walk, skip }) => {
   const workspace = path.join(walk.scratch, 'work');
   mkdirSync(workspace, { recursive: true });
   const code = await startVsCode(walk, 'o', { settings: { 'drydock.language': 'ko', 'drydock.nodes': 1 } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await takeTurns(walk, page, code.lab);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  await takeTurns(walk, page, code.lab);
 });
 
 async function takeTurns({ step }: Walk, page: Page, usersLab: string): Promise<void> {

@@ -41,62 +41,58 @@ it('the user’s app outlives lessons', async ({ walk }) => {
   writeFileSync(path.join(workspace, 'app.yaml'), app);
   for (const [name, text] of Object.entries(teachersLesson)) writeFileSync(path.join(source, name), text);
   const code = await startVsCode(walk, 'own', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { lens, picture } = partsOf(page);
-    const dialog = page.locator('.monaco-dialog-box');
-    await closeWelcome(page);
-    await openFile(page, 'app.yaml');
-    await lens('(2)').click();
-    await page.locator('.statusbar-item', { hasText: '파드 1개' }).waitFor();
-    const lab = await connectSession(path.join(code.lab, 'kubeconfig'), waitMsMax, () => undefined);
-    const namespaces = lab.client.resource(resourceRefs.Namespace);
-    const call = () => lab.transport.get('/api/v1/namespaces/team-a/pods/thesis/proxy/', '*/*').then(String, String);
-    const untilAppResponds = () =>
-      until(
-        () => 'the app does not respond',
-        async () => (await call()).includes('Welcome to nginx'),
-      );
-
-    await walk.step('the app responds after the lesson on namespaces has started over', async () => {
-      await untilAppResponds();
-      const panel = await openLesson(page, (await readLessonAt('namespaces', 'ko')).title);
-      await panel.locator('.option').first().click();
-      await pressNext(panel);
-      await panel.locator('.facts button').last().click();
-      await dialog.locator('.monaco-button:not(.secondary)').click();
-      await panel.locator('.bar li:first-child [aria-current]:not(.done)').waitFor();
-      await untilAppResponds();
-    });
-    await walk.step(
-      'Clean up spares an older namespace, and asks about those that the user may have filled',
-      async () => {
-        let panel = await openLesson(page, '우리 반의 팀');
-        await panel.locator('.checks').waitFor();
-        await terminalOf(page).shows(/teams.*\$$/);
-        await terminalOf(page).enter('kubectl create namespace team-b');
-        await pressNext(panel);
-        await panel.locator('[data-focus=clean]').waitFor();
-        await page.locator('.tab.active').first().click({ button: 'middle' });
-        await terminalOf(page).shows(/own-work \$$/);
-        await namespaces.create({ metadata: { name: 'team-c' }, spec: {} });
-        panel = await openLesson(page, '우리 반의 팀');
-        await panel.locator('[data-focus=clean]').click();
-        assert.deepEqual((await dialog.innerText()).match(/Namespace \S+/g), ['Namespace team-b', 'Namespace team-c']);
-        await picture('own-work-question');
-        await dialog.getByRole('button', { name: '삭제' }).click();
-        await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });
-        const names = (await namespaces.list()).items.map(({ metadata }) => metadata.name);
-        assert.deepEqual(
-          names.filter((name) => name.startsWith('team')),
-          ['team-a'],
-        );
-        await untilAppResponds();
-      },
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { lens, picture } = partsOf(page);
+  const dialog = page.locator('.monaco-dialog-box');
+  await closeWelcome(page);
+  await openFile(page, 'app.yaml');
+  await lens('(2)').click();
+  await page.locator('.statusbar-item', { hasText: '파드 1개' }).waitFor();
+  const lab = await connectSession(path.join(code.lab, 'kubeconfig'), waitMsMax, () => undefined);
+  const namespaces = lab.client.resource(resourceRefs.Namespace);
+  const call = () => lab.transport.get('/api/v1/namespaces/team-a/pods/thesis/proxy/', '*/*').then(String, String);
+  const untilAppResponds = () =>
+    until(
+      () => 'the app does not respond',
+      async () => (await call()).includes('Welcome to nginx'),
     );
-    lab.dispose();
-  } finally {
-    await code.stop();
-  }
+
+  await walk.step('the app responds after the lesson on namespaces has started over', async () => {
+    await untilAppResponds();
+    const panel = await openLesson(page, (await readLessonAt('namespaces', 'ko')).title);
+    await panel.locator('.option').first().click();
+    await pressNext(panel);
+    await panel.locator('.facts button').last().click();
+    await dialog.locator('.monaco-button:not(.secondary)').click();
+    await panel.locator('.bar li:first-child [aria-current]:not(.done)').waitFor();
+    await untilAppResponds();
+  });
+  await walk.step(
+    'Clean up spares an older namespace, and asks about those that the user may have filled',
+    async () => {
+      let panel = await openLesson(page, '우리 반의 팀');
+      await panel.locator('.checks').waitFor();
+      await terminalOf(page).shows(/teams.*\$$/);
+      await terminalOf(page).enter('kubectl create namespace team-b');
+      await pressNext(panel);
+      await panel.locator('[data-focus=clean]').waitFor();
+      await page.locator('.tab.active').first().click({ button: 'middle' });
+      await terminalOf(page).shows(/own-work \$$/);
+      await namespaces.create({ metadata: { name: 'team-c' }, spec: {} });
+      panel = await openLesson(page, '우리 반의 팀');
+      await panel.locator('[data-focus=clean]').click();
+      assert.deepEqual((await dialog.innerText()).match(/Namespace \S+/g), ['Namespace team-b', 'Namespace team-c']);
+      await picture('own-work-question');
+      await dialog.getByRole('button', { name: '삭제' }).click();
+      await panel.locator('[data-focus=clean]').waitFor({ state: 'detached' });
+      const names = (await namespaces.list()).items.map(({ metadata }) => metadata.name);
+      assert.deepEqual(
+        names.filter((name) => name.startsWith('team')),
+        ['team-a'],
+      );
+      await untilAppResponds();
+    },
+  );
+  lab.dispose();
 });

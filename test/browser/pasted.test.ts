@@ -55,29 +55,25 @@ it('a beginner pastes a manifest from a blog', async ({ walk }) => {
     settings: { 'drydock.language': 'ko' },
     environment: { PATH: folders.filter((folder) => !existsSync(path.join(folder, 'kubectl'))).join(path.delimiter) },
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await fixAndApply(page, walk);
-    await applyWithSkips(page, walk);
-    const { picture, lens, toast } = partsOf(page);
-    const offer = toast('YAML (Red Hat)');
-    await step('beside another YAML extension, the setting is offered once', async () => {
-      assert.equal(await offer.count(), 0);
-      installStandIn(scratch, redHatYaml);
-      await reloadWindow(page);
-      await offer.waitFor();
-      await picture('pasted-7-offer');
-      await offer.getByText(t('Keep both')).click();
-      await untilStored(page, code.lab, drydockKey, (state) => state.includes('editorHelpOffered'));
-      await reloadWindow(page);
-      await lens(t('Apply')).waitFor();
-      await page.waitForTimeout(quietMs);
-      assert.equal(await offer.count(), 0);
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await fixAndApply(page, walk);
+  await applyWithSkips(page, walk);
+  const { picture, lens, toast } = partsOf(page);
+  const offer = toast('YAML (Red Hat)');
+  await step('beside another YAML extension, the setting is offered once', async () => {
+    assert.equal(await offer.count(), 0);
+    installStandIn(scratch, redHatYaml);
+    await reloadWindow(page);
+    await offer.waitFor();
+    await picture('pasted-7-offer');
+    await offer.getByText(t('Keep both')).click();
+    await untilStored(page, code.lab, drydockKey, (state) => state.includes('editorHelpOffered'));
+    await reloadWindow(page);
+    await lens(t('Apply')).waitFor();
+    await page.waitForTimeout(quietMs);
+    assert.equal(await offer.count(), 0);
+  });
 });
 
 async function fixAndApply(page: Page, { step }: Walk): Promise<void> {

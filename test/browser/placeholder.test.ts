@@ -36,37 +36,33 @@ it('programs that the lab can’t run get placeholders', async ({ walk }) => {
   mkdirSync(workspace);
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(walk, 'placeholder', { settings: { 'drydock.language': 'ko' } });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { picture } = partsOf(page);
-    const open = (name: string): Promise<void> => page.locator('.explorer-item', { hasText: name }).dblclick();
-    await step('a FROM line says what the lab cannot run', async () => {
-      await closeWelcome(page);
-      await open('Dockerfile');
-      await page.locator('.squiggly-info').waitFor();
-    });
-    await step('a placeholder is marked above its manifest and in the graph', async () => {
-      await open('db.yaml');
-      await applyInExplorer(page, 'db.yaml');
-      await page.locator('.codelens-decoration', { hasText: t('placeholder') }).waitFor({ timeout: 120_000 });
-      await runCommand(page, 'Drydock: Open Graph');
-      await webviewWith(page, '.pod.placeholder');
-      await picture('placeholder-note');
-    });
-    await step('it is a problem once an app needs it', async () => {
-      await applyInExplorer(page, 'api.yaml');
-      const graph = await webviewWith(page, '.problems');
-      await graph.locator('.pod', { hasText: t('needs {0}', 'MySQL') }).waitFor();
-      await picture('placeholder-needed');
-      await graph.locator('[data-view=objects]').click();
-      await graph
-        .locator('svg text', { hasText: t('placeholder') })
-        .first()
-        .waitFor();
-      await picture('placeholder-objects');
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { picture } = partsOf(page);
+  const open = (name: string): Promise<void> => page.locator('.explorer-item', { hasText: name }).dblclick();
+  await step('a FROM line says what the lab cannot run', async () => {
+    await closeWelcome(page);
+    await open('Dockerfile');
+    await page.locator('.squiggly-info').waitFor();
+  });
+  await step('a placeholder is marked above its manifest and in the graph', async () => {
+    await open('db.yaml');
+    await applyInExplorer(page, 'db.yaml');
+    await page.locator('.codelens-decoration', { hasText: t('placeholder') }).waitFor({ timeout: 120_000 });
+    await runCommand(page, 'Drydock: Open Graph');
+    await webviewWith(page, '.pod.placeholder');
+    await picture('placeholder-note');
+  });
+  await step('it is a problem once an app needs it', async () => {
+    await applyInExplorer(page, 'api.yaml');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.pod', { hasText: t('needs {0}', 'MySQL') }).waitFor();
+    await picture('placeholder-needed');
+    await graph.locator('[data-view=objects]').click();
+    await graph
+      .locator('svg text', { hasText: t('placeholder') })
+      .first()
+      .waitFor();
+    await picture('placeholder-objects');
+  });
 });

@@ -44,15 +44,11 @@ it('a learner practises with puzzles and an exam', async ({ walk }) => {
     settings: { 'drydock.language': 'ko' },
     environment: { PATH: bin, VSCODE_CLI: '1' },
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    const window = { page, step: walk.step, workspace, storage: path.dirname(code.lab) };
-    for (const part of [beginner, byCode, exam, examByCode, teacher]) await part(window);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  const window = { page, step: walk.step, workspace, storage: path.dirname(code.lab) };
+  for (const part of [beginner, byCode, exam, examByCode, teacher]) await part(window);
 });
 
 const exerciseOf = (code: string) =>

@@ -25,73 +25,69 @@ it('a learner reaches the project’s first milestones', async ({ walk }) => {
       path.join(home, 'drydock-guestbook', 'files', name),
       readCourseFile(`project-${milestone}`, `solutions/${name}`) + more,
     );
-  try {
-    const page = await code.open(workspace);
-    page.setDefaultTimeout(2 * waitMsMax);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await webviewWith(page, 'button.start', 3 * waitMsMax);
-    await closeWelcome(page);
-    const { picture } = partsOf(page);
-    let panel = await openMilestone(page, 1);
-    await walk.step('a milestone names a file that is saved but not applied', async () => {
-      await panel.locator('[data-focus=app]').click();
-      await panel.getByText('연결되면 앱을 열 수 있습니다').waitFor();
-      save(1, 'web.yaml');
-      await panel.locator('.checks .missing', { hasText: 'web.yaml' }).waitFor();
-      await picture('project-unapplied');
-      await apply(page, 'web.yaml');
-      await goOn(panel);
+  const page = await code.open(workspace);
+  page.setDefaultTimeout(2 * waitMsMax);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await webviewWith(page, 'button.start', 3 * waitMsMax);
+  await closeWelcome(page);
+  const { picture } = partsOf(page);
+  let panel = await openMilestone(page, 1);
+  await walk.step('a milestone names a file that is saved but not applied', async () => {
+    await panel.locator('[data-focus=app]').click();
+    await panel.getByText('연결되면 앱을 열 수 있습니다').waitFor();
+    save(1, 'web.yaml');
+    await panel.locator('.checks .missing', { hasText: 'web.yaml' }).waitFor();
+    await picture('project-unapplied');
+    await apply(page, 'web.yaml');
+    await goOn(panel);
+  });
+  await walk.step('a failed trial shows its cause, and opens the file', async () => {
+    save(1, 'web-service.yaml', '      targetPort: 8080\n');
+    await apply(page, 'web-service.yaml');
+    await panel.locator('[data-focus=trial]').click();
+    await panel.locator('.trial.failed .cause', { hasText: '8080' }).waitFor();
+    assert.equal(await panel.locator('.checks .passed').count(), 0);
+    await panel.locator('[data-focus=cause]').click();
+    await page.locator('.monaco-editor.focused[data-uri$="/web-service.yaml"]').waitFor();
+    await picture('project-cause');
+    save(1, 'web-service.yaml');
+    await panel.locator('.checks .missing', { hasText: 'web-service.yaml' }).waitFor();
+    await picture('project-cause-kept');
+    await apply(page, 'web-service.yaml');
+  });
+  await walk.step('after milestone 1, the page marks nothing as down', () =>
+    visitApp(panel, 1, (site) => site.locator('#web.up + #api.later + #db.later').waitFor()),
+  );
+  await walk.step('after milestone 2, a visitor can sign', async () => {
+    panel = await openMilestone(page, 2);
+    for (const name of ['config.yaml', 'db.yaml', 'api.yaml']) {
+      save(2, name);
+      await apply(page, name);
+      if (name !== 'api.yaml') await goOn(panel);
+    }
+    await visitApp(panel, 2, async (site) => {
+      await site.locator('#web.up + #api.up + #db.up').waitFor();
+      await sign(site, 'Mina');
     });
-    await walk.step('a failed trial shows its cause, and opens the file', async () => {
-      save(1, 'web-service.yaml', '      targetPort: 8080\n');
-      await apply(page, 'web-service.yaml');
-      await panel.locator('[data-focus=trial]').click();
-      await panel.locator('.trial.failed .cause', { hasText: '8080' }).waitFor();
-      assert.equal(await panel.locator('.checks .passed').count(), 0);
-      await panel.locator('[data-focus=cause]').click();
-      await page.locator('.monaco-editor.focused[data-uri$="/web-service.yaml"]').waitFor();
-      await picture('project-cause');
-      save(1, 'web-service.yaml');
-      await panel.locator('.checks .missing', { hasText: 'web-service.yaml' }).waitFor();
-      await picture('project-cause-kept');
-      await apply(page, 'web-service.yaml');
-    });
-    await walk.step('after milestone 1, the page marks nothing as down', () =>
-      visitApp(panel, 1, (site) => site.locator('#web.up + #api.later + #db.later').waitFor()),
-    );
-    await walk.step('after milestone 2, a visitor can sign', async () => {
-      panel = await openMilestone(page, 2);
-      for (const name of ['config.yaml', 'db.yaml', 'api.yaml']) {
-        save(2, name);
-        await apply(page, name);
-        if (name !== 'api.yaml') await goOn(panel);
-      }
-      await visitApp(panel, 2, async (site) => {
-        await site.locator('#web.up + #api.up + #db.up').waitFor();
-        await sign(site, 'Mina');
-      });
-    });
-    await walk.step('after milestone 3, the Ingress shows that entry', async () => {
-      panel = await openMilestone(page, 3);
-      save(3, 'ingress.yaml');
-      await apply(page, 'ingress.yaml');
-      await visitApp(panel, 3, (site) => site.locator('#entries li', { hasText: 'Mina' }).waitFor());
-    });
-    await walk.step('an entry on milestone 4’s volume survives a lesson and a new milestone', async () => {
-      panel = await openMilestone(page, 4);
-      save(4, 'db.yaml');
-      await apply(page, 'db.yaml');
-      await visitApp(panel, 4, (site) => sign(site, 'Joon'));
-      await visitLesson(page, code.lab);
-      await openMilestone(page, 5);
-      const terminal = terminalOf(page);
-      await terminal.shows(/files \$$/);
-      await terminal.enter('until kubectl exec deploy/web -- curl -fsS api:8080/api/entries; do sleep 1; done');
-      await terminal.shows('Joon');
-    });
-  } finally {
-    await code.stop();
-  }
+  });
+  await walk.step('after milestone 3, the Ingress shows that entry', async () => {
+    panel = await openMilestone(page, 3);
+    save(3, 'ingress.yaml');
+    await apply(page, 'ingress.yaml');
+    await visitApp(panel, 3, (site) => site.locator('#entries li', { hasText: 'Mina' }).waitFor());
+  });
+  await walk.step('an entry on milestone 4’s volume survives a lesson and a new milestone', async () => {
+    panel = await openMilestone(page, 4);
+    save(4, 'db.yaml');
+    await apply(page, 'db.yaml');
+    await visitApp(panel, 4, (site) => sign(site, 'Joon'));
+    await visitLesson(page, code.lab);
+    await openMilestone(page, 5);
+    const terminal = terminalOf(page);
+    await terminal.shows(/files \$$/);
+    await terminal.enter('until kubectl exec deploy/web -- curl -fsS api:8080/api/entries; do sleep 1; done');
+    await terminal.shows('Joon');
+  });
 });
 
 async function openMilestone(page: Page, milestone: number): Promise<Frame> {

@@ -32,11 +32,7 @@ it('the Raft view follows three control planes', async ({ walk: options }) => {
   mkdirSync(workspace);
   for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(options, 'raft');
-  try {
-    await walk(code, await code.open(workspace), options);
-  } finally {
-    await code.stop();
-  }
+  await walk(code, await code.open(workspace), options);
 });
 
 async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {

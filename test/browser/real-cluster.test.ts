@@ -199,6 +199,5 @@ async function walkThrough(walk: Walk, { admin }: Awaited<ReturnType<typeof star
     });
   } finally {
     real.dispose();
-    await code.stop();
   }
 }

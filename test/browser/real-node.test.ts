@@ -47,53 +47,50 @@ async function runProject(walk: Walk, node: RealNode): Promise<void> {
   // VS Code takes its PATH from a login shell.
   writeFileSync(path.join(walk.scratch, '.profile'), `export PATH='${environment.PATH}'\n`);
   const code = await startVsCode(walk, 'real-node', { settings: { 'window.dialogStyle': 'custom' }, environment });
-  try {
-    const page = await code.open(project);
-    const { picture } = partsOf(page);
-    const graph = () => webviewWith(page, '.other-cluster .pod');
-    const deploy = async (build: number, result: string): Promise<void> => {
-      execFileSync('cc', ['-static', `-DBUILD=${build}`, '-o', 'server', 'server.c'], { cwd: project });
-      await runCommand(page, 'View: Focus First Editor Group');
-      await openFile(page, 'app.yaml');
-      await runCommand(page, 'Drydock: Run on a Real Cluster');
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-guest' }).click();
-      const consent = page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Build and Apply' });
-      await consent.waitFor();
-      await picture(`real-node-${build}-preview`);
-      await consent.click();
-      await page.locator('.xterm-rows', { hasText: `deployment.apps/greeter ${result}` }).waitFor(patient);
-      await picture(`real-node-${build}-applied`);
-    };
-    const expectSite = async (build: number): Promise<void> => {
-      const button = (await graph()).getByText('Open in Browser', { exact: true }).first();
-      const [site] = await Promise.all([page.context().waitForEvent('page', patient), button.click()]);
-      const text = await site.locator('h1').innerText();
-      await partsOf(site).picture(`real-node-${build}-site`);
-      await site.close();
-      assert.match(text, new RegExp(`^Hello from the Secret, says build ${build} on greeter-`));
-    };
+  const page = await code.open(project);
+  const { picture } = partsOf(page);
+  const graph = () => webviewWith(page, '.other-cluster .pod');
+  const deploy = async (build: number, result: string): Promise<void> => {
+    execFileSync('cc', ['-static', `-DBUILD=${build}`, '-o', 'server', 'server.c'], { cwd: project });
+    await runCommand(page, 'View: Focus First Editor Group');
+    await openFile(page, 'app.yaml');
+    await runCommand(page, 'Drydock: Run on a Real Cluster');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-guest' }).click();
+    const consent = page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Build and Apply' });
+    await consent.waitFor();
+    await picture(`real-node-${build}-preview`);
+    await consent.click();
+    await page.locator('.xterm-rows', { hasText: `deployment.apps/greeter ${result}` }).waitFor(patient);
+    await picture(`real-node-${build}-applied`);
+  };
+  const expectSite = async (build: number): Promise<void> => {
+    const button = (await graph()).getByText('Open in Browser', { exact: true }).first();
+    const [site] = await Promise.all([page.context().waitForEvent('page', patient), button.click()]);
+    const text = await site.locator('h1').innerText();
+    await partsOf(site).picture(`real-node-${build}-site`);
+    await site.close();
+    assert.match(text, new RegExp(`^Hello from the Secret, says build ${build} on greeter-`));
+  };
 
-    await walk.step(
-      'Docker builds a native server’s image, and its pod responds with another file’s Secret',
-      async () => {
-        await closeWelcome(page);
-        await deploy(1, 'created');
-        await expectSite(1);
-      },
-    );
-    await walk.step('after a second run, Open in Browser shows the new build', async () => {
-      await deploy(2, 'configured');
-      await expectSite(2);
-    });
-    await walk.step('the graph explains the pending LoadBalancer', async () => {
-      await runCommand(page, 'Notifications: Clear All Notifications');
-      await (await graph()).locator('.problems').click();
-      await (await graph()).getByText('No load balancer has given').first().waitFor();
-      await picture('real-node-why');
-    });
-  } finally {
-    await code.stop();
-  }
+  await walk.step(
+    'Docker builds a native server’s image, and its pod responds with another file’s Secret',
+    async () => {
+      await closeWelcome(page);
+      await deploy(1, 'created');
+      await expectSite(1);
+    },
+  );
+  await walk.step('after a second run, Open in Browser shows the new build', async () => {
+    await deploy(2, 'configured');
+    await expectSite(2);
+  });
+  await walk.step('the graph explains the pending LoadBalancer', async () => {
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await (await graph()).locator('.problems').click();
+    await (await graph()).getByText('No load balancer has given').first().waitFor();
+    await picture('real-node-why');
+  });
+  await code.stop();
 }
 
 /** Writes a stand-in for `kind load`, which moves an image from the guest's Docker to its containerd. Returns its folder. */

@@ -81,69 +81,66 @@ async function walkThrough(
   // If an installed docker is found in place of the stub, it must reach no engine.
   const environment = { HOME: home, KUBECONFIG: '', PATH: searchPath, DOCKER_HOST: `unix://${home}/none.sock` };
   const code = await startVsCode(walk, 'real-project', { settings, environment });
-  try {
-    const page = await code.open(path.join(home, 'my-shop'));
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { picture, toast } = partsOf(page);
-    const browse = inKorean('Open in Browser');
-    const printed = (text: string) => page.locator('.xterm-rows', { hasText: text }).waitFor();
-    const start = async (file: string) => {
-      await runCommand(page, 'Notifications: Clear All Notifications');
-      await runCommand(page, 'View: Focus First Editor Group');
-      await openFile(page, file);
-      await page.locator(`.monaco-editor.focused[data-uri$="${file}"]`).waitFor();
-      await runCommand(page, 'Drydock: Run on a Real Cluster');
-    };
-    const agree = async (yes: string, name: string) => {
-      const button = page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(yes) });
-      await button.waitFor();
-      await picture(name);
-      await button.click();
-    };
-    const runProject = async () => {
-      await start('app.yaml');
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-study' }).click();
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: './Dockerfile' }).click();
-      await agree('Build and Apply', 'real-project-1-preview');
-    };
-    const openSite = async (button: Locator) => {
-      await button.waitFor();
-      const [site] = await Promise.all([page.context().waitForEvent('page'), button.click()]);
-      const text = await site.getByText('edition').innerText();
-      await site.close();
-      return text;
-    };
+  const page = await code.open(path.join(home, 'my-shop'));
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { picture, toast } = partsOf(page);
+  const browse = inKorean('Open in Browser');
+  const printed = (text: string) => page.locator('.xterm-rows', { hasText: text }).waitFor();
+  const start = async (file: string) => {
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await runCommand(page, 'View: Focus First Editor Group');
+    await openFile(page, file);
+    await page.locator(`.monaco-editor.focused[data-uri$="${file}"]`).waitFor();
+    await runCommand(page, 'Drydock: Run on a Real Cluster');
+  };
+  const agree = async (yes: string, name: string) => {
+    const button = page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(yes) });
+    await button.waitFor();
+    await picture(name);
+    await button.click();
+  };
+  const runProject = async () => {
+    await start('app.yaml');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-study' }).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: './Dockerfile' }).click();
+    await agree('Build and Apply', 'real-project-1-preview');
+  };
+  const openSite = async (button: Locator) => {
+    await button.waitFor();
+    const [site] = await Promise.all([page.context().waitForEvent('page'), button.click()]);
+    const text = await site.getByText('edition').innerText();
+    await site.close();
+    return text;
+  };
 
-    await walk.step('a failed build stops the run, and shows why', async () => {
-      await closeWelcome(page);
-      await runProject();
-      await printed(inKorean('Stopped. The remaining steps were not run.'));
-      await toast('docker build').waitFor();
-      await picture('real-project-2-failed');
-    });
-    await walk.step('the project is built and applied, and opens in the browser', async () => {
-      writePage('first edition');
-      await runProject();
-      await printed('deployment.apps/shop created');
-      await picture('real-project-3-applied');
-      assert.equal(await openSite(toast('kind-study').getByText(browse)), 'first edition');
-    });
-    await walk.step('after a rebuild, the graph’s button opens the new page', async () => {
-      writePage('second edition');
-      await runProject();
-      await printed('deployment.apps/shop configured');
-      const graph = await webviewWith(page, '.other-cluster .pod');
-      assert.equal(await openSite(graph.getByText(browse)), 'second edition');
-      await picture('real-project-4-graph');
-      assert.equal(await page.getByText(inKorean('changes not applied')).count(), 0);
-    });
-    await walk.step('the Compose file goes to Docker', async () => {
-      await start('compose.yaml');
-      await agree('Run', 'real-project-5-compose');
-      assert.equal(await openSite(toast('compose.yaml').getByText(browse)), 'second edition');
-      await picture('real-project-6-composed');
-    });
-  } finally {
-    await code.stop();
-  }
+  await walk.step('a failed build stops the run, and shows why', async () => {
+    await closeWelcome(page);
+    await runProject();
+    await printed(inKorean('Stopped. The remaining steps were not run.'));
+    await toast('docker build').waitFor();
+    await picture('real-project-2-failed');
+  });
+  await walk.step('the project is built and applied, and opens in the browser', async () => {
+    writePage('first edition');
+    await runProject();
+    await printed('deployment.apps/shop created');
+    await picture('real-project-3-applied');
+    assert.equal(await openSite(toast('kind-study').getByText(browse)), 'first edition');
+  });
+  await walk.step('after a rebuild, the graph’s button opens the new page', async () => {
+    writePage('second edition');
+    await runProject();
+    await printed('deployment.apps/shop configured');
+    const graph = await webviewWith(page, '.other-cluster .pod');
+    assert.equal(await openSite(graph.getByText(browse)), 'second edition');
+    await picture('real-project-4-graph');
+    assert.equal(await page.getByText(inKorean('changes not applied')).count(), 0);
+  });
+  await walk.step('the Compose file goes to Docker', async () => {
+    await start('compose.yaml');
+    await agree('Run', 'real-project-5-compose');
+    assert.equal(await openSite(toast('compose.yaml').getByText(browse)), 'second edition');
+    await picture('real-project-6-composed');
+  });
+  await code.stop();
 }

@@ -11,11 +11,7 @@ import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
 /** What was open comes back after a reload of the window. The tree is hidden, since it would start the cluster. */
 it('a window comes back after a reload', async ({ walk: options }) => {
   const code = await startVsCode(options, 'reload');
-  try {
-    await walk(await code.open(path.join(options.scratch, 'reloaded')), code.lab, options);
-  } finally {
-    await code.stop();
-  }
+  await walk(await code.open(path.join(options.scratch, 'reloaded')), code.lab, options);
 });
 
 async function walk(page: Page, lab: string, { step }: Walk): Promise<void> {

@@ -20,23 +20,19 @@ it('a user works with the sample', async ({ walk: options }) => {
   cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
   for (const [name, text] of Object.entries(whyFiles)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(options, 'sample');
-  try {
-    const page = await code.open(workspace);
-    const foreign: string[] = [];
-    page.on('request', (request) => {
-      if (!/^(http:\/\/(127\.0\.0\.1|localhost)|data:|blob:)/.test(request.url())) foreign.push(request.url());
-    });
-    await walk(page, options);
-    await whyWalk(page, workspace, step);
-    await step('nothing was asked of any other machine', async () =>
-      assert.deepEqual(
-        foreign.filter((url) => !vsCodeOwn.test(url)),
-        [],
-      ),
-    );
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  const foreign: string[] = [];
+  page.on('request', (request) => {
+    if (!/^(http:\/\/(127\.0\.0\.1|localhost)|data:|blob:)/.test(request.url())) foreign.push(request.url());
+  });
+  await walk(page, options);
+  await whyWalk(page, workspace, step);
+  await step('nothing was asked of any other machine', async () =>
+    assert.deepEqual(
+      foreign.filter((url) => !vsCodeOwn.test(url)),
+      [],
+    ),
+  );
 });
 
 async function walk(page: Page, { step }: Walk): Promise<void> {

@@ -56,18 +56,14 @@ it('the lab’s terminal works in a window', async ({ walk }) => {
     settings: { 'drydock.language': 'ko', 'drydock.lessonButtons': 'all' },
     environment: { HOME: home, SHELL: '/bin/bash' },
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
-    await closeWelcome(page);
-    await inWorkspace(page, workspace, walk.step);
-    await inLessons(page, code.lab, walk.step);
-    await onSystemShell(page, walk.step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
+  await closeWelcome(page);
+  await inWorkspace(page, workspace, walk.step);
+  await inLessons(page, code.lab, walk.step);
+  await onSystemShell(page, walk.step);
 });
 
 async function inWorkspace(page: Page, workspace: string, step: Step): Promise<void> {

@@ -45,66 +45,62 @@ it('the editor helps with the files of tools', async ({ walk }) => {
   const code = await startVsCode(walk, 'tool-files', {
     settings: { 'drydock.language': 'ko', 'drydock.autoStart': 'never', 'files.autoSave': 'off', 'files.eol': '\n' },
   });
-  try {
-    const page = await code.open(folder);
-    const { keyboard } = page;
-    const { picture, lens } = partsOf(page);
-    const line = (text: string) => page.locator('.view-line', { hasText: text }).first();
-    const squiggle = page.locator('.squiggly-error').first();
-    const typeFile = async (name: string, text: string) => {
-      await openFile(page, name);
-      // The first suggestion shows that the language server runs.
-      const suggestion = page.locator('.suggest-widget.visible .codicon-symbol-property').first();
-      for (let tries = 0; tries < 30 && !(await suggestion.isVisible()); tries++) {
-        for (const key of ['Escape', 'Control+Space']) await keyboard.press(key);
-        await suggestion.waitFor({ timeout: 2000 }).catch(() => undefined);
-      }
-      await suggestion.waitFor();
-      await keyboard.press('Escape');
-      assert.ok((await typeText(page, text, 'Enter')).accepted > 0, 'no suggestion came while typing');
-      await keyboard.press('ControlOrMeta+S');
-      await page.locator('.tab.active.dirty').waitFor({ state: 'detached' });
-      assert.equal(readFileSync(path.join(folder, name), 'utf8'), text);
-    };
-    await closeWelcome(page);
-    await step('Enter indents and completes a Compose file', () => typeFile('compose.yaml', compose));
-    await step('the error of Compose stands on its line until it is fixed', async () => {
-      await squiggle.waitFor();
-      await keyboard.press('F8');
-      await page.locator('.marker-widget', { hasText: 'undefined volume data' }).waitFor();
-      await picture('tool-files-compose');
-      for (const key of ['Escape', 'End', 'ArrowRight']) await keyboard.press(key);
-      await typeText(page, 'volumes:\n  data:', 'fast');
-      await keyboard.press('ControlOrMeta+S');
-      await squiggle.waitFor({ state: 'detached' });
-    });
-    await step('Enter indents and completes a kustomization', () => typeFile('kustomization.yaml', kustomization));
-    await step('its output is shown beside it', async () => {
-      await lens('렌더링된 매니페스트 보기').click();
-      for (const text of ['name: dev-web', 'replicas: 3', 'image: nginx:alpine']) await line(text).waitFor();
-      assert.equal(await squiggle.count(), 0);
-    });
-    await step('a patch offers its kustomization, whose output follows unsaved edits', async () => {
-      await openFile(page, 'scale.yaml');
-      await lens('kustomization 열기').waitFor();
-      assert.equal(await lens('적용').count(), 0);
-      await line('replicas: 3').click();
-      for (const key of ['End', '7', 'Escape', 'Shift+Alt+Enter']) await keyboard.press(key);
-      await page.locator('[data-uri*="rendered"] .view-line', { hasText: 'replicas: 37' }).waitFor();
-      await page.locator('.notification-toast', { hasText: 'kubectl apply -k' }).waitFor();
-      await picture('tool-files-patch');
-      await lens('kustomization 열기').click();
-    });
-    await step('a missing file is an error, and the last output stays', async () => {
-      await line('- web.yaml').click();
-      for (const key of ['End', 'x', 'Escape', 'ArrowDown']) await keyboard.press(key);
-      await squiggle.waitFor();
-      for (const text of ['빌드할 수 없습니다', 'name: dev-web']) await line(text).waitFor();
-      await keyboard.press('F8');
-      await page.locator('.marker-widget', { hasText: '파일이나 폴더가 없습니다' }).waitFor();
-      await picture('tool-files-kustomization');
-    });
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(folder);
+  const { keyboard } = page;
+  const { picture, lens } = partsOf(page);
+  const line = (text: string) => page.locator('.view-line', { hasText: text }).first();
+  const squiggle = page.locator('.squiggly-error').first();
+  const typeFile = async (name: string, text: string) => {
+    await openFile(page, name);
+    // The first suggestion shows that the language server runs.
+    const suggestion = page.locator('.suggest-widget.visible .codicon-symbol-property').first();
+    for (let tries = 0; tries < 30 && !(await suggestion.isVisible()); tries++) {
+      for (const key of ['Escape', 'Control+Space']) await keyboard.press(key);
+      await suggestion.waitFor({ timeout: 2000 }).catch(() => undefined);
+    }
+    await suggestion.waitFor();
+    await keyboard.press('Escape');
+    assert.ok((await typeText(page, text, 'Enter')).accepted > 0, 'no suggestion came while typing');
+    await keyboard.press('ControlOrMeta+S');
+    await page.locator('.tab.active.dirty').waitFor({ state: 'detached' });
+    assert.equal(readFileSync(path.join(folder, name), 'utf8'), text);
+  };
+  await closeWelcome(page);
+  await step('Enter indents and completes a Compose file', () => typeFile('compose.yaml', compose));
+  await step('the error of Compose stands on its line until it is fixed', async () => {
+    await squiggle.waitFor();
+    await keyboard.press('F8');
+    await page.locator('.marker-widget', { hasText: 'undefined volume data' }).waitFor();
+    await picture('tool-files-compose');
+    for (const key of ['Escape', 'End', 'ArrowRight']) await keyboard.press(key);
+    await typeText(page, 'volumes:\n  data:', 'fast');
+    await keyboard.press('ControlOrMeta+S');
+    await squiggle.waitFor({ state: 'detached' });
+  });
+  await step('Enter indents and completes a kustomization', () => typeFile('kustomization.yaml', kustomization));
+  await step('its output is shown beside it', async () => {
+    await lens('렌더링된 매니페스트 보기').click();
+    for (const text of ['name: dev-web', 'replicas: 3', 'image: nginx:alpine']) await line(text).waitFor();
+    assert.equal(await squiggle.count(), 0);
+  });
+  await step('a patch offers its kustomization, whose output follows unsaved edits', async () => {
+    await openFile(page, 'scale.yaml');
+    await lens('kustomization 열기').waitFor();
+    assert.equal(await lens('적용').count(), 0);
+    await line('replicas: 3').click();
+    for (const key of ['End', '7', 'Escape', 'Shift+Alt+Enter']) await keyboard.press(key);
+    await page.locator('[data-uri*="rendered"] .view-line', { hasText: 'replicas: 37' }).waitFor();
+    await page.locator('.notification-toast', { hasText: 'kubectl apply -k' }).waitFor();
+    await picture('tool-files-patch');
+    await lens('kustomization 열기').click();
+  });
+  await step('a missing file is an error, and the last output stays', async () => {
+    await line('- web.yaml').click();
+    for (const key of ['End', 'x', 'Escape', 'ArrowDown']) await keyboard.press(key);
+    await squiggle.waitFor();
+    for (const text of ['빌드할 수 없습니다', 'name: dev-web']) await line(text).waitFor();
+    await keyboard.press('F8');
+    await page.locator('.marker-widget', { hasText: '파일이나 폴더가 없습니다' }).waitFor();
+    await picture('tool-files-kustomization');
+  });
 });

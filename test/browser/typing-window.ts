@@ -28,17 +28,14 @@ export async function inWindow(walk: Walk, profile: Profile, use: (window: Windo
   const lineEnd = language === 'ko' ? '\r\n' : '\n';
   const settings = { 'drydock.language': language, 'files.eol': lineEnd, 'files.autoSave': 'off', ...profile.settings };
   const code = await startVsCode({ ...walk, scratch }, `typing-${language}`, { settings });
-  try {
-    if (beside) installStandIn(scratch, beside);
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
-    await openFile(page, 'app.yaml');
-    await partsOf(page).lens(/./).waitFor();
-    await use({ name, ...windowOf(page, workspace, lineEnd, code.lab) });
-  } finally {
-    await code.stop();
-  }
+  if (beside) installStandIn(scratch, beside);
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  await openFile(page, 'app.yaml');
+  await partsOf(page).lens(/./).waitFor();
+  await use({ name, ...windowOf(page, workspace, lineEnd, code.lab) });
+  await code.stop();
 }
 
 const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) => ({

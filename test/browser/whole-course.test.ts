@@ -62,11 +62,7 @@ it('a learner takes the whole course', async ({ walk }) => {
     settings: { 'drydock.language': language, 'drydock.nodes': 1, 'terminal.integrated.scrollback': 10_000 },
     environment: { PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
-  try {
-    await takeLessons(walk, code, chosen ?? (await readLessons(language)).map(({ id }) => id));
-  } finally {
-    await code.stop();
-  }
+  await takeLessons(walk, code, chosen ?? (await readLessons(language)).map(({ id }) => id));
 });
 
 async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Promise<void> {

@@ -43,43 +43,39 @@ it('Why? fixes closed files', async ({ walk }) => {
     settings: { 'drydock.language': 'ko', 'security.workspace.trust.startupPrompt': 'always' },
     asksForTrust: true,
   });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    const { picture, toast } = partsOf(page);
-    const applyAndFix = async (name: string) => {
-      await applyInExplorer(page, name);
-      await runCommand(page, 'View: Close All Editors');
-      await runCommand(page, 'Drydock: Open Graph');
-      const graph = await webviewWith(page, '.problems');
-      await graph.locator('.problems').click();
-      await graph.locator('.action', { hasText: 'app=shop' }).first().click();
-      await graph.locator('.problems').waitFor({ state: 'hidden' });
-    };
-    await step('a fix changes the only file of an object, also if it is closed and not trusted', async () => {
-      await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
-      await closeWelcome(page);
-      await applyInExplorer(page, 'pod.yaml');
-      await page.locator('.statusbar-item', { hasText: 'pod/shop' }).waitFor();
-      await applyAndFix('alone.yaml');
-      assert.equal(read('alone.yaml'), service('alone').replace('shpo', 'shop'));
-    });
-    await step('a closed file in UTF-16 is found too, and keeps its encoding', async () => {
-      await applyAndFix('wide.yaml');
-      assert.equal(read('wide.yaml', 'utf16le'), files['wide.yaml'].toString('utf16le').replace('shpo', 'shop'));
-    });
-    await step('of two files, the one that was applied opens, and a button changes it', async () => {
-      await applyAndFix('twice.yaml');
-      await toast('twice.yaml, copy.yaml').waitFor();
-      await page.locator('.tab.active', { hasText: 'twice.yaml' }).waitFor();
-      await picture('why-old-value');
-      await toast('copy.yaml').getByText(t('Change {0}', 'twice.yaml')).click();
-      await page.locator('.view-line', { hasText: /app:.shop/ }).waitFor();
-      for (let tries = 0; tries < 100 && read('twice.yaml').includes('shpo'); tries++) await page.waitForTimeout(100);
-      assert.deepEqual([read('twice.yaml').includes('shpo'), read('copy.yaml').includes('shpo')], [false, true]);
-    });
-    await requestSteps(page, step);
-  } finally {
-    await code.stop();
-  }
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const { picture, toast } = partsOf(page);
+  const applyAndFix = async (name: string) => {
+    await applyInExplorer(page, name);
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'Drydock: Open Graph');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.problems').click();
+    await graph.locator('.action', { hasText: 'app=shop' }).first().click();
+    await graph.locator('.problems').waitFor({ state: 'hidden' });
+  };
+  await step('a fix changes the only file of an object, also if it is closed and not trusted', async () => {
+    await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
+    await closeWelcome(page);
+    await applyInExplorer(page, 'pod.yaml');
+    await page.locator('.statusbar-item', { hasText: 'pod/shop' }).waitFor();
+    await applyAndFix('alone.yaml');
+    assert.equal(read('alone.yaml'), service('alone').replace('shpo', 'shop'));
+  });
+  await step('a closed file in UTF-16 is found too, and keeps its encoding', async () => {
+    await applyAndFix('wide.yaml');
+    assert.equal(read('wide.yaml', 'utf16le'), files['wide.yaml'].toString('utf16le').replace('shpo', 'shop'));
+  });
+  await step('of two files, the one that was applied opens, and a button changes it', async () => {
+    await applyAndFix('twice.yaml');
+    await toast('twice.yaml, copy.yaml').waitFor();
+    await page.locator('.tab.active', { hasText: 'twice.yaml' }).waitFor();
+    await picture('why-old-value');
+    await toast('copy.yaml').getByText(t('Change {0}', 'twice.yaml')).click();
+    await page.locator('.view-line', { hasText: /app:.shop/ }).waitFor();
+    for (let tries = 0; tries < 100 && read('twice.yaml').includes('shpo'); tries++) await page.waitForTimeout(100);
+    assert.deepEqual([read('twice.yaml').includes('shpo'), read('copy.yaml').includes('shpo')], [false, true]);
+  });
+  await requestSteps(page, step);
 });

@@ -14,11 +14,7 @@ const quietMs = 3000;
 /** Two windows with a folder each share one lab. */
 it('two windows share one lab', async ({ walk: options }) => {
   const code = await startVsCode(options, 'windows');
-  try {
-    await walk(code, await code.open(path.join(options.scratch, 'one')), options);
-  } finally {
-    await code.stop();
-  }
+  await walk(code, await code.open(path.join(options.scratch, 'one')), options);
 });
 
 async function walk(code: VsCode, first: Page, { scratch, step }: Walk): Promise<void> {

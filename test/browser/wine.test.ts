@@ -66,23 +66,20 @@ async function learnInKorean(walk: Walk, { secondDrive }: Wine): Promise<void> {
   writeFileSync(path.join(workspace, manifestName), manifest.replaceAll('\n', '\r\n'));
   const settings = { 'drydock.language': 'ko', 'drydock.lessonButtons': 'all' };
   const code = await startVsCode(walk, 'korean', { settings });
-  try {
-    const page = await code.open(workspace);
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await step('Apply runs a file with CRLF from a second drive, and kubectl.exe agrees', () => applyFile(page));
-    await step('Git Bash’s path and cmd’s variable get lines that work', () => followHints(page));
-    await step('the lesson about building an image can be taken', async () => {
-      await runCommand(page, 'Drydock: Open Graph');
-      await takeLesson(page, code.lab, 'docker-build', 'ko', [], async (stepId, panel) => {
-        if (stepId !== 'again') return;
-        await step('Retry this step restores a file and a container, and saves the learner’s file', () =>
-          retryStep(panel, path.join(code.lab, '..', 'lessons', 'docker-build')),
-        );
-      });
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await step('Apply runs a file with CRLF from a second drive, and kubectl.exe agrees', () => applyFile(page));
+  await step('Git Bash’s path and cmd’s variable get lines that work', () => followHints(page));
+  await step('the lesson about building an image can be taken', async () => {
+    await runCommand(page, 'Drydock: Open Graph');
+    await takeLesson(page, code.lab, 'docker-build', 'ko', [], async (stepId, panel) => {
+      if (stepId !== 'again') return;
+      await step('Retry this step restores a file and a container, and saves the learner’s file', () =>
+        retryStep(panel, path.join(code.lab, '..', 'lessons', 'docker-build')),
+      );
     });
-  } finally {
-    await code.stop();
-  }
+  });
+  await code.stop();
 }
 
 async function applyFile(page: Page): Promise<void> {
