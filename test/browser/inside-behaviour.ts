@@ -6,7 +6,7 @@ import type { GraphScene } from './graph-scenes.ts';
 import { layoutProblems, showInside } from './inside-pictures.ts';
 import { faultsScene, webScene } from './inside-scenes.ts';
 
-const point: GraphPoint = { type: 'point', marks: [], apps: [], lesson: 'tour' };
+const point: GraphPoint = { type: 'point', marks: [], apps: [], lesson: 'tour', tab: { view: 'inside', turn: 'tour' } };
 
 /** Uses the tab *Inside* at the size that it has beside a lesson. */
 export async function checkInsideBehaviour(browser: Browser): Promise<void> {

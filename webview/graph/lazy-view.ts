@@ -1,15 +1,13 @@
 import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
 import { element } from '../shared/dom.ts';
-import type { PanelPart, ViewContext, ViewFactory, ViewPart } from './panel-part.ts';
+import type { TabPart, ViewContext, ViewFactory, ViewPart } from './panel-part.ts';
 
 /**
- * A tab that is created when the user first opens it. Import its code statically: esbuild does no tree shaking behind
- * an `import()`, so the bundle would get all of Kubernetes' API.
+ * Creates a tab whose view is created when the user first opens it, and then gets the latest message of each type.
+ * Import the view's code statically: esbuild does no tree shaking behind an `import()`, so the bundle would get all of
+ * Kubernetes' API.
  */
-export interface LazyView extends PanelPart, Pick<ViewPart, 'setOpen' | 'showPast'> {}
-
-/** Creates the tab, closed. When the view is created, it first gets the latest message of each type. */
-export function createLazyView(name: string, context: ViewContext, create: ViewFactory): LazyView {
+export function createLazyView(name: string, context: ViewContext, create: ViewFactory): TabPart {
   const root = element('section', { class: `view ${name}-view`, hidden: true });
   const latest = new Map<string, GraphHostMessage>();
   let view: ViewPart | undefined;
@@ -28,7 +26,10 @@ export function createLazyView(name: string, context: ViewContext, create: ViewF
     key: (key) => !root.hidden && view?.key?.(key) === true,
     reset: () => view?.reset?.(),
     leaveStep: () => view?.leaveStep?.(),
+    leaveLesson: () => view?.leaveLesson?.(),
+    dispose: () => view?.dispose?.(),
     showPast: () => view?.showPast?.(),
+    showFilter: () => view?.showFilter?.(),
     setOpen(isOpen) {
       if (isOpen !== root.hidden) return;
       root.hidden = !isOpen;

@@ -3,14 +3,16 @@ import type { GraphPoint } from '../../src/editor/protocol/index.ts';
 
 const noApps: ReadonlySet<string> = new Set();
 
-/** Beside a lesson, the tabs hide what earlier work has left in the cluster, until the learner asks for all. */
+/**
+ * Beside a lesson, the tabs hide what earlier work has left in the cluster, until the learner asks for all. Each lesson
+ * has a filter of its own.
+ */
 export class LessonFilter {
   showsAll = false;
   /** Undefined: no lesson is open in the user's lab. */
   own: LessonObjects | undefined;
   private point: GraphPoint | undefined;
   private openedAt: string | undefined;
-  private readonly listeners = new Map<string, () => void>();
 
   /** What the tabs are limited to. Undefined: they show all. */
   get limit(): LessonObjects | undefined {
@@ -19,8 +21,7 @@ export class LessonFilter {
 
   /** Call this with each point, and when the objects are complete. live is undefined until then. */
   follow(live: Census | undefined, nowMs: number, point = this.point): void {
-    if (point?.lesson !== this.point?.lesson) [this.showsAll, this.openedAt] = [false, undefined];
-    else if (point === this.point && this.openedAt !== undefined) return;
+    if (point === this.point && this.openedAt !== undefined) return;
     this.point = point;
     if (point?.lesson === undefined || point.hasOwnLab) return void (this.own = undefined);
     const now = `${new Date(nowMs).toISOString().slice(0, 19)}Z`;
@@ -39,16 +40,6 @@ export class LessonFilter {
   /** The ids of the apps that it hides now. */
   hiddenIn(census: Census): ReadonlySet<string> {
     return this.showsAll ? noApps : this.leftoversIn(census);
-  }
-
-  toggle(): void {
-    this.showsAll = !this.showsAll;
-    for (const redraw of this.listeners.values()) redraw();
-  }
-
-  /** Each tab has one listener, because a tab is created again when the language changes. */
-  onToggle(tab: string, redraw: () => void): void {
-    this.listeners.set(tab, redraw);
   }
 }
 

@@ -15,9 +15,9 @@ let lessonsByKind: Readonly<Record<string, string>> = {};
 let openLesson: string | undefined;
 
 /** Keeps track of the lesson of each kind, and of the one that is open. Call it with every message. */
-export function trackLessons(message: GraphHostMessage): void {
+export function trackLessons(message: GraphHostMessage, openLessonId: string | undefined): void {
   if (message.type === 'kindLessons') lessonsByKind = message.lessons;
-  if (message.type === 'point') openLesson = message.lesson;
+  openLesson = openLessonId;
 }
 
 /** The id of the lesson that teaches a kind. It does not depend on an object's state, so it gives no puzzle away. */

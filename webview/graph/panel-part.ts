@@ -30,35 +30,45 @@ export interface ShownPast {
   restore(): void;
 }
 
-/** A part of the panel with a module of its own. */
+/** A part of the panel with a module of its own. Each lab gets new parts, so their fields last no longer than a lab. */
 export interface PanelPart {
   readonly root: HTMLElement;
   /** Gets every message from the extension, after the graph. */
   receive(message: GraphHostMessage): void;
   /** Gets keys that the graph does not use: `,`, `.`, space and Escape. Returns true if it has used the key. */
   key?(key: string): boolean;
-  /** A lesson opens a tab. The part takes back what would cover it: the past, or a packet. */
+  /** A lesson opens a tab, or ends. The part takes back what would cover a tab: the past, or a packet. */
   reset?(): void;
-  /** A lesson has come to another step. The part closes the details that the user has opened. */
+  /** The step has ended, perhaps with its lesson. The part replaces its record of the step. */
   leaveStep?(): void;
+  /** The lesson has ended, or the time without one. The part replaces its record of the lesson. */
+  leaveLesson?(): void;
+  /** The lab or the language changes, and a new part takes the place of this one. It stops its timers. */
+  dispose?(): void;
 }
 
-/** What the views *Objects* and *Inside* get. */
+/** A part that fills a tab. It is created closed, and is closed again before it is disposed. */
+export interface TabPart extends PanelPart {
+  /** A closed tab asks for nothing and draws nothing. */
+  setOpen(isOpen: boolean): void;
+  /** The time line shows another moment, or now again. */
+  showPast?(): void;
+  /** The user has switched *Show all* on or off. */
+  showFilter?(): void;
+}
+
+/** What a tab gets. */
 export interface ViewContext extends PanelContext {
-  readonly lessonFilter: LessonFilter;
+  /** The filter of the open lesson. */
+  lessonFilter(): LessonFilter;
   /** The objects of the moment that the time line shows. Messages of the type `objects` have changed it already. */
   census(): Census;
   /** The revision that the time line shows. Undefined: now. */
   pastRevision(): string | undefined;
 }
 
-/** A view that fills its tab. */
-export interface ViewPart extends Omit<PanelPart, 'root'> {
-  /** A closed view asks for nothing and draws nothing. */
-  setOpen(isOpen: boolean): void;
-  /** The time line shows another moment, or now again. */
-  showPast?(): void;
-}
+/** The content of a tab that is created when it is first opened. */
+export type ViewPart = Omit<TabPart, 'root'>;
 
 /** Creates a view, closed, in an empty element. */
 export type ViewFactory = (root: HTMLElement, context: ViewContext) => ViewPart;

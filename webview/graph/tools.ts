@@ -2,15 +2,8 @@ import { type Census, isSystemNamespace, type Level, levels } from '../../src/ed
 import { button, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { type MenuItem, openMenu } from './menu.ts';
+import type { Filter } from './state.ts';
 import { numberText } from './state-words.ts';
-
-/** Which apps the user wants to see. */
-export interface Filter {
-  /** Namespaces that the user has hidden. */
-  readonly hidden: ReadonlySet<string>;
-  /** Also shows what belongs to the cluster itself. */
-  readonly showsSystem: boolean;
-}
 
 /** The line above the graph. */
 export interface Tools {

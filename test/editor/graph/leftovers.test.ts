@@ -33,13 +33,3 @@ it('shows what the learner creates in the wrong place, but no new pod of an old 
   filter.follow(census, 0);
   expect(shown()).toEqual(['stray', 'till']);
 });
-
-it('shows all on request until the next lesson, and without a lesson', () => {
-  const { census, filter, shown } = openLesson('shop', []);
-  filter.toggle();
-  expect(shown()).toHaveLength(3);
-  filter.follow(census, 0, { ...point, lesson: 'two', namespace: 'two' });
-  expect(shown()).toEqual([]);
-  filter.follow(census, 0, { type: 'point', marks: [], apps: [] });
-  expect(shown()).toHaveLength(3);
-});

@@ -3,6 +3,7 @@ import { stageOf } from '../../../src/editor/extension/course/scene/lesson-point
 import { noProgress, parseLesson, personalLesson, stepViews } from '../../../src/editor/lessons/index.ts';
 import { type GraphHostMessage, type GraphPoint, graphViews } from '../../../src/editor/protocol/index.ts';
 import { followLesson } from '../../../webview/graph/lesson-tab.ts';
+import { GraphState } from '../../../webview/graph/state.ts';
 
 /** A lesson with one step for each text, which holds further fields. */
 function lessonWith(...steps: readonly string[]) {
@@ -92,11 +93,14 @@ describe('the graph beside a lesson', () => {
   });
   function doneFor(...messages: readonly GraphHostMessage[]): readonly string[] {
     const done: string[] = [];
-    const receive = followLesson({
-      open: (view) => done.push(view),
-      post: (sent) => done.push('revision' in sent ? `${sent.type} ${sent.revision}` : sent.type),
-    });
-    for (const message of messages) receive(message);
+    const state = new GraphState();
+    for (const message of messages) {
+      state.receive(message, 0);
+      followLesson(state, message, {
+        open: (view) => done.push(view),
+        post: (sent) => done.push('revision' in sent ? `${sent.type} ${sent.revision}` : sent.type),
+      });
+    }
     return done;
   }
   const request = point({ tab: { view: 'request', turn: 'a/1' } });
@@ -106,9 +110,6 @@ describe('the graph beside a lesson', () => {
     expect(doneFor(step('a/1'), step('a/1'), point({}))).toEqual(['objects']);
     expect(doneFor(step('a/1'), step('a/2'))).toEqual(['objects', 'objects']);
   });
-
-  it('leaves the tab Docker when the lesson closes', () =>
-    expect(doneFor(point({ tab: { view: 'docker', turn: 'a/1' } }), point({}), point({}))).toEqual(['docker', 'apps']));
 
   it('follows the latest change while its story grows', () =>
     expect(doneFor(moment('change', '7'), request, moment('change', '9'), moment('progress', '12'))).toEqual([

@@ -19,22 +19,29 @@ import { DockerText } from './text-form.tsx';
 /** For arrow keys: the cards of each column, from left to right. */
 const columnSelectors: readonly string[] = ['.dk-wide .dk-nodes', '.dk-wide .dk-stored', '.dk-row *', '*'];
 
+/** What lasts for one step of a lesson. */
+interface DockerStep {
+  readonly unfolded: Map<string, boolean>;
+  /** The object whose card gets the focus once it is drawn. */
+  selected: ObjectRef | undefined;
+  /** The subject that was last scrolled to, with its place. */
+  revealed: string;
+}
+
+const newStep = (): DockerStep => ({ unfolded: new Map(), selected: undefined, revealed: '' });
+
 /** The tab *Docker*: images, containers, the registry, and the nodes that use an image. */
 export const createDockerView: ViewFactory = (root, context) => new DockerView(root, context);
 
 class DockerView implements ViewPart {
   private readonly root: HTMLElement;
   private readonly post: ViewContext['post'];
-  private readonly unfolded = new Map<string, boolean>();
+  private step = newStep();
   private picture: GraphDocker['picture'] | undefined;
   private point: GraphPoint | undefined;
   private reasons: ReadonlyMap<string, GraphReason> = new Map();
-  /** The object whose card gets the focus once it is drawn. */
-  private selected: ObjectRef | undefined;
   private focused: string | undefined;
   private pointed: string | undefined;
-  /** The subject that was last scrolled to, with its place. */
-  private revealed = '';
   private isText = false;
 
   constructor(root: HTMLElement, { post }: ViewContext) {
@@ -56,7 +63,7 @@ class DockerView implements ViewPart {
     if (message.type === 'docker') this.picture = message.picture;
     else if (message.type === 'point') this.point = message;
     else if (message.type === 'select')
-      this.selected = message.ref?.kind === 'DockerContainer' ? message.ref : undefined;
+      this.step.selected = message.ref?.kind === 'DockerContainer' ? message.ref : undefined;
     else if (message.type === 'reasons') this.reasons = reasonsByContainer(message.reasons);
     else if (message.type === 'cluster' && message.state !== 'running') this.picture = undefined;
     else return;
@@ -70,15 +77,14 @@ class DockerView implements ViewPart {
   }
 
   leaveStep(): void {
-    this.unfolded.clear();
-    this.revealed = '';
+    this.step = newStep();
     this.root.scrollTop = 0;
   }
 
   private draw(): void {
     const { root, picture } = this;
     if (root.hidden || picture === undefined) {
-      this.revealed = '';
+      this.step.revealed = '';
       render(null, root);
     } else if (picture === 'unsupported') {
       render(<p class="dk-text">{translate('Stop and start the cluster to see Docker here.')}</p>, root);
@@ -105,7 +111,8 @@ class DockerView implements ViewPart {
   }
 
   private sceneOf(picture: DockerPicture): DockerScene {
-    const { point, reasons, unfolded, post, pointed } = this;
+    const { point, reasons, post, pointed } = this;
+    const { unfolded } = this.step;
     const subject = point?.about && findDockerCard(picture, point.about);
     const keys = cardKeysOf(picture);
     return {
@@ -123,11 +130,11 @@ class DockerView implements ViewPart {
   private reveal({ picture, subject }: DockerScene): void {
     const card = this.elementOf(subject);
     const place = `${subject} ${card?.offsetHeight} ${this.root.offsetWidth} ${this.root.offsetHeight}`;
-    if (place !== this.revealed) card?.scrollIntoView({ block: 'nearest' });
-    this.revealed = place;
+    if (place !== this.step.revealed) card?.scrollIntoView({ block: 'nearest' });
+    this.step.revealed = place;
 
-    const selected = this.selected && this.elementOf(findDockerCard(picture, this.selected));
-    this.selected = undefined;
+    const selected = this.step.selected && this.elementOf(findDockerCard(picture, this.step.selected));
+    this.step.selected = undefined;
     selected?.focus();
   }
 

@@ -17,6 +17,13 @@ const stepMs = 3000;
 
 addStyles(insideStyles);
 
+/** What the user has chosen. It lasts for one step of a lesson. */
+interface InsideChoices {
+  selection?: Selection | undefined;
+  /** A node that is drawn even if there are too many. */
+  pinnedNode?: string;
+}
+
 /** Creates the tab *Inside*: the parts of the cluster, and the way of the user's latest command through them. */
 export const createInsideView = (root: HTMLElement, context: ViewContext): ViewPart => new InsideView(root, context);
 
@@ -29,8 +36,7 @@ class InsideView implements ViewPart {
   private point: GraphPoint | undefined;
   private members: GraphMembers['members'] = [];
   private reasons: readonly GraphReason[] = [];
-  private selection: Selection | undefined;
-  private pinnedNode: string | undefined;
+  private chosen: InsideChoices = {};
   private isOpen = false;
   private isOtherCluster = false;
   private hasHiddenCause = false;
@@ -42,7 +48,6 @@ class InsideView implements ViewPart {
 
   constructor(root: HTMLElement, context: ViewContext) {
     this.context = context;
-    context.lessonFilter.onToggle('inside', () => this.draw());
     root.append(this.canvas, this.bar);
     new ResizeObserver(() => {
       // With the scroll bars, so that their coming and going changes nothing.
@@ -59,12 +64,11 @@ class InsideView implements ViewPart {
       case 'replay':
         if (message.replay?.id !== this.player.replay?.id) {
           this.stopTimer();
-          if (message.isFresh) this.selection = undefined;
+          if (message.isFresh) this.chosen.selection = undefined;
         }
         this.player.load(message.replay, message.isFresh);
         break;
       case 'point':
-        if (this.point !== undefined && message.lesson !== this.point.lesson) this.player.close();
         this.point = message;
         break;
       case 'members':
@@ -100,13 +104,21 @@ class InsideView implements ViewPart {
     const hasReplay = this.player.replay !== undefined;
     if (key === ' ' && hasReplay) this.playOrPause();
     else if ((key === ',' || key === '.') && hasReplay) this.step(key === ',' ? -1 : 1);
-    else if (key === 'Escape' && (this.selection !== undefined || this.player.frame !== undefined)) this.close();
+    else if (key === 'Escape' && (this.chosen.selection !== undefined || this.player.frame !== undefined)) this.close();
     else return false;
     return true;
   }
 
   leaveStep(): void {
-    if (this.selection !== undefined) this.close();
+    this.chosen = {};
+  }
+
+  leaveLesson(): void {
+    this.player.close();
+  }
+
+  showFilter(): void {
+    this.draw();
   }
 
   private askForReplay(): void {
@@ -127,14 +139,14 @@ class InsideView implements ViewPart {
 
   private readonly playOrPause = (): void =>
     this.change(() => {
-      this.selection = undefined;
+      this.chosen.selection = undefined;
       if (this.player.isRunning) this.player.pause();
       else this.player.play();
     });
 
   private readonly seek = (index: number): void =>
     this.change(() => {
-      this.selection = undefined;
+      this.chosen.selection = undefined;
       this.player.seek(index);
     });
 
@@ -143,19 +155,20 @@ class InsideView implements ViewPart {
   private readonly select = (selection: Selection): void =>
     this.change(() => {
       this.player.pause();
-      this.selection = JSON.stringify(selection) === JSON.stringify(this.selection) ? undefined : selection;
+      this.chosen.selection =
+        JSON.stringify(selection) === JSON.stringify(this.chosen.selection) ? undefined : selection;
     });
 
   private readonly close = (): void =>
     this.change(() => {
-      if (this.selection === undefined) this.player.close();
-      this.selection = undefined;
+      if (this.chosen.selection === undefined) this.player.close();
+      this.chosen.selection = undefined;
     });
 
   private readonly showNode = (name: string): void =>
     this.change(() => {
-      this.pinnedNode = name;
-      this.selection = { type: 'node', name };
+      this.chosen.pinnedNode = name;
+      this.chosen.selection = { type: 'node', name };
     });
 
   private readonly explainChoice = (revision: string): void => {
@@ -202,7 +215,8 @@ class InsideView implements ViewPart {
   }
 
   private describe(nodesMax: number): InsideScene {
-    const { player, point, context, pinnedNode, selection, isOtherCluster } = this;
+    const { player, point, context, isOtherCluster } = this;
+    const { pinnedNode, selection } = this.chosen;
     const { frame } = player;
     const isNow = context.pastRevision() === undefined;
     const [about, hidesFaults] = [point?.about, point?.hidesFaults === true];
@@ -215,7 +229,7 @@ class InsideView implements ViewPart {
       nodesMax,
       pinnedNode,
       reasons: isNow ? this.reasons : [],
-      hiddenApps: context.lessonFilter.hiddenIn(context.census()),
+      hiddenApps: context.lessonFilter().hiddenIn(context.census()),
     });
     // Nobody knows how the members were in the past.
     const members = isNow ? this.members : [];
@@ -234,7 +248,8 @@ class InsideView implements ViewPart {
   }
 
   private barOf(scene: InsideScene): JSX.Element {
-    const { player, selection, showsText } = this;
+    const { player, showsText } = this;
+    const { selection } = this.chosen;
     return (
       <>
         {player.replay && <ReplayControls player={player} step={this.step} playOrPause={this.playOrPause} />}

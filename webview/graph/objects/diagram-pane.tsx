@@ -36,12 +36,8 @@ export class DiagramPane {
   private layoutTimer: ReturnType<typeof setTimeout> | undefined;
   private frameRequest: number | undefined;
   private view = { width: 0, height: 0, step: 0 };
-  private unfolded: ReadonlySet<string> = new Set();
-  /** The frames that the user has folded or opened. */
-  private readonly folds = new Map<string, boolean>();
+  private choices = newChoices();
   private isText = false;
-  /** A box can be in two frames, so these have the frame too. */
-  private chosen: Spot | undefined;
   private focused: Spot | undefined;
   private pointed: string | undefined;
   private tip: Tip | undefined;
@@ -77,7 +73,6 @@ export class DiagramPane {
   show(source: DiagramSource | undefined): void {
     const before = this.source?.point;
     const isNewStep = source?.point.step !== before?.step;
-    if (source !== undefined && (isNewStep || source.point.namespace !== before?.namespace)) this.folds.clear();
     if (source !== undefined && (isNewStep || source.point.about !== before?.about)) this.follow(source.point.about);
     if (source === undefined && this.source !== undefined) {
       render(null, this.root);
@@ -90,14 +85,20 @@ export class DiagramPane {
 
   /** Scrolls to an object, now or when it comes, and opens its details. */
   choose(key: string | undefined): void {
-    this.chosen = key === undefined ? undefined : { key };
+    this.choices.chosen = key === undefined ? undefined : { key };
     if (key !== undefined) this.follow(key);
     this.requestFrame();
   }
 
+  /** Forgets what the user has chosen, folded and unfolded. */
+  forgetChoices(): void {
+    this.choices = newChoices();
+    this.change();
+  }
+
   /** Closes the details. False if there were none. */
   close(): boolean {
-    const opened = this.find(this.chosen);
+    const opened = this.find(this.choices.chosen);
     if (opened !== undefined && this.root.contains(document.activeElement)) this.elementOf(opened)?.focus();
     this.choose(undefined);
     return opened !== undefined;
@@ -129,10 +130,10 @@ export class DiagramPane {
   private makeLayout(source: DiagramSource): void {
     const startMs = performance.now();
     const { namespace: first, namespaces: wanted, pinned } = source.point;
-    const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.unfolded }, { first, wanted });
+    const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.choices.unfolded }, { first, wanted });
     const frames = whole.map((frame) => withoutQuietHiddenCauses(frame, source));
     const isFolded = (name: string): boolean =>
-      this.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
+      this.choices.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
     const measures = {
       boxHeight: (box: Box, width: number, frame: string): number => heightOf(box, width, frame, source),
       textWidth: (text: string): number => textWidth(text, 'note'),
@@ -152,7 +153,7 @@ export class DiagramPane {
   private draw(): void {
     const { layout, source, view } = this;
     if (layout === undefined || source === undefined) return;
-    const opened = this.find(this.chosen);
+    const opened = this.find(this.choices.chosen);
     const tabStop = Math.max(0, layout.boxes.indexOf(this.find(this.focused) as PlacedBox));
     const range = [(view.step - 1) * overscan, (view.step + 2) * overscan + view.height] as const;
     render(
@@ -167,11 +168,11 @@ export class DiagramPane {
           this.requestFrame();
         }}
         toggleStack={(key) => {
-          const { unfolded } = this;
-          this.unfolded = new Set(
+          const { unfolded } = this.choices;
+          this.choices.unfolded = new Set(
             unfolded.has(key) ? [...unfolded].filter((each) => each !== key) : [...unfolded, key],
           );
-          this.chosen = undefined;
+          this.choices.chosen = undefined;
           this.change();
         }}
         close={() => this.close()}
@@ -227,7 +228,7 @@ export class DiagramPane {
   private activate(target: Element): void {
     const frame = target.closest<HTMLElement>('[data-frame]');
     if (frame !== null) {
-      this.folds.set(frame.dataset['frame'] ?? '', frame.getAttribute('aria-expanded') === 'true');
+      this.choices.folds.set(frame.dataset['frame'] ?? '', frame.getAttribute('aria-expanded') === 'true');
       return this.change();
     }
     const line = this.lineAt(target);
@@ -236,8 +237,8 @@ export class DiagramPane {
     if (placed === undefined) return;
     const { box } = placed;
     this.focused = { key: box.key, frame: placed.frame };
-    this.chosen = this.find(this.chosen) === placed ? undefined : this.focused;
-    this.follow(this.chosen?.key); // the details take room from the picture
+    this.choices.chosen = this.find(this.choices.chosen) === placed ? undefined : this.focused;
+    this.follow(this.choices.chosen?.key); // the details take room from the picture
     const holder = this.layout?.lines.find(({ line: { from, to } }) => from === box || to === box)?.line.holder;
     this.source?.chosen?.(box.items.length === 0 ? (holder ?? box) : box);
     this.requestFrame();
@@ -279,7 +280,19 @@ export class DiagramPane {
 
 type Extent = Pick<PlacedBox, 'y' | 'height' | 'bandTop'>;
 
-/** Names a box, perhaps in one frame. */
+/** What the user has chosen in the diagram. Beside a lesson, it lasts for one step. */
+interface Choices {
+  /** The keys of the stacks that the user has unfolded. */
+  unfolded: ReadonlySet<string>;
+  /** The frames that the user has folded or opened. */
+  readonly folds: Map<string, boolean>;
+  /** The box whose details are open. */
+  chosen: Spot | undefined;
+}
+
+const newChoices = (): Choices => ({ unfolded: new Set(), folds: new Map(), chosen: undefined });
+
+/** Names a box, perhaps in one frame, because it can be in two. */
 interface Spot {
   readonly key: string;
   readonly frame?: string;

@@ -51,7 +51,6 @@ class ObjectsView implements ViewPart {
   constructor(root: HTMLElement, context: ViewContext) {
     this.context = context;
     this.pane = new DiagramPane(root);
-    context.lessonFilter.onToggle('objects', () => this.show());
   }
 
   setOpen(isOpen: boolean): void {
@@ -71,7 +70,16 @@ class ObjectsView implements ViewPart {
   }
 
   leaveStep(): void {
-    this.reset();
+    this.selected = undefined;
+    this.pane.forgetChoices();
+  }
+
+  showFilter(): void {
+    this.show();
+  }
+
+  dispose(): void {
+    clearTimeout(this.sweeper);
   }
 
   key(key: string): boolean {
@@ -154,7 +162,7 @@ class ObjectsView implements ViewPart {
     return {
       set,
       point: this.pointing,
-      lesson: this.context.lessonFilter.limit,
+      lesson: this.context.lessonFilter().limit,
       calls: this.callLog.calls,
       isPreview: false,
       canChange: !isPast,

@@ -21,7 +21,6 @@ export function createPacket(context: PanelContext): PanelPart {
   let timer: ReturnType<typeof setTimeout> | undefined;
   /** The uids of the pods at its ends. */
   let ends: readonly (string | undefined)[] = [];
-  let lesson: string | undefined;
   const stepper = createStepper((stop) => goTo(stop));
 
   const reveal = () => root.querySelector('[aria-current=step]')?.scrollIntoView({ block: 'nearest' });
@@ -79,12 +78,9 @@ export function createPacket(context: PanelContext): PanelPart {
       else if (message.type === 'cluster' && message.state !== 'running') close();
       else if (message.type === 'objects' && way !== undefined && message.deleted.some((uid) => ends.includes(uid)))
         close();
-      else if (message.type === 'point' && message.lesson !== lesson) {
-        ({ lesson } = message);
-        close();
-      }
     },
     reset: close,
+    dispose: close,
     key(key) {
       if (key !== 'Escape' || way === undefined) return false;
       close();

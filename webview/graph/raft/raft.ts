@@ -3,7 +3,7 @@ import type { GraphMembers } from '../../../src/editor/protocol/index.ts';
 import { addStyles, element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import { translate } from '../../shared/translate.ts';
-import type { PanelContext, PanelPart } from '../panel-part.ts';
+import type { PanelContext, TabPart } from '../panel-part.ts';
 import { createLog } from './raft-log.ts';
 import { createMembers } from './raft-members.ts';
 import { createSentence } from './raft-sentence.ts';
@@ -15,14 +15,8 @@ const flightMs = 700;
 /** How often the slow motion moves on. */
 const stepMs = 100;
 
-/** The tab “etcd”: its members as columns, with the messages between them and their logs. */
-export interface RaftPart extends PanelPart {
-  /** Nothing is watched or drawn while it is closed. */
-  setOpen(isOpen: boolean): void;
-}
-
-/** Makes the tab. It is closed. */
-export function createRaft({ post }: PanelContext): RaftPart {
+/** Makes the tab “etcd”: its members as columns, with the messages between them and their logs. */
+export function createRaft({ post }: PanelContext): TabPart {
   addStyles(raftStyles);
   const [sentence, members, wires, log] = [createSentence(post), createMembers(post), createWires(), createLog()];
   const root = element(

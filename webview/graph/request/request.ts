@@ -3,7 +3,7 @@ import { wideMin } from '../../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphMoment, GraphStop, GraphStory } from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
-import type { PanelContext, PanelPart } from '../panel-part.ts';
+import type { PanelContext, TabPart } from '../panel-part.ts';
 import { joined } from '../time-line/time-scale.ts';
 import { createDecisionTable } from './decision-table.ts';
 import { requestStyles } from './request-styles.ts';
@@ -14,32 +14,38 @@ const othersMax = 30;
 /** For so long after a request, changes of pods may be its effects, and its story is read again. */
 const effectsMs = 10_000;
 
+/** The story that the tab shows. It lasts for one lesson. */
+interface LessonStory {
+  told?: GraphStory;
+  /** The revision of the story that is on its way. */
+  awaited?: string | undefined;
+  /** True if the cluster has changed since a story was last asked for. */
+  hasNews: boolean;
+  /** The id of the stop that the user has chosen. */
+  chosen?: string | undefined;
+}
+
 /** The tab “Follow a request”: the way of one change from kubectl to a running pod. */
-export function createRequest(context: PanelContext): PanelPart {
+export function createRequest(context: PanelContext): TabPart {
   addStyles(requestStyles);
   let changes: readonly GraphMoment[] = [];
-  let told: GraphStory | undefined;
-  /** The revision of the story that is on its way. */
-  let awaited: string | undefined;
-  /** True if the cluster has changed since a story was last asked for. */
-  let hasNews = false;
-  let chosen: string | undefined;
+  let lesson: LessonStory = { hasNews: false };
   const detail = element('section', { class: 'stop-detail', 'aria-live': 'polite' });
   const root = element('div', { class: 'request', hidden: true });
 
   const follow = (revision: string) => {
-    awaited = revision;
-    hasNews = false;
+    lesson.awaited = revision;
+    lesson.hasNews = false;
     context.post({ type: 'follow', revision });
   };
   /** Shows the latest request and keeps it up to date, unless the user is reading an older one. */
   const followLast = () => {
     const last = changes.at(-1);
-    if (root.hidden || !hasNews || awaited !== undefined || last === undefined) return;
-    if (told?.story === undefined || told.revision === last.revision) follow(last.revision);
+    if (root.hidden || !lesson.hasNews || lesson.awaited !== undefined || last === undefined) return;
+    if (lesson.told?.story === undefined || lesson.told.revision === last.revision) follow(last.revision);
   };
   const choose = (id: string) => {
-    chosen = id;
+    lesson.chosen = id;
     draw();
     root.querySelector<HTMLElement>('.stop[aria-expanded=true]')?.focus();
   };
@@ -47,23 +53,25 @@ export function createRequest(context: PanelContext): PanelPart {
     const options = changes
       .slice(-othersMax)
       .reverse()
-      .map(({ revision, text }) => element('option', { value: revision, selected: revision === told?.revision }, text));
+      .map(({ revision, text }) =>
+        element('option', { value: revision, selected: revision === lesson.told?.revision }, text),
+      );
     const onchange = (event: Event) => follow((event.target as HTMLSelectElement).value);
     const others = element('select', { 'aria-label': translate('Other requests'), onchange }, ...options);
-    const story = told?.story;
+    const story = lesson.told?.story;
     return element(
       'header',
       {},
       element('h1', {}, element('code', {}, story?.command ?? translate('Follow a request')), others),
-      element('p', {}, story?.summary ?? emptyText(told, changes.length)),
+      element('p', {}, story?.summary ?? emptyText(lesson.told, changes.length)),
       story && strip(story.phases),
     );
   };
   const draw = () => {
-    const stops = told?.story?.stops ?? [];
+    const stops = lesson.told?.story?.stops ?? [];
     const isWide = root.clientWidth >= wideMin;
     root.classList.toggle('slim', !isWide);
-    const stop = stops.find(({ id }) => id === chosen) ?? stops.find(({ id }) => id === 'schedule') ?? stops[0];
+    const stop = stops.find(({ id }) => id === lesson.chosen) ?? stops.find(({ id }) => id === 'schedule') ?? stops[0];
     if (stop === undefined) return root.replaceChildren(head());
     detail.replaceChildren(...detailOf(stop, context));
     const items = stops.map((each) =>
@@ -74,7 +82,7 @@ export function createRequest(context: PanelContext): PanelPart {
         each === stop && !isWide && detail,
       ),
     );
-    const { answered = '', answeredMs = 0 } = told?.story ?? {};
+    const { answered = '', answeredMs = 0 } = lesson.told?.story ?? {};
     const after = stops.findLastIndex(({ atMs, id }) => atMs <= answeredMs && firstStops.has(id));
     items.splice(after + 1, 0, element('li', { class: 'note' }, answered));
     const list = element(
@@ -94,7 +102,7 @@ export function createRequest(context: PanelContext): PanelPart {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     if (by === 0 || !(event.target as Element).matches('.stop')) return;
     event.preventDefault();
-    const ids = told?.story?.stops.map(({ id }) => id) ?? [];
+    const ids = lesson.told?.story?.stops.map(({ id }) => id) ?? [];
     const current = root.querySelector<HTMLElement>('.stop[aria-expanded=true]')?.dataset['id'] ?? '';
     const next = ids[ids.indexOf(current) + by];
     if (next !== undefined) choose(next);
@@ -115,7 +123,7 @@ export function createRequest(context: PanelContext): PanelPart {
           const all = message.reset ? message.moments : [...changes, ...message.moments];
           changes = joined(all.filter(({ type }) => type === 'change'));
           const settledMs = (changes.at(-1)?.timeMs ?? 0) + effectsMs;
-          hasNews ||= message.moments.some(({ timeMs }) => timeMs <= settledMs);
+          lesson.hasNews ||= message.moments.some(({ timeMs }) => timeMs <= settledMs);
           followLast();
           break;
         }
@@ -124,17 +132,24 @@ export function createRequest(context: PanelContext): PanelPart {
           context.show('request');
           break;
         case 'story':
-          awaited = undefined;
-          if (told?.revision !== message.revision) chosen = undefined;
-          told = message;
+          lesson.awaited = undefined;
+          if (lesson.told?.revision !== message.revision) lesson.chosen = undefined;
+          lesson.told = message;
           followLast();
           break;
         case 'cluster':
-          if (message.state !== 'running') awaited = undefined; // no answer will come
+          if (message.state !== 'running') lesson.awaited = undefined; // no answer will come
           return;
         default:
           return;
       }
+      if (!root.hidden) draw();
+    },
+    setOpen(isOpen) {
+      root.hidden = !isOpen;
+    },
+    leaveLesson() {
+      lesson = { hasNews: changes.length > 0 };
       if (!root.hidden) draw();
     },
   };

@@ -24,8 +24,6 @@ export interface Picture {
   boxHeight(app: App): number;
   /** Opens the menu in an app's box. */
   openMenu(app: App): void;
-  /** Draws everything anew next time, e.g. in another language. */
-  forget(): void;
   /** The element of a cell. Its row must be drawn. */
   spot(appId: string, column: number): HTMLElement | undefined;
 }
@@ -62,12 +60,6 @@ export function createPicture(): Picture {
       return drawn;
     },
     openMenu: ({ id }) => boxes.get(id)?.root.querySelector<HTMLElement>('[aria-haspopup=menu]')?.click(),
-    forget() {
-      for (const part of [...rows.values(), ...boxes.values()]) part.root.remove();
-      calls.replaceChildren();
-      rows.clear();
-      boxes.clear();
-    },
     boxHeight: ({ id }) => boxes.get(id)?.height ?? 0,
     spot: (appId, column) => rows.get(appId)?.spot(column),
     draw(scene, top, bottom) {

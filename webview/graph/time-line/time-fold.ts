@@ -8,6 +8,7 @@ export interface TimeFold {
   /** The button for the toolbar. */
   readonly toggle: HTMLElement;
   unfold(): void;
+  dispose(): void;
 }
 
 /** Creates the button that folds and unfolds `timeLine`. `onFold` is called when the user folds it. */
@@ -28,5 +29,9 @@ export function createTimeFold(timeLine: HTMLElement, onFold: () => void): TimeF
   toggle.className = 'tab time-toggle';
   shortPanel.addEventListener('change', draw);
   draw();
-  return { toggle, unfold: () => (isOpen() ? undefined : choose(true)) };
+  return {
+    toggle,
+    unfold: () => (isOpen() ? undefined : choose(true)),
+    dispose: () => shortPanel.removeEventListener('change', draw),
+  };
 }

@@ -48,7 +48,7 @@ export function createTimeLine(context: PanelContext): PanelPart & Pick<TimeFold
       awaited = undefined;
       return context.showPast(undefined);
     }
-    unfold();
+    fold.unfold();
     const isWaiting = awaited !== undefined;
     awaited = next.revision;
     if (!isWaiting) context.post({ type: 'look', revision: next.revision });
@@ -75,7 +75,7 @@ export function createTimeLine(context: PanelContext): PanelPart & Pick<TimeFold
     stop();
     if (chosen !== undefined) look(undefined);
   };
-  const { toggle, unfold } = createTimeFold(root, backToNow);
+  const fold = createTimeFold(root, backToNow);
   const draw = () => show({ moments, places, chosen, change: changeToFollow(), isPlaying: player !== undefined });
 
   const lookAt = (event: PointerEvent) => {
@@ -104,7 +104,7 @@ export function createTimeLine(context: PanelContext): PanelPart & Pick<TimeFold
 
   return {
     root,
-    toggle,
+    toggle: fold.toggle,
     receive(message: GraphHostMessage) {
       if (message.type === 'moments') {
         if (lastChangeOf(message.moments) > lastChangeOf(known)) backToNow();
@@ -135,6 +135,10 @@ export function createTimeLine(context: PanelContext): PanelPart & Pick<TimeFold
       } else if (message.type === 'restored' || message.type === 'showNow') backToNow();
     },
     reset: backToNow,
+    dispose() {
+      backToNow();
+      fold.dispose();
+    },
     key(key) {
       if (root.hidden) return false;
       if (key === ',' || key === '.') {
