@@ -5,7 +5,7 @@ import http from 'node:http';
 import net from 'node:net';
 import path from 'node:path';
 import { system } from '../src/platform/real/systems/index.ts';
-import { ended, spawnCommand, waitFor } from './command.ts';
+import { ended, guardProcessGroup, spawnCommand, waitFor } from './command.ts';
 import { root } from './root.ts';
 import { waitFactor } from './wait-limits.ts';
 
@@ -136,6 +136,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
   // It has a process group of its own, so Ctrl-C does not reach it.
   const kill = () => killGroup(child.pid, 'SIGKILL');
   process.once('exit', kill);
+  guardProcessGroup(child);
   const stop = async () => {
     killGroup(child.pid, 'SIGTERM');
     const timer = setTimeout(kill, 3000);

@@ -39,3 +39,17 @@ export function exitWithError(error: unknown): never {
   console.error(messageOf(error));
   process.exit(1);
 }
+
+/**
+ * Kills the process group of a detached child if this process ends first. Unlike a handler of `exit`, it also works
+ * after SIGKILL, with which an interrupted vitest ends its workers.
+ */
+export function guardProcessGroup(child: ChildProcess): void {
+  if (process.platform === 'win32' || child.pid === undefined) return;
+  // read returns when the system closes our end of the pipe.
+  const guard = spawn('/bin/sh', ['-c', `read line; kill -s KILL -- -${child.pid}`], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
+  child.once('exit', () => guard.kill());
+}

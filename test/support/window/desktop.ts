@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { _electron, type ElectronApplication, type Page } from 'playwright-core';
-import { ended } from '../../../scripts/command.ts';
+import { ended, guardProcessGroup } from '../../../scripts/command.ts';
 import { installInDesktopCode } from '../../../scripts/desktop-code.ts';
 
 /** The profile and the environment of a desktop VS Code. */
@@ -59,6 +59,7 @@ export async function prepareDesktop(executablePath: string, options: DesktopOpt
       }
       app = await _electron.launch({ executablePath, args, env, timeout: startMsMax });
       running.add(app);
+      guardProcessGroup(app.process());
       const page = await app.firstWindow({ timeout: startMsMax });
       await openLinksInWindows(app);
       return page;
