@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { Emitter, type Listen } from '../../../base/index.ts';
 
 /** How long VS Code may take to report a change of its tabs. */
 const tabsMsMax = 2000;
@@ -17,6 +18,11 @@ export function editorColumn(): vscode.ViewColumn {
   return (best ?? free[0] ?? activeTabGroup).viewColumn;
 }
 
+/** The column that shows this text already, or else `editorColumn`. */
+export const columnForText = (uri: vscode.Uri): vscode.ViewColumn =>
+  vscode.window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri.toString())?.viewColumn ??
+  editorColumn();
+
 /** Shows a document in a column that has no panel, if there is one. */
 export async function showDocument(document: vscode.TextDocument, selection?: vscode.Range): Promise<void> {
   await vscode.window.showTextDocument(document, {
@@ -25,9 +31,9 @@ export async function showDocument(document: vscode.TextDocument, selection?: vs
   });
 }
 
-/** The first column, unless a text there would cover a lesson. */
+/** The first column, unless a text there would cover a lesson or the graph. */
 export const firstTextColumn = (): vscode.ViewColumn =>
-  columnInSight('lesson') === vscode.ViewColumn.One ? editorColumn() : vscode.ViewColumn.One;
+  ['lesson', 'graph'].map(columnInSight).includes(vscode.ViewColumn.One) ? editorColumn() : vscode.ViewColumn.One;
 
 /** The active column, unless a page there would cover a lesson or its terminal. */
 export const readingColumn = (): vscode.ViewColumn =>
@@ -60,8 +66,24 @@ export const isPanelTab = (tab: vscode.Tab | undefined, name?: string): boolean 
 /** True for a terminal in the editor area. */
 export const isTerminalTab = (tab: vscode.Tab | undefined): boolean => tab?.input instanceof vscode.TabInputTerminal;
 
-/** Resolves when the tabs are as `holds` wants them, or after two seconds. */
-export function untilTabs(holds: () => boolean): Promise<void> {
+const timeouts = new Emitter<string>();
+
+/** Fires with a line for the log when `untilTabs` has timed out. */
+export const onTabsTimeout: Listen<string> = timeouts.event;
+
+/** Resolves to true when the tabs are as `holds` wants them, and to false after two seconds. awaited: for the log. */
+export async function untilTabs(awaited: string, holds: () => boolean): Promise<boolean> {
+  await watchTabs(holds);
+  if (holds()) return true;
+
+  // A busy window may have its report on the way. VS Code answers in order, so it comes before this answer.
+  await vscode.commands.executeCommand('vscode.getEditorLayout');
+  if (holds()) return true;
+  timeouts.fire(`Timed out after ${tabsMsMax} ms while waiting for ${awaited}`);
+  return false;
+}
+
+function watchTabs(holds: () => boolean): Promise<void> {
   const { tabGroups } = vscode.window;
   return new Promise((resolve) => {
     const end = () => {

@@ -5,10 +5,12 @@ import type { StepLayout } from '../../../lessons/index.ts';
 import type { GraphPanel } from '../../views/graph/graph-panel.ts';
 import {
   dockTerminalsIn,
+  hasLostTab,
   onDidResizeDocked,
   onDidShowDocked,
   undockTerminals,
 } from '../../views/terminal/terminal-dock.ts';
+import type { Terminals } from '../../views/terminal/terminals.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../../ui/editor-column.ts';
 import type { PanelTools } from '../../ui/panel.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
@@ -43,11 +45,16 @@ interface OwnLayout {
   /** The bars that were closed for the lesson. */
   readonly closed: readonly Bar[];
   readonly graphColumn: vscode.ViewColumn | undefined;
+  /** Missing if an older release has stored the layout. */
+  readonly hadTerminal?: boolean;
 }
 
 const noStep: StepLayout = { pane: 'graph', rows: 0 };
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
+/** Runs commands in the window, one right after the other. Between two calls of `run`, the user may click and type. */
+const runAll = (...commands: readonly string[]) => run('runCommands', { commands });
+const isAlive = (terminal: vscode.Terminal): boolean => terminal.exitStatus === undefined && !hasLostTab(terminal);
 /** A terminal reports its rows a moment after a change, and many times during a drag. */
 const resizeDebounceMs = 300;
 
@@ -56,7 +63,11 @@ const resizeDebounceMs = 300;
  * their groups, behind ours. When the lesson's tab is gone, the user's layout comes back, also after a reload.
  */
 export class WindowLayout implements Disposable {
-  private readonly tools: PanelTools & { readonly graph: GraphPanel; readonly clock: Clock };
+  private readonly tools: PanelTools & {
+    readonly graph: GraphPanel;
+    readonly terminal: Pick<Terminals, 'reopenInPanel'>;
+    readonly clock: Clock;
+  };
   private readonly disposables = new DisposableStore();
   private readonly mutex = createMutex();
   /** The terminal that the user's panel showed. */
@@ -113,19 +124,19 @@ export class WindowLayout implements Disposable {
       this.ownTerminal = vscode.window.activeTerminal;
       await setLayout(probeLayout);
       const { closed, area } = await closeBars();
-      await this.save({ editors, graphColumn, closed });
+      await this.save({ editors, graphColumn, closed, hadTerminal: vscode.window.terminals.some(isAlive) });
       const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
-      await untilTabs(() => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two);
+      const isOpen = () => columnOfPanel('lesson') === One && (columnOfPanel('graph') ?? Two) === Two;
+      if (!(await untilTabs('the lesson in the first column', isOpen))) await loaded;
       const layout = lessonLayout(area, this.height.allot(area.height, this.need));
       await setLayout(vscode.window.tabGroups.all[2]?.tabs.length ? layout : withoutRows(layout));
       // VS Code opens no file in a locked group, so none covers the lesson.
-      await run('workbench.action.focusFirstEditorGroup');
-      await run('workbench.action.lockEditorGroup');
+      if (this.isInPlace) await runAll('workbench.action.focusFirstEditorGroup', 'workbench.action.lockEditorGroup');
       await loaded;
       if (!this.isInPlace) return true;
       this.tools.graph.showIn(Two);
-      await untilTabs(() => columnOfPanel('graph') === Two);
+      await untilTabs('the graph beside the lesson', () => columnOfPanel('graph') === Two);
       return true;
     });
   }
@@ -205,7 +216,7 @@ export class WindowLayout implements Disposable {
 
   /** Call this when the lesson's panel has closed. Resolves when its terminals are in the panel. */
   async untilGivenBack(): Promise<void> {
-    await untilTabs(() => columnOfPanel('lesson') === undefined);
+    await untilTabs('the lesson’s tab to close', () => columnOfPanel('lesson') === undefined);
     await this.mutex(async () => undefined);
   }
 
@@ -329,22 +340,42 @@ export class WindowLayout implements Disposable {
     await this.reading.leave();
     this.height.forget();
     this.step = noStep;
-    await run('workbench.action.focusFirstEditorGroup');
-    await run('workbench.action.unlockEditorGroup');
     if (own.graphColumn === undefined) await closeTabs('graph');
-    const hasMoved = await undockTerminals();
-    if (hasMoved && this.ownTerminal?.exitStatus === undefined) this.ownTerminal?.show(true);
-    if (hasMoved) await run(bars.panel.close);
-    for (const bar of own.closed) {
-      await run(bars[bar].close); // the learner may have opened it
-      await run(bars[bar].toggle);
-    }
+    await this.giveBarsBack(own);
     // With fewer groups than before, such as without the welcome page, the old layout would have an empty one.
     const filled = vscode.window.tabGroups.all.filter(({ tabs }) => tabs.length > 0).length;
     if (Math.max(filled, 1) >= countGroups(own.editors)) await setLayout(own.editors);
     const graphColumn = columnOfPanel('graph');
     if (own.graphColumn === One && graphColumn !== undefined && graphColumn !== One) tools.graph.showIn(One);
-    await run('workbench.action.focusActiveEditorGroup');
+  }
+
+  /**
+   * Opens the user's bars again, and moves the terminals to the panel. The panel comes last, because the user may type
+   * there as soon as it shows. A terminal that stays in sight keeps the focus.
+   */
+  private async giveBarsBack({ closed, hadTerminal }: OwnLayout): Promise<void> {
+    const { activeTerminal, tabGroups } = vscode.window;
+    const hadPanel = closed.includes('panel');
+    const shown = this.ownTerminal !== undefined && isAlive(this.ownTerminal) ? this.ownTerminal : undefined;
+    const staysInSight = hadPanel && (shown === undefined || shown === activeTerminal);
+    const focused = staysInSight && isTerminalTab(tabGroups.activeTabGroup.activeTab) ? activeTerminal : undefined;
+
+    await runAll(
+      ...closed.filter((bar) => bar !== 'panel').flatMap(commandsToOpen),
+      'workbench.action.focusFirstEditorGroup',
+      'workbench.action.unlockEditorGroup',
+      ...(focused === undefined ? [] : ['workbench.action.focusLastEditorGroup']),
+    );
+    if (await undockTerminals(focused)) {
+      if (shown !== undefined && isAlive(shown)) shown.show(true);
+      if (!hadPanel) await run(bars.panel.close);
+      return;
+    }
+
+    if (!hadPanel) return;
+    // VS Code would fill an empty panel with a system shell. Opening a terminal waits for the layout's mutex.
+    if (hadTerminal && !vscode.window.terminals.some(isAlive)) void this.tools.terminal.reopenInPanel();
+    else await runAll(...commandsToOpen('panel'), 'workbench.action.focusActiveEditorGroup');
   }
 }
 
@@ -364,6 +395,9 @@ async function closeBars(): Promise<{ readonly closed: readonly Bar[]; readonly 
   }
   return { closed, area: before };
 }
+
+/** VS Code has only a toggle, and the learner may have opened the bar. */
+const commandsToOpen = (bar: Bar): readonly string[] => [bars[bar].close, bars[bar].toggle];
 
 /** Resolves to false, and changes nothing, if the learner has rearranged the groups. */
 async function setTerminalGroups(count: 1 | 2): Promise<boolean> {

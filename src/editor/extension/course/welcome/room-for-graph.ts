@@ -16,7 +16,7 @@ export async function makeRoomForGraph(): Promise<void> {
   const { executeCommand } = vscode.commands;
   const getLayout = () => executeCommand<EditorLayout>('vscode.getEditorLayout');
   const isBeside = () => columnOfPanel('graph') === vscode.ViewColumn.Two;
-  await untilTabs(isBeside);
+  if (!(await untilTabs('the graph beside the welcome page', isBeside))) return;
   let layout = await getLayout();
   if (!isBeside() || layout.orientation !== 0 || layout.groups.length !== 2) return;
   if (vscode.window.tabGroups.all.length !== 2) return;

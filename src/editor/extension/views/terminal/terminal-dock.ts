@@ -16,6 +16,8 @@ let unhideDock: (() => Promise<void>) | undefined;
 const docked = new WeakSet<vscode.Terminal>();
 /** VS Code still lists them for a while, but their methods throw. */
 const disposed = new WeakSet<vscode.Terminal>();
+/** They had no tab any more when their lesson ended. */
+const lost = new WeakSet<vscode.Terminal>();
 
 /** By column. */
 const focusCommands: Readonly<Record<number, string>> = {
@@ -30,7 +32,8 @@ const terminalTabs = () => vscode.window.tabGroups.all.flatMap(({ tabs }) => tab
 export const isDocked = (terminal: vscode.Terminal): boolean => docked.has(terminal);
 
 /** True if a docked terminal has lost its tab. VS Code does not report the end of one that has changed groups. */
-export const hasLostTab = (terminal: vscode.Terminal): boolean => docked.has(terminal) && terminalTabs().length === 0;
+export const hasLostTab = (terminal: vscode.Terminal): boolean =>
+  lost.has(terminal) || (docked.has(terminal) && terminalTabs().length === 0);
 
 const resized = new Emitter<number>();
 
@@ -96,7 +99,7 @@ export function createTerminal(
     const terminal = vscode.window.createTerminal({ ...options, location: { viewColumn, preserveFocus: true } });
     docked.add(terminal);
     // VS Code ignores `show` while it opens the terminal's tab, so the caller could not give it the focus yet.
-    await untilTabs(() => terminalTabs().length > count);
+    await untilTabs('the tab of a new terminal', () => terminalTabs().length > count);
     return terminal;
   });
 }
@@ -116,7 +119,10 @@ async function moveToColumn(terminal: vscode.Terminal, viewColumn: vscode.ViewCo
   await run(focusCommands[viewColumn] ?? 'workbench.action.focusLastEditorGroup');
   await run('workbench.action.unlockEditorGroup');
   await run('workbench.action.terminal.moveToEditor');
-  await untilTabs(() => terminalTabs().length > count);
+  if (!(await untilTabs('a terminal to leave the panel', () => terminalTabs().length > count))) {
+    docked.delete(terminal); // it stays in sight in the panel, and the next command tries again
+    return;
+  }
   // A webview takes the focus some time after it was given it. Its group may then have got the terminal.
   await activate(terminal);
   const { activeTab, viewColumn: reached } = vscode.window.tabGroups.activeTabGroup;
@@ -126,18 +132,30 @@ async function moveToColumn(terminal: vscode.Terminal, viewColumn: vscode.ViewCo
   await run('workbench.action.focusFirstEditorGroup');
 }
 
-/** Moves all docked terminals to the panel, which opens. Their programs go on. Resolves to false if there were none. */
-export async function undockTerminals(): Promise<boolean> {
-  const terminals = vscode.window.terminals.filter((terminal) => docked.delete(terminal));
-  if (terminals.length > 0) await untilTabs(() => terminalTabs().length > 0); // one may just be opening
+/**
+ * Moves all docked terminals to the panel, which opens. Their programs go on. Resolves to false if none had a tab.
+ * focused: gets the focus there. Without it, the first group of editors has the focus afterwards.
+ */
+export async function undockTerminals(focused: vscode.Terminal | undefined): Promise<boolean> {
+  const terminals = vscode.window.terminals.filter((terminal) => docked.delete(terminal) && !disposed.has(terminal));
+  if (terminals.length === 0) return false;
+  // One may just be opening.
+  if (!(await untilTabs('the tab of a lesson’s terminal', () => terminalTabs().length > 0))) {
+    for (const terminal of terminals) lost.add(terminal);
+    return false;
+  }
+
+  // A later command would take the focus from a user who has clicked into the panel meanwhile.
+  const focusCommand = focused === undefined ? ['workbench.action.focusFirstEditorGroup'] : [];
+  terminals.sort((a, b) => Number(a === focused) - Number(b === focused));
   for (const terminal of terminals) {
     const count = terminalTabs().length;
     if (count === 0) break; // the user has moved or closed them
     await activate(terminal);
-    await run('workbench.action.terminal.moveToTerminalPanel');
-    await untilTabs(() => terminalTabs().length < count);
+    await run('runCommands', { commands: ['workbench.action.terminal.moveToTerminalPanel', ...focusCommand] });
+    await untilTabs('a terminal to move to the panel', () => terminalTabs().length < count);
   }
-  return terminals.length > 0;
+  return true;
 }
 
 /** VS Code ignores `dispose` of a terminal whose tab has changed groups and has not been in front since. Never rejects. */
@@ -147,11 +165,10 @@ export async function closeTerminal(terminal: vscode.Terminal): Promise<void> {
   const count = terminalTabs().length;
   terminal.dispose();
   const isClosed = () => terminal.exitStatus !== undefined || terminalTabs().length < count;
-  await untilTabs(isClosed);
+  if (await untilTabs('a terminal to close', isClosed)) return;
   // A tab has only its terminal's name, which a lesson's terminals share.
   const tabs = terminalTabs().filter(({ label }) => label === terminal.name);
-  if (!isClosed() && tabs.length === 1)
-    await vscode.window.tabGroups.close(tabs, true).then(undefined, () => undefined);
+  if (tabs.length === 1) await vscode.window.tabGroups.close(tabs, true).then(undefined, () => undefined);
 }
 
 /** `show` returns before it has acted. VS Code answers in order, so a command's answer comes after that. */

@@ -89,6 +89,7 @@ export class Terminals implements Disposable {
     for (const listener of [
       // VS Code does not wait for a profile's terminal, and so gives the focus to the one before it.
       window.onDidOpenTerminal((terminal) => this.profileOptions.has(terminal.creationOptions) && terminal.show()),
+      window.onDidChangeActiveTerminal(reportActiveTerminal),
       cluster.onDidRemove((folder) => {
         for (const terminal of window.terminals) if (labFolderOf(terminal) === folder) this.close({ terminal });
       }),
@@ -126,6 +127,14 @@ export class Terminals implements Disposable {
     const open = (kind: TerminalTab['kind']) =>
       this.mutex(async () => (this.tabs[0] ?? this.add(await this[kind].open(workspacePlace))).terminal);
     return this.panel.restore(open).catch((error: unknown) => this.log.error(messageOf(error)));
+  }
+
+  /** Shows a terminal in place of one that a lesson has borrowed and lost. The focus stays. Never rejects. */
+  reopenInPanel(): Promise<void> {
+    return this.acquire(workspacePlace, () => true, false).then(
+      ({ terminal }) => terminal.show(true),
+      (error: unknown) => this.log.error(messageOf(error)),
+    );
   }
 
   /** Like `open`, but warns if kubectl there may use another cluster. */
@@ -340,6 +349,12 @@ export class Terminals implements Disposable {
 /** The lab that a Drydock system shell was opened for. */
 const labFolderOf = ({ creationOptions }: vscode.Terminal): string | undefined =>
   (creationOptions as vscode.TerminalOptions).env?.['DRYDOCK_LAB'] ?? undefined;
+
+/** A visible notification would take Escape from vi. A key binding in package.json prevents that in our terminals. */
+function reportActiveTerminal(terminal: vscode.Terminal | undefined): void {
+  const isOurs = terminal !== undefined && ('pty' in terminal.creationOptions || labFolderOf(terminal) !== undefined);
+  void vscode.commands.executeCommand('setContext', 'drydock.inTerminal', isOurs);
+}
 
 /** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */
 function chosenKind(): TerminalTab['kind'] {
