@@ -7,8 +7,7 @@ import type { LabSession } from './cluster/connection/session.ts';
 import { globalStateOf } from './global-state.ts';
 import { createChartLenses } from './commands/chart-preview.ts';
 import { applyPlanesSetting } from './cluster/lab/control-planes-setting.ts';
-import { showMissingTrust } from './cluster/lab/folder-trust.ts';
-import { labNameOf } from './cluster/lab/lab-name.ts';
+import { offerMissingTrust } from './cluster/lab/folder-trust.ts';
 import { offerUndoOfNodeRestores } from './cluster/lab/undo-restore.ts';
 import { findPlaces } from './cluster/lab/window-lab.ts';
 import { followCustomKinds } from './editing/language/custom-kinds.ts';
@@ -23,10 +22,11 @@ import { explainRestarts } from './views/status-bar/restart-notice.ts';
 import { remoteFiles } from './views/terminal/remote-files.ts';
 import { createStatusBar } from './views/status-bar/status-bar.ts';
 import { offerTerminal } from './views/terminal/terminal-offer.ts';
+import { showTreeHeaders } from './views/tree/tree-headers.ts';
 import { type Answer, answerQuestionsWith } from './ui/ask.ts';
 import { followTypedManifest } from './editing/typing/typing-keys.ts';
-import { initialiseLanguage, t } from './ui/l10n.ts';
-import { sayProblems } from './ui/translate-health.ts';
+import { onTabsTimeout } from './ui/editor-column.ts';
+import { initialiseLanguage } from './ui/l10n.ts';
 import { reach, watchMilestones } from './cluster/lab/walkthrough.ts';
 import { createWorkflowLenses } from './commands/workflow-commands.ts';
 import { createImageNotes } from './views/real-cluster/image-notes.ts';
@@ -70,7 +70,7 @@ export function createMain(registered: Registered): Main {
   const parts = createParts(registered);
   const { keep, log, chosen, language, reasons, report, ready } = parts;
   const commands = createCommands(parts);
-  followLanguage(parts); // first, so that the status bar finds the new language loaded
+  followLanguage(parts); // first, so that the status bar and the headers find the new language loaded
   startWatchers(parts);
   followPlanesSetting(parts);
   let hasLenses = false;
@@ -115,21 +115,12 @@ function startWatchers(parts: Parts): void {
   keep(createWorkflowLenses());
   keep(createChartLenses());
   keep(createStatusBar(chosen, reasons, registered.status));
-  keep(
-    chosen.onDidChange(() => {
-      registered.clusterView.description = chosen.other === undefined ? labNameOf(chosen.labId) : '';
-    }),
-  );
-  keep(
-    reasons.onDidChange(() => {
-      const { length } = reasons.problems;
-      registered.clusterView.badge = length === 0 ? undefined : { value: length, tooltip: sayProblems(length, t) };
-    }),
-  );
+  keep(showTreeHeaders(parts));
+  keep(onTabsTimeout((line) => parts.log.warn(line)));
   keep(watchMilestones(cluster));
   const globalState = globalStateOf(context);
   if (globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
-  keep(showMissingTrust(trust, registered.clusterView));
+  keep(offerMissingTrust(trust));
   keep(tellOfLab(cluster));
   keep(offerUndoOfNodeRestores(cluster));
   keep(explainRestarts(cluster, globalState));
@@ -141,15 +132,9 @@ function startWatchers(parts: Parts): void {
 
 /** Gives views and pages their texts again when the user chooses another language. */
 function followLanguage({ registered, context, keep, library, graph, welcome, language }: Parts): void {
-  const nameViews = () => {
-    registered.clusterView.title = t('Cluster');
-    registered.lessonView.title = t('Lessons');
-  };
-  nameViews(); // VS Code's own language may be another one
   keep(
     onSettingChange('language', () => {
       initialiseLanguage(context.extensionPath, readSettings().language);
-      nameViews();
       library.forget();
       for (const { retell } of [graph, welcome, language]) void retell();
       registered.clusterChanged.fire(undefined);

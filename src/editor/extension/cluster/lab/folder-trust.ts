@@ -3,7 +3,7 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, Emitter, type Listen, withoutLinks } from '../../../../base/index.ts';
+import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
 import { type Client, createClient } from '../../../../kubernetes/client/index.ts';
 import { untrustedFoldersOf } from '../../../../kubernetes/health/index.ts';
 import { contextCluster, parseKubeconfig, readLabAuthority, saveLabEntries } from '../../../../tools/shared/index.ts';
@@ -166,15 +166,11 @@ export async function askForTrust(missing: MissingTrust, client: Client | undefi
     await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(picked), { forceNewWindow: true });
 }
 
-/**
- * Shows which folder programs are waiting for: above the tree while they wait, and once as a message if it is this
- * window's folder.
- */
-export function showMissingTrust(trust: MissingTrust, view: Pick<vscode.TreeView<unknown>, 'message'>): Disposable {
+/** Offers once to trust this window's folder, when programs wait for it. */
+export function offerMissingTrust(trust: MissingTrust): Disposable {
   let hasAsked = false;
   return trust.onDidChange(() => {
     const { notice } = trust;
-    view.message = withoutLinks(notice?.text ?? '');
     if (notice === undefined || !trust.isHere || hasAsked) return;
     hasAsked = true;
     void showInformation(notice.text, notice.button).then((choice) => {
