@@ -82,15 +82,15 @@ export async function openLessonFile(
   if (!filesOf(lesson).includes(file.path)) throw new ProtocolError('the lesson has no such file');
   const folder = await library.folderOf(lesson);
   const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
-  const editor = await layout.showFile(() => vscode.window.showTextDocument(document, { viewColumn, preview: false }));
-  const selection = await prepareMark(file.lineWith ?? '___', editor);
+  const wasInSight = vscode.window.visibleTextEditors.some((editor) => editor.document === document);
+  const { editor, selection } = await layout.showFile(() => showAtMark(document, file.lineWith ?? '___', viewColumn));
   if (selection === undefined) return;
-  editor.selection = new vscode.Selection(selection.start, selection.end);
   // Scrolls as little as it can: the lines above explain the mark, and the Apply link is above the first one.
   const lastGap = selection.start.line + gapLinesBelow(document, selection.start.line);
   const isBlockKey = selection.isEmpty && lastGap + 1 < document.lineCount;
   const wanted = selection.union(document.lineAt(isBlockKey ? lastGap + 1 : lastGap).range);
-  if (!editor.visibleRanges.some((range) => range.contains(wanted))) editor.revealRange(wanted);
+  if (!wasInSight) editor.revealRange(document.lineAt(0).range); // VS Code has centered a mark that was out of view
+  if (!wasInSight || !editor.visibleRanges.some((range) => range.contains(wanted))) editor.revealRange(wanted);
 }
 
 /** How far below a line its last neighbouring gap is. Only as many lines count as a small editor shows. */
@@ -155,11 +155,24 @@ async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly 
 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);
 
-/** The range to select. Adds the space that a value needs after its key. */
-async function prepareMark(text: string, editor: vscode.TextEditor): Promise<vscode.Range | undefined> {
-  const { document } = editor;
-  const found = findMark(document.uri.path, document.getText(), text);
-  if (found?.lacksSpace) await editor.edit((edit) => edit.insert(document.positionAt(found.start), ' '));
-  const span = findMark(document.uri.path, document.getText(), text);
-  return span && new vscode.Range(document.positionAt(span.start), document.positionAt(span.end));
+/**
+ * Gives the editor the focus and the selection in one request, so that the first key already replaces the mark. Before
+ * that, it adds the space that a value needs after its key.
+ */
+async function showAtMark(
+  document: vscode.TextDocument,
+  mark: string,
+  viewColumn: vscode.ViewColumn,
+): Promise<{ readonly editor: vscode.TextEditor; readonly selection: vscode.Range | undefined }> {
+  const show = (options: vscode.TextDocumentShowOptions) =>
+    vscode.window.showTextDocument(document, { viewColumn, preview: false, ...options });
+  const found = findMark(document.uri.path, document.getText(), mark);
+  if (found?.lacksSpace) {
+    const unfocused = await show({ preserveFocus: true });
+    await unfocused.edit((edit) => edit.insert(document.positionAt(found.start), ' '));
+  }
+
+  const span = findMark(document.uri.path, document.getText(), mark);
+  const selection = span && new vscode.Range(document.positionAt(span.start), document.positionAt(span.end));
+  return { editor: await show(selection === undefined ? {} : { selection }), selection };
 }
