@@ -186,6 +186,13 @@ describe('the code keeps to its own rules', () => {
     expect(wrong.map((source) => source.path)).toEqual([]);
   });
 
+  it('names a column for each text that it opens, because the active one may show the graph or a lesson', () => {
+    const opening = /(?:\.showTextDocument\(|executeCommand\(\s*'vscode\.(?:open|diff)',)[^;]*;/g;
+    const calls = sources.flatMap(({ path, text }) => (text.match(opening) ?? []).map((call) => ({ path, call })));
+    expect(calls.length).toBeGreaterThan(0);
+    expect(calls.filter(({ call }) => !/column/i.test(call))).toEqual([]);
+  });
+
   it('imports vscode only in the extension', () => {
     const wrong = sources.filter(
       (source) =>

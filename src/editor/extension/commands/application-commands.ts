@@ -53,8 +53,11 @@ async function showDiff(texts: Texts, application: Application): Promise<unknown
   if (application.status?.sync?.status !== 'OutOfSync')
     return void showInformation(t('{0} has no differences to show.', name));
   const sides = [texts.show(`${name} (${t('in the cluster')}).yaml`, live), texts.show(`${name} (Git).yaml`, desired)];
-  const options = { preview: true, viewColumn: firstTextColumn() };
-  return vscode.commands.executeCommand('vscode.diff', ...sides, t('{0}: in the cluster ↔ in Git', name), options);
+  const title = t('{0}: in the cluster ↔ in Git', name);
+  return vscode.commands.executeCommand('vscode.diff', ...sides, title, {
+    preview: true,
+    viewColumn: firstTextColumn(),
+  });
 }
 
 /** Shows the history. An automated sync would undo a rollback at once, so it is switched off, as in Argo CD. */

@@ -3,6 +3,7 @@ import type { Commands } from '../command-ids.ts';
 import { createLabQuestion } from './apply-target.ts';
 import type { Parts } from '../parts.ts';
 import { openDocumentOf } from '../ui/documents.ts';
+import { columnForText, showDocument } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
@@ -60,10 +61,7 @@ export function manifestCommands(parts: Parts) {
     },
     'drydock.newManifest': async ([uri, line]) => {
       if (uri instanceof vscode.Uri && typeof line === 'number') await goToEmptyLine(uri, line);
-      else
-        await vscode.window.showTextDocument(
-          await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }),
-        );
+      else await showDocument(await vscode.workspace.openTextDocument({ language: 'yaml', content: '' }));
       await vscode.commands.executeCommand('editor.action.triggerSuggest');
     },
   } satisfies Partial<Commands>;
@@ -71,7 +69,7 @@ export function manifestCommands(parts: Parts) {
 
 /** Puts the cursor on a line, or on a new one below it if it has text. */
 async function goToEmptyLine(uri: vscode.Uri, line: number): Promise<void> {
-  const editor = await vscode.window.showTextDocument(uri);
+  const editor = await vscode.window.showTextDocument(uri, { viewColumn: columnForText(uri) });
   const { range, text } = editor.document.lineAt(Math.min(line, editor.document.lineCount - 1));
   if (text !== '') await editor.edit((edit) => edit.insert(range.end, '\n'));
   const empty = range.end.line + (text === '' ? 0 : 1);

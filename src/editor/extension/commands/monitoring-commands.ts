@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import type { Commands } from '../command-ids.ts';
 import type { LabSession } from '../cluster/connection/session.ts';
 import type { Parts } from '../parts.ts';
+import { editorColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import {
   federateLines,
@@ -28,7 +29,10 @@ export function monitoringCommands(parts: Parts) {
         if (program === undefined) return;
         const name = program === 'prometheus' ? 'prometheus.yml' : 'drydock.yaml';
         const lines = await linesFor(program, session, parts.context);
-        await vscode.window.showTextDocument(parts.texts.show(name, lines), { preview: false });
+        await vscode.window.showTextDocument(parts.texts.show(name, lines), {
+          preview: false,
+          viewColumn: editorColumn(),
+        });
       }),
   } satisfies Partial<Commands>;
 }

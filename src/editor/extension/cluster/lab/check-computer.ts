@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import * as vscode from 'vscode';
 import { codeOf } from '../../../../base/index.ts';
+import { editorColumn } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';
 import { withProgress } from '../../ui/short-notices.ts';
@@ -24,7 +25,10 @@ export async function checkComputer(places: DoctorPlaces, texts: Texts): Promise
   const trust = vscode.workspace.isTrusted ? t('trusted folder') : t('folder not trusted');
   const findings = await withProgress(t('Checking this computer'), () => runDoctor(places));
   const report = `${appName} ${vscode.version}, ${place}, ${trust}\n${findings}`;
-  await vscode.window.showTextDocument(texts.show('drydock-doctor.txt', report), { preview: false });
+  await vscode.window.showTextDocument(texts.show('drydock-doctor.txt', report), {
+    preview: false,
+    viewColumn: editorColumn(),
+  });
   const copy = t('Copy');
   void showInformation(t('This text is for a bug report. It has no secrets, user names or paths.'), copy).then(
     (choice) => (choice === copy ? vscode.env.clipboard.writeText(report) : undefined),

@@ -7,6 +7,7 @@ import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import type { ApplyProblems } from '../manifests/apply-problems.ts';
 import { ask } from '../../ui/ask.ts';
+import { columnForText } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';
 
@@ -73,12 +74,13 @@ async function askAboutConflict({ language, texts }: SaveTools, file: LiveFile):
   if (choice === overwrite) return latest;
   if (choice === compare) {
     const theirs = texts.show(`${name} (${t('in the cluster')}).yaml`, await language.yamlOf(latest));
-    void vscode.commands.executeCommand('vscode.diff', theirs, uri, t('{0}: in the cluster ↔ yours', name));
+    const title = t('{0}: in the cluster ↔ yours', name);
+    void vscode.commands.executeCommand('vscode.diff', theirs, uri, title, { viewColumn: columnForText(uri) });
   } else if (choice === reload) setTimeout(() => revert(uri), 0); // after this save has ended
   throw vscode.FileSystemError.Unavailable(message);
 }
 
 async function revert(uri: vscode.Uri): Promise<void> {
-  await vscode.window.showTextDocument(uri);
+  await vscode.window.showTextDocument(uri, { viewColumn: columnForText(uri) });
   await vscode.commands.executeCommand('workbench.action.files.revert');
 }

@@ -9,6 +9,7 @@ import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts
 import type { LanguageService } from '../language/language-service.ts';
 import { afterAsking } from '../../cluster/other-cluster/confirm.ts';
 import { agrees } from '../../ui/ask.ts';
+import { editorColumn } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';
 import { OnlyInLab } from '../../ui/report-errors.ts';
@@ -177,7 +178,10 @@ export function createManifestActions(
           );
         const sides = [await side(t('in the cluster'), before), await side(t('after apply'), after)];
         const title = t('{0}: in the cluster ↔ after apply', target.name);
-        await vscode.commands.executeCommand('vscode.diff', ...sides, title, { preview: true });
+        await vscode.commands.executeCommand('vscode.diff', ...sides, title, {
+          preview: true,
+          viewColumn: editorColumn(),
+        });
       } catch (error) {
         await report(session, file, error);
         void showError(messageOf(error));

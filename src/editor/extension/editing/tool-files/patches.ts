@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { Emitter, type Listen } from '../../../../base/index.ts';
 import type { PatchesParams } from '../../../language/index.ts';
 import { previewLink } from './preview-link.ts';
+import { columnForText } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 
@@ -38,7 +39,7 @@ export function offerKustomization(files: readonly vscode.Uri[]): boolean {
   const [kustomization, ...others] = files.map(kustomizationOfPatch);
   if (kustomization === undefined || others.includes(undefined)) return false;
   void showInformation(explainPatch(kustomization), t('Open its kustomization')).then(
-    (choice) => choice && vscode.commands.executeCommand('vscode.open', kustomization),
+    (choice) => choice && vscode.commands.executeCommand('vscode.open', kustomization, columnForText(kustomization)),
   );
   return true;
 }

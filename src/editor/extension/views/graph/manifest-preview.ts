@@ -10,7 +10,7 @@ import { savePicture } from './save-picture.ts';
 import { givesAnswer } from '../../editing/documents/hidden-cause.ts';
 import { onSettingChange } from '../../settings.ts';
 import { afterPause } from '../../ui/after-pause.ts';
-import { editorColumn } from '../../ui/editor-column.ts';
+import { columnForText } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools } from '../../ui/panel.ts';
 import { editorText } from '../../ui/user-text.ts';
@@ -123,10 +123,9 @@ class ManifestPreview {
 
   /** Puts the cursor on the first line. A selection would be replaced by the next key. */
   private async reveal(firstLine: number, lastLine: number): Promise<void> {
-    const viewColumn = vscode.window.visibleTextEditors.find(({ document }) => this.isOwn(document))?.viewColumn;
     const selection = new vscode.Range(firstLine, 0, firstLine, 0);
     const editor = await vscode.window.showTextDocument(this.uri, {
-      viewColumn: viewColumn ?? editorColumn(),
+      viewColumn: columnForText(this.uri),
       selection,
     });
     const lines = new vscode.Range(firstLine, 0, lastLine, 0);

@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { columnForText } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { withProgress } from '../../ui/short-notices.ts';
 
@@ -13,13 +14,14 @@ export async function openForEditing(file: string, waits: boolean): Promise<void
   if (found?.isDirectory()) return vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(file));
   const uri = vscode.Uri.file(file);
   if (found === undefined) await vscode.workspace.fs.writeFile(uri, new Uint8Array());
-  if (!waits) return vscode.commands.executeCommand('vscode.open', uri, { preview: false });
+  if (!waits)
+    return vscode.commands.executeCommand('vscode.open', uri, { preview: false, viewColumn: columnForText(uri) });
   return editUntilClosed(uri, path.basename(file));
 }
 
 /** Shows a document. Resolves when its last tab is closed and its changes are saved. */
 export async function editUntilClosed(uri: vscode.Uri, name: string): Promise<void> {
-  const { document } = await vscode.window.showTextDocument(uri, { preview: false });
+  const { document } = await vscode.window.showTextDocument(uri, { preview: false, viewColumn: columnForText(uri) });
   await new Promise<void>((resolve) => {
     const listener = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
       if (!closed.some((tab) => shows(tab, uri)) || tabsOf(uri).length > 0) return;

@@ -7,6 +7,7 @@ import { decodeText, messageOf } from '../../../../base/index.ts';
 import type { Draft } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import { rm } from '../../../../platform/real/systems/index.ts';
+import { editorColumn } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { showError, showWarning } from '../../ui/notifications.ts';
 
@@ -38,7 +39,7 @@ export function rescueDraft(folder: string, { name, content }: Draft): string {
     void showError(line);
     void vscode.workspace
       .openTextDocument({ content: decodeText(content) })
-      .then((document) => vscode.window.showTextDocument(document, { preview: false }));
+      .then((document) => vscode.window.showTextDocument(document, { preview: false, viewColumn: editorColumn() }));
     return line;
   }
 }
@@ -56,7 +57,10 @@ async function announce(file: string): Promise<void> {
   // A marker that stays only repeats the notification.
   realClock.schedule(seenAfterMs, () => void rm(file + unseenSuffix, { force: true }).catch(() => undefined));
   if ((await showWarning(describe(file), t('Open the copy'))) !== undefined)
-    await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file), { preview: false });
+    await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file), {
+      preview: false,
+      viewColumn: editorColumn(),
+    });
 }
 
 /** Any program can print a draft, so its name is not trusted. The number also avoids Windows' reserved names. */

@@ -9,6 +9,7 @@ const editor = vi.hoisted(() => ({
 }));
 
 vi.mock('../../../../../src/editor/extension/ui/l10n.ts', () => ({ t: String }));
+vi.mock('../../../../../src/editor/extension/ui/editor-column.ts', () => ({ columnForText: () => 1 }));
 vi.mock('vscode', () => {
   class TabInputText {
     readonly uri = 'the file';
