@@ -1,0 +1,120 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import type { Frame, Page } from 'playwright-core';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { readLessonAt } from '../../scripts/lesson/course.ts';
+import { until } from '../../scripts/lesson/until.ts';
+import { it } from '../support/window/fixture.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { goOn, openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, type Step, startVsCode } from '../support/window/walk.ts';
+import { expectLayout, inFront } from './window-parts.ts';
+
+/** A learner changes to Korean, and types without waiting for the window. */
+it('texts, keys and the focus go where the learner expects them', async ({ walk }) => {
+  const code = await startVsCode(walk, 'keys');
+  const page = await code.open(path.join(walk.scratch, 'work'));
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await besideWelcome(page, walk.step);
+  await inLesson(page, walk.step);
+});
+
+async function besideWelcome(page: Page, step: Step): Promise<void> {
+  const { picture } = partsOf(page);
+  const welcome = await webviewWith(page, 'button.start:not(:empty)', 180_000);
+  await webviewWith(page, '.summary');
+  await step('the trees’ headers follow a change of language', async () => {
+    const header = (...texts: string[]) => page.locator(`.pane-header[aria-label^="${texts.join(' - ')}"]`).waitFor();
+    await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
+    await page.locator('.statusbar-item', { hasText: 'My lab · ' }).waitFor();
+    await header('Cluster', 'My lab');
+    await welcome.locator('button[lang=ko]').click();
+    await header(inKorean('Cluster'), inKorean('My lab'));
+    await header(inKorean('Lessons'));
+    await picture('focus-1-headers');
+  });
+  await step('a new manifest leaves the graph in sight', async () => {
+    const graph = page.locator('.tab', { hasText: inKorean('Cluster Graph') });
+    await graph.click();
+    await page.locator('.editor-group-container.active', { has: graph }).waitFor();
+    await runCommand(page, 'Drydock: New Manifest');
+    await expectLayout(page, inFront, ['Untitled-1', inKorean('Cluster Graph')]);
+    await picture('focus-2-new-manifest');
+  });
+  await closeAll(page);
+}
+
+async function inLesson(page: Page, step: Step): Promise<void> {
+  const { picture, toast } = partsOf(page);
+  const terminal = terminalOf(page);
+  const open = async (): Promise<Frame> => openLesson(page, (await readLessonAt('heal-and-scale', 'ko')).title);
+  await runCommand(page, 'Drydock: Open Drydock Terminal');
+  await terminal.shows(/\nwork \$$/);
+  const lesson = await open();
+  await lesson.locator('.option').first().click();
+  await goOn(lesson);
+  await terminal.shows(/heal-and-scale \$$/);
+
+  await step('keys that are typed as a lesson’s file opens replace its mark', async () => {
+    const changed = page.locator('.view-line', { hasText: '7' });
+    await lesson.locator('.link', { hasText: 'kubia-rc.yaml' }).first().click();
+    await until(
+      () => 'no key reaches the file',
+      async () => {
+        await page.keyboard.type('777');
+        return (await changed.count()) > 0;
+      },
+      1,
+    );
+    assert.match((await changed.allInnerTexts()).join('\n'), /^\s+replicas:\s7+$/);
+    await picture('focus-3-mark');
+    await page.keyboard.press('ControlOrMeta+S');
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+  });
+  await step('vi keeps the focus when the lesson is closed', async () => {
+    await terminal.enter('vi notes.txt');
+    await terminal.shows(':wq');
+    await page.keyboard.type('ibefore');
+    await terminal.shows('before');
+    await page.locator('.tab[data-resource-name^="webview-drydock.lesson"]').click({ button: 'middle' });
+    await expectLayout(page, ({ groups, bars }) => [groups.length, bars], [1, ['sidebar', 'panel']]);
+    await page.locator('.statusbar-item', { hasText: `${inKorean('My lab')} · ` }).waitFor();
+    await page.keyboard.type(' after');
+    await terminal.shows('before after');
+    await picture('focus-4-vi');
+  });
+  await step('a notification does not take Escape from vi', async () => {
+    await runCommand(page, 'Drydock: Check This Computer');
+    await toast(inKorean('Copy')).waitFor();
+    await terminal.focus();
+    await page.keyboard.press('Escape');
+    await terminal.enter(':q!');
+    await terminal.shows(/\nwork \$$/);
+  });
+  await step('after Close All Editors in a lesson, the panel has a Drydock terminal again', async () => {
+    await open();
+    await terminal.shows(/heal-and-scale \$$/);
+    await terminal.focus();
+    await closeAll(page);
+    await expectLayout(page, ({ bars }) => bars, ['sidebar', 'panel']);
+    await terminal.shows(/^Drydock [\s\S]*\nwork \$$/);
+    assert.equal(await page.locator('.terminal-wrapper').count(), 1);
+    await picture('focus-5-close-all');
+  });
+  await step('a panel that was closed before the lesson stays closed', async () => {
+    await runCommand(page, 'View: Toggle Panel Visibility');
+    await expectLayout(page, ({ bars }) => bars, ['sidebar']);
+    await open();
+    await terminal.shows(/heal-and-scale \$$/);
+    await closeAll(page);
+    await page.locator('.statusbar-item', { hasText: `${inKorean('My lab')} · ` }).waitFor();
+    await expectLayout(page, ({ bars }) => bars, ['sidebar']);
+    assert.equal(await page.locator('.terminal-wrapper').count(), 0);
+  });
+}
+
+async function closeAll(page: Page): Promise<void> {
+  await runCommand(page, 'View: Close All Editors');
+  await page.locator('.tab').first().waitFor({ state: 'detached' });
+}
