@@ -10,7 +10,7 @@ const layers = {
   cluster: 'connection apply break lab other-cluster',
   editing: 'documents tool-files typing language manifests live-files',
   views: 'why terminal tree objects graph monitoring argo-cd workflows real-cluster lenses status-bar',
-  course: 'scene player project library layout workplace replay panel practice map book welcome',
+  course: 'scene player project library layout workplace run replay panel practice map book welcome',
 };
 
 /** A file may import from its own place in this list, and from those before it. Types count too. */
@@ -66,16 +66,19 @@ describe('the layers of the extension', () => {
     }
   });
 
-  it.each(['course/scene/', 'course/player/'])('let scripts load %s without vscode', (start) => {
-    const loaded = new Set(sources.filter((source) => source.path.startsWith(extension + start)));
-    expect(loaded.size).toBeGreaterThan(0);
-    const wrong: string[] = [];
-    for (const source of loaded)
-      for (const { specifier, target } of source.imports.filter(({ typeOnly }) => !typeOnly)) {
-        if (specifier === 'vscode') wrong.push(source.path);
-        const next = sources.find((other) => other.path === target);
-        if (next !== undefined) loaded.add(next);
-      }
-    expect(wrong).toEqual([]);
-  });
+  it.each(['course/scene/', 'course/player/', 'course/run/'])(
+    'let scripts and tests load %s without vscode',
+    (start) => {
+      const loaded = new Set(sources.filter((source) => source.path.startsWith(extension + start)));
+      expect(loaded.size).toBeGreaterThan(0);
+      const wrong: string[] = [];
+      for (const source of loaded)
+        for (const { specifier, target } of source.imports.filter(({ typeOnly }) => !typeOnly)) {
+          if (specifier === 'vscode') wrong.push(source.path);
+          const next = sources.find((other) => other.path === target);
+          if (next !== undefined) loaded.add(next);
+        }
+      expect(wrong).toEqual([]);
+    },
+  );
 });

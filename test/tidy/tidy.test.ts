@@ -168,7 +168,9 @@ describe('the code keeps to its own rules', () => {
 
   it('lets lessons wait only on the clock that they are given', () => {
     const inExtension = [
-      ...['scene', 'project', 'library', 'layout', 'workplace', 'panel', 'map'].map((folder) => `course/${folder}/`),
+      ...['scene', 'project', 'library', 'layout', 'workplace', 'run', 'panel', 'map'].map(
+        (folder) => `course/${folder}/`,
+      ),
       'cluster/connection/object-store.ts',
       'cluster/apply/install-kind.ts',
       'views/terminal/edit-file.ts',

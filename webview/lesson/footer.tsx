@@ -43,7 +43,7 @@ export interface ButtonsProps {
   readonly readOn: ReadOn;
   readonly notes: Toggle;
   readonly showsSummary: boolean;
-  goOn(): void;
+  goOn(click: MouseEvent): void;
 }
 
 /** Back, the notes, Hint and Next. */

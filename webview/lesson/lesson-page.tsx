@@ -40,8 +40,10 @@ interface PageProps {
 }
 
 /** One step at a time. It stays until the learner presses Next. */
-export function LessonPage({ state, send }: PageProps): JSX.Element {
+export function LessonPage({ state, send: sendRaw }: PageProps): JSX.Element {
   const { lesson } = state;
+  const send: Post = (message) =>
+    lesson && sendRaw({ ...message, from: { lessonId: lesson.id, stepId: lesson.step.id } });
   return (
     <>
       {lesson === undefined ? (
@@ -87,7 +89,8 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   useFocusRecovery(main);
 
   const showsSummary = summary !== undefined;
-  const goOn = () => {
+  const goOn = ({ detail: clickCount }: MouseEvent) => {
+    if (clickCount === 2) return; // the second click of a double click may land on the next page
     if (!step.isDone) return setTries(tries + 1);
     if (readOn.leadToNext()) return;
     if (exercise !== undefined) post({ type: 'nextExercise' });

@@ -39,6 +39,7 @@ export {
   noProgress,
   parseProgress,
   mergeProgress,
+  withoutWork,
 } from './progress/progress.ts';
 export { formatProgressFile, parseProgressFile, practiceInFile } from './progress/progress-file.ts';
 export {

@@ -7,6 +7,7 @@ import {
   parseOptionalText,
   parseText,
   ProtocolError,
+  parseFields,
 } from '../../formats/messages/index.ts';
 
 /** One check of a step, as the panel shows it. */
@@ -306,11 +307,23 @@ const fromPanel = {
   openLink: { url: parseHttpsUrl },
 };
 
-/** Lesson panel → extension. */
-export type LessonPanelMessage = MessageOf<typeof fromPanel>;
+/** The page on which the learner has acted. The extension may be at another step or lesson already. */
+interface ShownPage {
+  readonly lessonId: string;
+  readonly stepId: string;
+}
+
+/** Lesson panel → extension. Only `ready` and `problem` have no `from`. */
+export type LessonPanelMessage = MessageOf<typeof fromPanel> & { readonly from?: ShownPage };
 
 /** Checks a message from the lesson panel. Throws ProtocolError. */
-export const parseLessonPanelMessage = (message: unknown): LessonPanelMessage => parseMessage(fromPanel, message);
+export function parseLessonPanelMessage(message: unknown): LessonPanelMessage {
+  const parsed = parseMessage(fromPanel, message);
+  const { from } = parseFields(message);
+  if (from === undefined) return parsed;
+  const page = parseFields(from);
+  return { ...parsed, from: { lessonId: parseText(page, 'lessonId'), stepId: parseText(page, 'stepId') } };
+}
 
 function parseHttpsUrl(fields: JsonObject, name: string): string {
   const url = parseText(fields, name);

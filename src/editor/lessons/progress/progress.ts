@@ -65,6 +65,13 @@ export const noProgress: LessonProgress = {
   baseline: undefined,
 };
 
+/** The progress after *Start over*. The notes stay. */
+export const withoutWork = ({ note, isInOwnLab }: LessonProgress): LessonProgress => ({
+  ...noProgress,
+  note,
+  isInOwnLab,
+});
+
 /** Reads stored progress, also of earlier versions. Uses empty values for fields that do not have the expected form. */
 export function parseProgress(value: unknown): LessonProgress {
   const fields = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;

@@ -24,6 +24,7 @@ import {
 } from './session-state.ts';
 import { StepEvaluator } from './step-evaluator.ts';
 import { mayOpen } from '../progress/step-goals.ts';
+import type { Lesson } from '../lesson.ts';
 
 /** A running lesson. It watches the cluster. A step that is done stays done, and stays in sight until `next`. */
 export interface LessonSession extends Disposable {
@@ -36,6 +37,8 @@ export interface LessonSession extends Disposable {
   compare(): void;
   revealHint(): void;
   writeNote(text: string): void;
+  /** Takes the same lesson with other texts. Its steps and checks must be the same. */
+  setTexts(lesson: Lesson): void;
   /** Call these for each command of a terminal, if its shell tells them. See ExitCodeTracker. */
   commandStarted(command: string): void;
   commandEnded(command: string, exitCode: number | undefined): Promise<void>;
@@ -59,7 +62,8 @@ export interface LessonSession extends Disposable {
 }
 
 /** Starts a session. Checks are evaluated when the cluster changes, and when the learner does something. */
-export function startLessonSession(options: LessonSessionOptions): LessonSession {
+export function startLessonSession(given: LessonSessionOptions): LessonSession {
+  const options = { ...given };
   const { scene } = options;
   let state: SessionState = { ...stateWithoutCluster(options.lesson, options.progress), scene: 'unused' };
   /** Only the latest call of setScene decides. */
@@ -132,6 +136,10 @@ export function startLessonSession(options: LessonSessionOptions): LessonSession
     compare: () => saveInput(withCompared(state.progress, state.step)),
     revealHint: () => saveInput(withNextHint(state.progress, state.step)),
     writeNote: (note) => saveInput({ ...state.progress, note }),
+    setTexts(lesson) {
+      options.lesson = lesson;
+      dispatch({ type: 'textsChanged' });
+    },
     commandStarted(command) {
       const { lesson, progress, results } = state;
       evaluator.exitCodes.start(command, isEndless(command) || keepsRunningIn(lesson, command));

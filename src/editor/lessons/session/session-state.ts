@@ -58,6 +58,7 @@ export type SessionEvent =
   | { readonly type: 'evaluated'; readonly progress: LessonProgress; readonly results: LessonState['results'] }
   | { readonly type: 'portChanged'; readonly id: string; readonly port: number; readonly taken: number | undefined }
   | { readonly type: 'portsReviewed' }
+  | { readonly type: 'textsChanged' }
   | { readonly type: 'projectChanged' };
 
 /** How the parts of a session read and change its state. */
@@ -77,7 +78,7 @@ export function stateWithoutCluster(lesson: Lesson, stored: LessonProgress): Les
 /** The state after an event. template: the lesson without the learner's values. */
 export function reduce(template: Lesson, state: SessionState, event: SessionEvent): SessionState {
   const next = { ...state, ...changesOf(state, event) };
-  if (next.progress === state.progress) return next;
+  if (next.progress === state.progress && event.type !== 'textsChanged') return next;
   const { lesson, step, progress } = stateWithoutCluster(template, next.progress);
   return { ...next, lesson, step, progress };
 }
@@ -122,6 +123,7 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       };
     }
     case 'portsReviewed':
+    case 'textsChanged':
     case 'projectChanged':
       return {};
   }

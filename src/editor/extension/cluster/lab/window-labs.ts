@@ -84,7 +84,10 @@ export function createWindowLabs(
     return isDeleted;
   };
   const retire = (lab: Cluster | undefined): void => {
-    if (lab !== undefined && lab !== own) mutex(() => lab.shutDown().finally(lab.dispose)).catch(logError);
+    if (lab === undefined || lab === own) return;
+    // A start holds the mutex, and the next lab would wait for all of it.
+    const cancelled = lab.state === 'starting' ? lab.shutDown().catch(logError) : undefined;
+    mutex(() => Promise.all([cancelled, lab.shutDown()]).finally(lab.dispose)).catch(logError);
   };
   const takeLingering = (): Cluster | undefined => {
     const taken = lingering;

@@ -73,6 +73,8 @@ export interface LessonLibrary extends Disposable {
   resolve(reference: string): Promise<string>;
   /** False for a teacher's lesson, a puzzle and a task. */
   isBuiltIn(lesson: Lesson): boolean;
+  /** True if two readings of a lesson come from the same lesson.yaml, so that only their texts can differ. */
+  hasSameStructure(a: Lesson, b: Lesson): boolean;
   readonly exercises: ExerciseShelf;
   /** Deletes the files and the progress of a puzzle or a task. */
   discardExercise(lessonId: string): Promise<void>;
@@ -133,6 +135,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const storage = new LessonStorage(globalStateOf(context), context.globalStorageUri.fsPath, (line) => log.error(line));
   /** The folder of each lesson, by id. */
   const sources = new Map<string, string>();
+  /** The lesson.yaml of each teacher's lesson. Those of the course and of exercises never change. */
+  const structures = new WeakMap<Lesson, string>();
   /** Files are copied in turn, because a double click asks twice. */
   const mutex = createMutex();
   const createLoaders = () => ({
@@ -144,7 +148,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
 
   const course = () => read.course();
   const glossary = () => read.glossary();
-  const readShelf = (parents: readonly string[]) => readLessonFolders(parents, { builtIn, glossary, sources, log });
+  const readShelf = (parents: readonly string[]) =>
+    readLessonFolders(parents, { builtIn, glossary, sources, structures, log });
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn]);
     carryOverProgress(storage, lessons);
@@ -198,6 +203,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       return resolveLessonReference(reference, (id) => lessons.some((lesson) => lesson.id === id));
     },
     isBuiltIn: (lesson) => path.dirname(sourceOf(lesson)) === builtIn,
+    hasSameStructure: (a, b) => structures.get(a) === structures.get(b),
     exercises,
     async discardExercise(id) {
       await storage.saveProgress(id, undefined);
@@ -256,12 +262,13 @@ interface ShelfOptions extends Pick<LessonLibrary, 'glossary'> {
   readonly builtIn: string;
   /** Gets the folder of each lesson that was read, by id. */
   readonly sources: Map<string, string>;
+  readonly structures: WeakMap<Lesson, string>;
   readonly log: vscode.LogOutputChannel;
 }
 
 async function readLessonFolders(
   parents: readonly string[],
-  { builtIn, glossary, sources, log }: ShelfOptions,
+  { builtIn, glossary, sources, structures, log }: ShelfOptions,
 ): Promise<Shelf> {
   const lessons: Lesson[] = [];
   const problems = new Map<string, string>();
@@ -277,8 +284,13 @@ async function readLessonFolders(
           throw new Error(t('Another lesson has this name. Rename the folder and its id.'));
         const { language } = currentLanguage();
         const read = parent === builtIn ? readLesson : readTeachersLesson;
-        const lesson = await read(await openTextFolder(folder, decodeTextFile), language);
-        lessons.push(withTerms({ ...lesson, ...(parent === builtIn && { ownLab: true }) }, await glossary()));
+        const files = await openTextFolder(folder, decodeTextFile);
+        // First, so that a save in between can only look like a change. `read` reports a file that is missing.
+        const structure = parent === builtIn ? undefined : await files.read('lesson.yaml').catch(() => '');
+        const parsed = await read(files, language);
+        const lesson = withTerms({ ...parsed, ...(parent === builtIn && { ownLab: true }) }, await glossary());
+        lessons.push(lesson);
+        if (structure !== undefined) structures.set(lesson, structure);
         sources.set(id, folder);
       } catch (error) {
         log.error(`lesson ${name}: ${messageOf(error)}`);

@@ -119,7 +119,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'export':
         return exportProgress(library, practiceStore);
       case 'import':
-        return importProgress(library, lessonPanel, practiceStore).then(measureLabs);
+        return importProgress(library, practiceStore).then(measureLabs);
       case 'reset':
         return resetProgress(library, lessonPanel, cluster, practice).finally(measureLabs);
       case 'measureLabs':

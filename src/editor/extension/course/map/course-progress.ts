@@ -88,11 +88,7 @@ export async function exportProgress(library: LessonLibrary, store: PracticeStor
 }
 
 /** Adds the progress of a file that the user chooses. See mergeProgress. */
-export async function importProgress(
-  library: LessonLibrary,
-  lessonPanel: LessonPanel,
-  store: PracticeStore,
-): Promise<void> {
+export async function importProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
   const [uri] = (await vscode.window.showOpenDialog({ defaultUri: usualFolder(), filters: { JSON: ['json'] } })) ?? [];
   if (uri === undefined) return;
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
@@ -101,7 +97,6 @@ export async function importProgress(
     throw new Error(t('This is not a Drydock progress file. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
     throw new Error(t('This file was made by a newer Drydock, nothing was changed. Update Drydock to import it.'));
-  await lessonPanel.close(); // it would write its own progress over the new one
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const lesson of known) {
     const merged = mergeProgress(library.progressOf(lesson.id), imported.get(lesson.id) ?? noProgress);

@@ -1,212 +1,165 @@
-import { readFile } from 'node:fs/promises';
-import path from 'node:path';
 import * as vscode from 'vscode';
-import { DisposableStore, messageOf, toDisposable } from '../../../../base/index.ts';
-import { decodeTextFile } from '../../../../formats/index.ts';
+import { messageOf } from '../../../../base/index.ts';
 import {
   type Course,
-  isFinished,
   isLookingBack,
   type Lesson,
-  type LessonProgress,
-  lessonReferenceOf,
-  type LessonSession,
-  type LessonState,
   type LessonSummary,
-  mayOpen,
-  needsEarlierLab,
-  startLessonSession,
   stateWithoutCluster,
   type Term,
 } from '../../../lessons/index.ts';
-import { type LessonHostMessage, type LessonPanelMessage, parseLessonPanelMessage } from '../../../protocol/index.ts';
-import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
-import type { LabSession } from '../../cluster/connection/session.ts';
-import { isLessonLab, labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
+import {
+  type LessonHostMessage,
+  type LessonPanelMessage,
+  type LessonView,
+  parseLessonPanelMessage,
+} from '../../../protocol/index.ts';
+import { isLessonLab } from '../../cluster/lab/lab-ids.ts';
 import { labNameOf } from '../../cluster/lab/lab-name.ts';
-import { asExercise } from '../library/exercise-view.ts';
+import { hiddenCauseOf, keptDownBy, scopeOf } from '../../editing/documents/hidden-cause.ts';
 import { readSettings } from '../../settings.ts';
-import { trustQuestionNotice } from '../../views/terminal/trust-question.ts';
-import type { CommandEvent } from '../../views/terminal/terminal-tab.ts';
 import { currentLanguage } from '../../ui/l10n.ts';
-import { type Asked, connectPage, type Page, untilLoaded } from '../../ui/panel.ts';
-import { sayReadError } from '../../ui/user-text.ts';
-import { LabWarnings } from './lab-warnings.ts';
-import { OpenLessonLab } from './open-lesson-lab.ts';
-import { withOwnPages } from '../workplace/lesson-ports.ts';
-import { pointNowhere } from '../scene/lesson-pointer.ts';
-import { createLessonReach } from '../scene/lesson-reach.ts';
-import { SceneError } from '../scene/scene-error.ts';
-import { toLessonView } from './lesson-view.ts';
-import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
-import { keptDownBy, hiddenCauseOf, scopeOf } from '../../editing/documents/hidden-cause.ts';
-import { makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from '../workplace/start-over.ts';
 import { hideErrorToasts, showWarning } from '../../ui/notifications.ts';
-import { pointGraph, readLessonStartMs } from '../workplace/lesson-graph.ts';
-import { answerWindowRequest } from './lesson-requests.ts';
-import { runInTerminal } from '../workplace/lesson-terminal.ts';
+import { connectPage, type Page, untilLoaded } from '../../ui/panel.ts';
+import { sayReadError } from '../../ui/user-text.ts';
+import type { CommandEvent } from '../../views/terminal/terminal-tab.ts';
+import { trustQuestionNotice } from '../../views/terminal/trust-question.ts';
+import { asExercise } from '../library/exercise-view.ts';
+import type { LessonRun } from '../run/lesson-run.ts';
+import type { LessonRuns } from '../run/lesson-runs.ts';
+import { pointGraph } from '../workplace/lesson-graph.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
+import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
+import { actOnLesson, type OpenLesson, startOver } from './lesson-actions.ts';
+import { toLessonView } from './lesson-view.ts';
+import type { LiveLesson } from './live-lesson.ts';
 import { StepWindow } from './step-window.ts';
-import { UnappliedFiles } from './unapplied-files.ts';
 
-/** What the learner has done and written, as a text to compare. */
-const workOf = ({ doneSteps, choices, texts, note, sceneId }: LessonProgress) =>
-  JSON.stringify([doneSteps, choices, texts, note, sceneId]);
+/** What the host has last shown of a run. It is replaced with the run. */
+interface Opening {
+  readonly run: LessonRun<LiveLesson>;
+  /** The view, as JSON. Most changes of the cluster do not change it. */
+  view?: string | undefined;
+  stepId?: string;
+  live?: LiveLesson | undefined;
+  isCleanedUp?: boolean;
+  isRebuilding?: boolean;
+  /** The object in the text at which the learner's pointer or focus is. */
+  pointed?: string | undefined;
+  missingPackages?: readonly string[];
+}
 
-const sessionMessages: readonly LessonPanelMessage['type'][] = [
-  'choose',
-  'write',
-  'compare',
-  'revealHint',
-  'next',
-  'skip',
-  'openStep',
-];
-
-/** Talks to the page of one lesson panel, and runs the session of its lesson. */
+/** Talks to the page of one lesson panel: it passes messages on to the lesson's run, and posts the run's views. */
 export class LessonHost {
   readonly panel: vscode.WebviewPanel;
   private readonly tools: LessonTools;
+  private readonly runs: LessonRuns<LiveLesson>;
   private readonly page: Page<LessonHostMessage>;
-  lesson: Lesson;
-  private lessons: readonly Lesson[] = [];
-  private course: Course | undefined;
-  private glossary: readonly Term[] = [];
-  private readonly missingPackages = new Map<string, readonly string[]>();
+  private readonly window: StepWindow;
   /** A lesson has an entry as soon as its summary is being read. */
   private readonly summaries = new WeakMap<Lesson, LessonSummary | undefined>();
-  private lab: OpenLessonLab;
-  private warnings: LabWarnings | undefined;
-  private scene: ReturnType<LessonTools['library']['sceneOf']> | undefined;
-  /** The session and what watches with it. */
-  private running = new DisposableStore();
-  private session: LessonSession | undefined;
-  private unappliedFiles: UnappliedFiles | undefined;
-  /** What the panel shows, as JSON. Most changes of the cluster do not change it. */
-  private shown = '';
-  private shownStepId: string | undefined;
-  private readonly window: StepWindow;
+  private texts: { lessons: readonly Lesson[]; course: Course | undefined; glossary: readonly Term[] } = {
+    lessons: [],
+    course: undefined,
+    glossary: [],
+  };
+  private opening: Opening;
 
-  /** The object in the text at which the learner's pointer or focus is. */
-  private pointed: string | undefined;
-
-  constructor(tools: LessonTools, panel: vscode.WebviewPanel, lesson: Lesson) {
-    const { cluster, trust, graph } = tools;
+  constructor(tools: LessonTools, runs: LessonRuns<LiveLesson>, panel: vscode.WebviewPanel, lesson: Lesson) {
+    const { cluster, trust } = tools;
     this.tools = tools;
+    this.runs = runs;
     this.panel = panel;
-    this.lesson = lesson;
     this.window = new StepWindow(tools, panel, {
-      state: () => this.state(),
+      state: () => this.run.state,
       show: () => this.show(),
       bringTerminal: () => this.bringTerminal(),
       fail: (error) => this.fail(error),
     });
-    this.lab = this.createLab();
     this.page = connectPage(tools, 'lesson', panel, parseLessonPanelMessage, (message) =>
       this.answer(message).catch((error: unknown) => this.fail(error)),
     );
+    this.page.load();
+    // On two cores, a starting lab delays the page. A step without checks can be read before the lab runs.
+    const { step } = stateWithoutCluster(lesson, tools.library.progressOf(lesson.id));
+    this.opening = this.begin(lesson, step.checks.length === 0 ? untilLoaded(panel) : undefined);
     for (const listener of [
-      cluster.onDidChange(({ state, message }) => {
-        this.page.post({ type: 'cluster', state, trust: trust.notice, message });
-        this.startSession();
-      }),
+      cluster.onDidChange(({ state, message }) =>
+        this.page.post({ type: 'cluster', state, trust: trust.notice, message }),
+      ),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
-      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.scene?.project ? this.startSession() : this.show())),
-      // Another window may have finished a replay that has stopped here.
-      vscode.window.onDidChangeWindowState(({ focused }) => focused && !this.session && this.startSession()),
+      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.lesson.milestone ? this.run.setSceneAgain() : this.show())),
+      vscode.window.onDidChangeWindowState(({ focused }) => focused && this.run.windowFocused()),
       vscode.window.onDidOpenTerminal(() => this.show()),
       vscode.window.onDidCloseTerminal(() => this.show()),
       tools.practiceStore.onDidChange(() => this.show()),
       tools.terminal.onCommand((event) => this.noteCommand(event)),
-      toDisposable(() => {
-        graph.point(pointNowhere);
-        graph.setLessonStart(0);
-        this.tools.reasons.hide(undefined, []);
-        this.lab.dispose();
-        void this.endSession();
-      }),
     ])
       this.page.disposables.add(listener);
-    this.page.load();
+    this.followRun();
     void this.readCourse();
-    // On two cores, a starting lab delays the page. A step without checks can be read before the lab runs.
-    this.lab.enter(this.state().step.checks.length === 0 ? untilLoaded(panel) : undefined);
   }
 
+  get run(): LessonRun<LiveLesson> {
+    return this.opening.run;
+  }
+
+  get lesson(): Lesson {
+    return this.run.lesson;
+  }
+
+  /** Shows another lesson, or the same one with new texts. */
   change(lesson: Lesson): void {
-    if (lesson.id !== this.lesson.id) {
-      // Until the next lab runs, the old shell would show a prompt that takes no keys.
-      const labId = labIdOf(lesson, this.tools.library.progressOf);
-      if (isLessonLab(labId) && labId !== this.lab.id) this.tools.terminal.endPrograms(this.lesson.id);
-      this.lab.dispose();
-      this.lab = this.createLab();
-    }
-    this.lesson = lesson;
+    if (lesson.id === this.lesson.id) this.run.setLesson(lesson);
+    else this.opening = this.begin(lesson);
     this.panel.title = lesson.title;
     hideErrorToasts();
     this.initPage();
+    this.followRun();
     void this.readCourse();
-    this.lab.enter();
   }
 
-  /** Offers to rebuild the lab up to a step, unless the lab is at that step already. */
-  async startAt(stepId: string): Promise<void> {
-    await this.lab.started;
-    const { lesson, progress } = this.state();
-    const isNext = mayOpen(lesson, stepId, progress) && !progress.doneSteps.includes(stepId);
-    const isPast = lesson.steps.some((step) => step.id === stepId && needsEarlierLab(lesson, progress, step));
-    if (isNext && !(isPast && this.tools.library.canReplay(lesson)) && this.session !== undefined)
-      this.session.open(stepId);
-    else await this.requestReplay(stepId, false);
+  /** Starts the lesson over. Ask first. */
+  reset(): Promise<void> {
+    return startOver(this.openLesson).catch((error: unknown) => this.fail(error));
   }
 
-  private createLab(): OpenLessonLab {
-    return new OpenLessonLab(this.tools, {
-      lesson: () => this.lesson,
-      endSession: () => {
-        if (!this.window.isReading) this.tools.graph.uncover(this.panel.viewColumn);
-        return this.endSession();
-      },
-      startSession: () => this.startSession(),
-      show: () => this.show(),
-    });
+  private begin(lesson: Lesson, pageLoaded?: Promise<void>): Opening {
+    const run = this.runs.open(lesson, pageLoaded);
+    run.onDidChange(() => this.followRun());
+    return { run };
   }
 
-  async reset(): Promise<void> {
-    try {
-      const { lesson, session } = this; // the learner may open another lesson meanwhile
-      if (ownLabIdOf(lesson) !== undefined) return await this.lab.startOver();
-      await session?.reset();
-      if (session?.state.progress.doneSteps.length !== 0) return; // it has failed, and the page says why
-      this.tools.library.saveProgress(lesson.id, session.state.progress);
-      await this.tools.library.folderOf(lesson, true);
-      await terminalPlaceOf(this.tools, this.lesson); // a terminal that is open needs its kubeconfig again
-      await this.bringTerminal();
-    } catch (error) {
-      this.fail(error);
+  private async answer(message: LessonPanelMessage): Promise<unknown> {
+    const { library } = this.tools;
+    if (message.type === 'ready') {
+      this.initPage();
+      return this.show();
     }
+    if (message.from === undefined) return;
+
+    // The page of the last lesson takes clicks and keys until it is replaced.
+    const { lessonId, stepId } = message.from;
+    const isOfOpenLesson = lessonId === this.lesson.id;
+    if (message.type === 'note') {
+      if (isOfOpenLesson) return this.run.writeNote(message.text);
+      return library.saveProgress(lessonId, { ...library.progressOf(lessonId), note: message.text });
+    }
+    if (!isOfOpenLesson) return;
+    if (message.type !== 'point') return actOnLesson(this.openLesson, stepId, message);
+    this.opening.pointed = message.object;
+    return this.show();
   }
 
-  /**
-   * Moves an open lab terminal here, because the learner may type into it without asking for it. Opens one below the
-   * graph, unless VS Code would ask for trust first.
-   */
-  private async bringTerminal(): Promise<void> {
-    const { lesson, tools } = this;
-    const prepares = tools.layout.isArranged && (tools.terminal.canFollow || vscode.workspace.isTrusted);
-    if (!tools.terminal.canFollow && !prepares) return;
-    // In a lesson's lab, a prompt in the user's folder would look like their own lab.
-    if (this.state().progress.isCleanedUp && !isLessonLab(this.lab.id))
-      return tools.terminal.leaveOtherLessons(undefined);
-    const place = await terminalPlaceOf(tools, lesson);
-    if (lesson !== this.lesson || this.page.disposables.isDisposed) return;
-    tools.terminal.follow(place);
-    if (prepares) await this.window.prepareTerminal(place);
+  private get openLesson(): OpenLesson {
+    const { tools, run, window, panel } = this;
+    const summary = this.summaries.get(run.lesson);
+    return { tools, run, window, panel, summary, state: run.state, bringTerminal: () => this.bringTerminal() };
   }
 
   private noteCommand(event: CommandEvent): void {
-    if (event.type === 'started') return this.session?.commandStarted(event.command);
-    void this.session?.commandEnded(event.command, event.exitCode);
+    if (event.type === 'started') return this.run.commandStarted(event.command);
+    void this.run.live?.session.commandEnded(event.command, event.exitCode);
     if (event.exitCode === 0) this.window.showResultOf(event.command);
   }
 
@@ -214,275 +167,117 @@ export class LessonHost {
     if (!(error instanceof vscode.CancellationError)) this.page.post({ type: 'failed', message: messageOf(error) });
   }
 
-  private async resetAfterAsking(): Promise<void> {
-    if (await mayStartOver(this.lesson, this.lab.id)) await this.reset();
+  /** Makes the terminal, the files, the graph and the page follow a change of the run. */
+  private followRun(): void {
+    const { opening, tools } = this;
+    const { live, phaseName, state } = opening.run;
+    if (phaseName === 'closed') return;
+    const before = { ...opening };
+    opening.live = live;
+    opening.isCleanedUp = state.progress.isCleanedUp;
+    opening.isRebuilding = phaseName === 'replaying' || phaseName === 'clearing';
+
+    if (opening.isRebuilding && !before.isRebuilding && !this.window.isReading)
+      tools.graph.uncover(this.panel.viewColumn);
+    if (live !== undefined && (live !== before.live || opening.isCleanedUp !== before.isCleanedUp)) {
+      const hasLostNamespace = live === before.live && opening.isCleanedUp;
+      (hasLostNamespace ? this.leaveNamespace() : this.bringTerminal()).catch((error: unknown) => this.fail(error));
+    }
+    this.show();
+  }
+
+  /**
+   * Moves an open lab terminal here, because the learner may type into it without asking for it. Opens one below the
+   * graph, unless VS Code would ask for trust first.
+   */
+  private async bringTerminal(): Promise<void> {
+    const { run, tools } = this;
+    const prepares = tools.layout.isArranged && (tools.terminal.canFollow || vscode.workspace.isTrusted);
+    // Without a session, a terminal would start a lab that the learner has stopped.
+    if (run.live === undefined || (!tools.terminal.canFollow && !prepares)) return;
+    // In a lesson's lab, a prompt in the user's folder would look like their own lab.
+    if (run.state.progress.isCleanedUp && !isLessonLab(run.labId)) return tools.terminal.leaveOtherLessons(undefined);
+    const place = await terminalPlaceOf(tools, run.lesson);
+    if (run.phaseName === 'closed') return;
+    tools.terminal.follow(place);
+    if (prepares) await this.window.prepareTerminal(place);
+  }
+
+  /** After the clean-up, the lesson's terminal and files refer to a namespace that is gone. */
+  private leaveNamespace(): Promise<void> {
+    this.tools.terminal.leaveOtherLessons(undefined);
+    return closeLessonFiles(this.tools, this.lesson);
   }
 
   private async readCourse(): Promise<void> {
-    this.missingPackages.set(this.lesson.id, await this.tools.library.missingPackagesOf(this.lesson));
-    this.lessons = await this.tools.library.lessons();
-    this.course = await this.tools.library.ownCourse();
-    this.glossary = await this.tools.library.glossary();
+    const { opening, lesson } = this;
+    const { library } = this.tools;
+    opening.missingPackages = await library.missingPackagesOf(lesson);
+    const [lessons, course, glossary] = await Promise.all([library.lessons(), library.ownCourse(), library.glossary()]);
+    this.texts = { lessons, course, glossary };
     this.show();
   }
 
   /** Reads the summary when the last step opens, so that it is there when the step is done. */
   private async loadSummary(): Promise<void> {
     const { lesson, summaries } = this;
-    if (summaries.has(lesson) || this.state().step.id !== lesson.steps.at(-1)?.id) return;
+    if (summaries.has(lesson) || this.run.state.step.id !== lesson.steps.at(-1)?.id) return;
     summaries.set(lesson, undefined);
     summaries.set(lesson, await this.tools.library.summaryOf(lesson));
     this.show();
   }
 
-  /** Resolves when the lesson's second cluster has stopped too. */
-  private async endSession(): Promise<void> {
-    const { scene } = this;
-    this.running.dispose();
-    this.running = new DisposableStore();
-    this.session = undefined;
-    this.scene = undefined;
-    this.warnings = undefined;
-    this.unappliedFiles = undefined;
-    await scene?.dispose();
-  }
-
-  private startSession(): void {
-    void this.endSession();
-    const { lesson } = this;
-    const { cluster, library } = this.tools;
-    const isInOwnLab = isLessonLab(this.lab.id);
-    if (this.lab.allowsSession() && cluster.session !== undefined) {
-      let saved: LessonProgress = { ...library.progressOf(lesson.id), isInOwnLab };
-      const isBehind = () => workOf(library.progressOf(lesson.id)) !== workOf(saved);
-      // The lesson may be open in another window, too. The window that the learner works in decides.
-      this.running.add(
-        vscode.window.onDidChangeWindowState(({ focused }) => focused && isBehind() && this.lab.enter()),
-      );
-      const scene = library.sceneOf(lesson, cluster.session, this.lab.id !== undefined);
-      const reach = createLessonReach(cluster.session, library.folderPathOf(lesson));
-      this.scene = scene;
-      this.warnings = this.running.add(new LabWarnings(this.tools, () => this.show()));
-      this.session = this.running.add(
-        startLessonSession({
-          lesson,
-          progress: saved,
-          client: cluster.session.client,
-          scene,
-          reach: isInOwnLab ? withOwnPages(this.tools, lesson, reach) : reach,
-          clock: cluster.session.clock,
-        }),
-      );
-      this.unappliedFiles = this.running.add(this.watchFiles(cluster.session));
-      let wasSet = false;
-      this.session.onChange(({ progress, scene: phase }) => {
-        if (phase === 'set' && !wasSet) void this.tellGraphOfStart();
-        wasSet = phase === 'set';
-        if (progress === saved || (!vscode.window.state.focused && isBehind())) return this.show();
-        if (progress.isCleanedUp && !saved.isCleanedUp) this.leaveNamespace();
-        library.saveProgress(lesson.id, progress);
-        if (saved.isCleanedUp && !progress.isCleanedUp)
-          this.bringTerminal().catch((error: unknown) => this.fail(error));
-        saved = progress;
-        this.show(); // after that, because an exam's view reads what is saved
-      });
-      this.bringTerminal().catch((error: unknown) => this.fail(error));
-    }
-    this.show();
-  }
-
-  private watchFiles(session: LabSession): UnappliedFiles {
-    const { lesson } = this;
-    const { library } = this.tools;
-    let source: ReturnType<typeof library.openSource> | undefined;
-    return new UnappliedFiles({
-      session,
-      state: () => this.state(),
-      readSaved: async (file) => decodeTextFile(await readFile(path.join(library.folderPathOf(lesson), file)), file),
-      readOriginal: async (file) => (await (source ??= library.openSource(lesson))).read(file),
-      onChange: () => this.show(),
-    });
-  }
-
-  private async tellGraphOfStart(): Promise<void> {
-    const { running, tools } = this;
-    const startMs = await readLessonStartMs(tools, this.lesson);
-    if (!running.isDisposed) tools.graph.setLessonStart(startMs);
-  }
-
-  /** After the clean-up, the lesson's terminal and files refer to a namespace that is gone. */
-  private leaveNamespace(): void {
-    this.tools.terminal.leaveOtherLessons(undefined);
-    closeLessonFiles(this.tools, this.lesson).catch((error: unknown) => this.fail(error));
-  }
-
-  /** Cleans up the lesson that still uses the whole cluster, if there is one, and sets the scene again. */
-  private async setSceneAgain(): Promise<void> {
-    const { scene } = this.state();
-    if (scene === 'lost') return this.tools.library.canReplay(this.lesson) ? this.retry() : this.resetAfterAsking();
-    if (scene === 'setting' || scene === 'set') return this.session?.resume();
-    if (scene === 'restarted') return this.resumeStep();
-    if (scene instanceof SceneError && scene.reason === 'not trusted')
-      return void vscode.commands.executeCommand('drydock.trustFolder');
-    const other = this.lessons.find(
-      ({ id }) => scene instanceof SceneError && scene.reason === 'taken' && scene.subject === id,
-    );
-    if (other !== undefined && !(await this.mayCleanUp(other))) return;
-    if (other !== undefined) await makeRoom(this.tools, other);
-    this.startSession();
-  }
-
-  private async mayCleanUp(lesson: Lesson): Promise<boolean> {
-    const { session } = this.tools.cluster;
-    return session === undefined || mayRestoreNodesOf(session, lesson);
-  }
-
-  private async cleanUp(): Promise<void> {
-    const { lesson, lab } = this;
-    const isAgreed = await (lab.id === undefined ? this.mayCleanUp(lesson) : mayDeleteLab(lab.id));
-    if (!isAgreed || lab !== this.lab) return;
-    await (ownLabIdOf(lesson) === undefined ? this.session : lab)?.cleanUp();
-  }
-
-  private async retry(): Promise<void> {
-    if (this.tools.library.canReplay(this.lesson)) return this.requestReplay(this.state().step.id, false);
-    if (await offerStartOver(this.lesson)) await this.resetAfterAsking();
-  }
-
-  private requestReplay(stepId: string, isShown: boolean): Promise<void> {
-    return this.lab.requestReplay({ stepId, isShown }, this.state().step.id);
-  }
-
-  private async resumeStep(): Promise<void> {
-    const { session } = this;
-    for (const command of this.state().step.afterRestart) await runInTerminal(this.tools, this.lesson, command);
-    session?.resume();
-  }
-
-  private state(): LessonState {
-    if (this.session !== undefined) return this.session.state;
-    const state = stateWithoutCluster(this.lesson, this.tools.library.progressOf(this.lesson.id));
-    const isComing = this.lab.id !== undefined && this.tools.cluster.state !== 'stopped';
-    return isComing && !state.progress.doneSteps.includes(state.step.id) ? { ...state, scene: 'setting' } : state;
-  }
-
-  /** What the panel shows now. */
-  private show(): void {
-    if (!this.page.isReady || !this.window.arrange()) return;
-    this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
-    const { lessons, course, glossary } = this;
-    const allButtons = readSettings().lessonButtons === 'all';
-    this.warnings?.follow(this.state());
-    const asLesson = toLessonView(this.state(), {
-      lessons,
-      course,
-      glossary,
-      allButtons,
-      // A teacher's options may depend on their order, as "all of the above" does.
-      seed: this.tools.library.isBuiltIn(this.lesson) ? vscode.env.machineId : undefined,
-      progressOf: (id) => this.tools.library.progressOf(id),
-      summary: this.summaries.get(this.lesson),
-      terminalNotice: trustQuestionNotice(),
-      unappliedFiles: this.unappliedFiles?.names,
-      driftedFiles: this.unappliedFiles?.drifted,
-      labName: isLessonLab(this.lab.id) ? labNameOf(this.lab.id) : undefined,
-      canReplay: this.tools.library.canReplay(this.lesson),
-      replay: this.lab.replay.viewAt(this.state().step.id),
-      labWarning: this.warnings?.view,
-      missingPackages: this.missingPackages.get(this.lesson.id),
-    });
-    const view = asExercise(asLesson, this.tools.library, lessons, this.tools.practiceStore.get().exam);
-    const shown = JSON.stringify([view, this.pointed, this.state().progress.found]);
-    if (shown === this.shown) return;
-    this.shown = shown;
-    this.page.post({ type: 'lesson', lesson: view });
-    pointGraph(this.tools, this.state(), view.step, this.pointed);
-    const { step, progress, scene } = this.state();
-    // A file that an earlier step had rejected would look like this step's problem.
-    if (step.id !== this.shownStepId && isLessonLab(this.lab.id)) this.tools.reasons.dismissRefused();
-    this.shownStepId = step.id;
-    // The open step's answer stays out of all views and the editor.
-    const scope = isLookingBack(this.lesson, progress) ? undefined : scopeOf(this.lesson);
-    if (scene === 'setting' || view.obstacle?.button === undefined)
-      this.tools.reasons.hide(hiddenCauseOf(this.lesson, view.step, step), keptDownBy(step), scope);
-    else this.tools.reasons.hide(undefined, []);
-  }
-
   private initPage(): void {
     const { cluster, trust, graph } = this.tools;
-    this.shown = '';
+    this.opening.view = undefined;
     if (this.lesson.repository) graph.showBeside(this.panel.viewColumn); // such a lesson needs the graph's buttons
     this.page.post({ type: 'init', ...currentLanguage(), cluster: cluster.state, trust: trust.notice });
   }
 
-  private async answer(message: Asked<LessonPanelMessage>): Promise<void> {
-    const { library, graph } = this.tools;
-    const { lesson, panel } = this;
-    // The first step is shown while the lab starts.
-    if (this.session === undefined && sessionMessages.includes(message.type)) await this.lab.started;
-    if (lesson.id !== this.lesson.id) return;
-    switch (message.type) {
-      case 'ready':
-        this.initPage();
-        return this.show();
-      case 'setScene':
-        return this.setSceneAgain();
-      case 'note':
-        if (this.session !== undefined) return this.session.writeNote(message.text);
-        return library.saveProgress(lesson.id, { ...library.progressOf(lesson.id), note: message.text });
-      case 'choose':
-        return this.session?.choose(message.question, message.option);
-      case 'write':
-        return this.session?.write(message.part, message.text);
-      case 'compare':
-        return this.session?.compare();
-      case 'runTrial':
-        return this.runTrial();
-      case 'stopTrial':
-        return this.scene?.project?.stopTrial();
-      case 'revealHint':
-        return this.session?.revealHint();
-      case 'next':
-      case 'skip':
-        hideErrorToasts();
-        this.lab.replay.dismiss();
-        this.session?.[message.type]();
-        return this.window.putFilesBehind();
-      case 'openStep':
-        return this.session?.open(message.stepId);
-      case 'retry':
-        return this.retry();
-      case 'startAt':
-      case 'showStep':
-        return this.requestReplay(message.stepId, message.type === 'showStep');
-      case 'cancelReplay':
-        return this.lab.replay.cancel();
-      case 'stopOtherLab':
-        return this.warnings?.stopOtherLab();
-      case 'cleanUp':
-        return this.cleanUp();
-      case 'reset':
-        return this.resetAfterAsking();
-      case 'openLesson':
-        if (lesson.usesWholeCluster && this.lab.id === undefined && isFinished(lesson, this.state().progress))
-          await this.cleanUp();
-        graph.uncover(panel.viewColumn);
-        return void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(message.lessonId));
-      case 'point':
-        this.pointed = message.object;
-        return this.show();
-      default: {
-        if (message.type === 'createSummaryFile') this.window.leaveRecap();
-        const shown = { state: this.state(), summary: this.summaries.get(lesson), panel };
-        return answerWindowRequest(this.tools, shown, message);
-      }
-    }
+  /** Posts the view if it has changed, and points the graph and *Why?* at its step. */
+  private show(): void {
+    if (!this.page.isReady || !this.window.arrange()) return;
+    const { opening, tools, lesson } = this;
+    const { state, live, labId } = opening.run;
+    const { step, progress, scene } = state;
+    this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
+    live?.warnings.follow(state);
+    const view = this.createView();
+    const json = JSON.stringify([view, opening.pointed, progress.found]);
+    if (json === opening.view) return;
+    opening.view = json;
+    this.page.post({ type: 'lesson', lesson: view });
+    pointGraph(tools, state, view.step, opening.pointed);
+
+    // A file that an earlier step had rejected would look like this step's problem.
+    if (step.id !== opening.stepId && isLessonLab(labId)) tools.reasons.dismissRefused();
+    opening.stepId = step.id;
+    // The open step's answer stays out of all views and the editor.
+    const scope = isLookingBack(lesson, progress) ? undefined : scopeOf(lesson);
+    if (scene === 'setting' || view.obstacle?.button === undefined)
+      tools.reasons.hide(hiddenCauseOf(lesson, view.step, step), keptDownBy(step), scope);
+    else tools.reasons.hide(undefined, []);
   }
 
-  private runTrial(): void {
-    const check = this.state().step.checks.find((one) => one.kind === 'trial');
-    if (check === undefined) return;
-    this.tools.graph.showBeside(this.panel.viewColumn);
-    void this.scene?.project?.runTrial(check.trial);
+  private createView(): LessonView {
+    const { library, practiceStore } = this.tools;
+    const { lesson, state, live, labId, replayView } = this.run;
+    const asLesson = toLessonView(state, {
+      ...this.texts,
+      allButtons: readSettings().lessonButtons === 'all',
+      // A teacher's options may depend on their order, as "all of the above" does.
+      seed: library.isBuiltIn(lesson) ? vscode.env.machineId : undefined,
+      progressOf: (id) => library.progressOf(id),
+      summary: this.summaries.get(lesson),
+      terminalNotice: trustQuestionNotice(),
+      unappliedFiles: live?.unappliedFiles.names,
+      driftedFiles: live?.unappliedFiles.drifted,
+      labName: isLessonLab(labId) ? labNameOf(labId) : undefined,
+      canReplay: library.canReplay(lesson),
+      replay: replayView,
+      labWarning: live?.warnings.view,
+      missingPackages: this.opening.missingPackages,
+    });
+    return asExercise(asLesson, library, this.texts.lessons, practiceStore.get().exam);
   }
 }

@@ -1,8 +1,8 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
-import { isLookingBack, type Lesson, lessonReferenceOf } from '../../../lessons/index.ts';
-import { isLessonLab, labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
+import { type Lesson, lessonReferenceOf } from '../../../lessons/index.ts';
+import { labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
 import { isExercise } from '../library/exercise-shelf.ts';
 import type { TerminalPlace } from '../../views/terminal/terminal-tab.ts';
 import { t } from '../../ui/l10n.ts';
@@ -14,6 +14,9 @@ import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace
 import { forgetLesson, mayStartOver } from '../workplace/start-over.ts';
 import { WindowLayout } from '../layout/window-layout.ts';
 import { showError } from '../../ui/notifications.ts';
+import { LessonRuns } from '../run/lesson-runs.ts';
+import { createRunTools } from './window-run-tools.ts';
+import { pointNowhere } from '../scene/lesson-pointer.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
@@ -47,18 +50,21 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   /** Two quick clicks must not open two panels. */
   const mutex = createMutex();
   const { context, cluster, library, terminal, graph } = tools;
+  const runs = new LessonRuns(createRunTools(tools, clock));
   let host: LessonHost | undefined;
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
     graph.guide('lesson', true);
     reach('hasLesson');
-    host = new LessonHost(tools, panel, lesson);
+    host = new LessonHost(tools, runs, panel, lesson);
     panel.onDidDispose(() => {
-      graph.guide('lesson', false);
-      const isUnfinished = host !== undefined && !isLookingBack(host.lesson, library.progressOf(host.lesson.id));
+      if (host?.panel !== panel) return; // a new panel has replaced a restored one
       host = undefined;
-      if (isUnfinished && isLessonLab(cluster.exerciseId)) cluster.linger();
-      else cluster.use(undefined);
+      graph.point(pointNowhere);
+      graph.setLessonStart(0);
+      graph.guide('lesson', false);
+      tools.reasons.hide(undefined, []);
+      runs.close();
       terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
     });
   };
@@ -80,7 +86,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       await layout.closePanel();
     }
     await layout.makeRoomAboveTerminal();
-    graph.showBeside(panel.viewColumn); // the lesson's texts speak of it
+    if (host?.panel === panel) graph.showBeside(panel.viewColumn); // the lesson's texts speak of it
     await layout.resumeReading();
     if (lesson.id !== before.id) await closeLessonFiles(tools, before);
   };
@@ -104,7 +110,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
     },
     async startAt(lessonId, stepId) {
       await mutex(() => show(lessonId, createArranged));
-      if (host?.lesson.id === lessonId) await host.startAt(stepId);
+      if (host?.lesson.id === lessonId) await host.run.startAt(stepId);
     },
     open: (lessonId) => mutex(() => show(lessonId, createArranged)),
     preview: (lessonId) => mutex(() => show(lessonId, async (lesson) => create(lesson, vscode.ViewColumn.Two))),
@@ -127,10 +133,11 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       close();
       await layout.giveBackNow();
     },
-    async retell() {
-      const lesson = await find(host?.lesson.id);
-      if (lesson !== undefined && lesson !== host?.lesson) host?.change(lesson);
-    },
+    retell: () =>
+      mutex(async () => {
+        const lesson = await find(host?.lesson.id);
+        if (lesson !== undefined && lesson.id === host?.lesson.id && lesson !== host.lesson) host.change(lesson);
+      }),
     async reset(lessonId) {
       const lesson = await find(lessonId);
       if (lesson === undefined || !(await mayStartOver(lesson, labIdOf(lesson, library.progressOf)))) return;

@@ -4,7 +4,7 @@ import type { LessonPanelMessage } from '../../../protocol/index.ts';
 import { revealProjectFolder } from '../project/project-folder.ts';
 import { columnBeside } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
-import { type Asked, untilActive } from '../../ui/panel.ts';
+import { untilActive } from '../../ui/panel.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { manifestFieldOf } from '../../views/why/manifest-field.ts';
 import { refOfFound } from '../scene/lesson-pointer.ts';
@@ -16,7 +16,7 @@ import { openBackupFile } from './open-backup.ts';
 const projectFilesMax = 50;
 
 /** What a lesson's panel shows, and where it is. */
-interface ShownLesson {
+export interface ShownLesson {
   readonly state: LessonState;
   readonly summary: LessonSummary | undefined;
   readonly panel: vscode.WebviewPanel;
@@ -26,7 +26,7 @@ interface ShownLesson {
 export async function answerWindowRequest(
   tools: LessonTools,
   shown: ShownLesson,
-  message: Asked<LessonPanelMessage>,
+  message: LessonPanelMessage,
 ): Promise<void> {
   const { cluster, terminal, graph } = tools;
   const { state, panel } = shown;

@@ -1,7 +1,8 @@
+import path from 'node:path';
 import * as vscode from 'vscode';
 import { repeatAfterSleep } from '../../../../platform/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
-import { type Lesson, type LessonProgress, playedStepsOf, withReplay } from '../../../lessons/index.ts';
+import { type Lesson, type LessonProgress, playedStepsOf } from '../../../lessons/index.ts';
 import { connectSession } from '../../cluster/connection/session.ts';
 import { findPlaces } from '../../cluster/lab/window-lab.ts';
 import { deleteSecondCluster, leaveUsersLab } from '../workplace/lesson-labs.ts';
@@ -10,22 +11,21 @@ import { closeLessonFiles, saveAllLessonFiles } from '../workplace/lesson-workpl
 import { startShellProcess } from '../../views/terminal/shell-process.ts';
 import { currentLanguage } from '../../ui/l10n.ts';
 import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from '../player/learner-script.ts';
-import { type ReplayOptions, replayLanguage, replayLesson } from '../player/replay-lesson.ts';
+import { replayLanguage, replayLesson } from '../player/replay-lesson.ts';
 import { lockForReplay, removeReplayMarker, writeReplayMarker } from '../workplace/replay-marker.ts';
 import { portsOfSolutions, requirePorts } from './replay-ports.ts';
 import { createWaiter, waitMsMax } from '../player/waiter.ts';
+import type { ReplayRequest } from '../run/run-tools.ts';
+import { ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
 
-/** A replay in a window. */
-export interface Rebuild extends Pick<ReplayOptions, 'lesson' | 'target' | 'signal' | 'onReport'> {
-  readonly labId: string;
-  /** Is told the folder that has the learner's changed files. */
-  onBackup(folder: string): void;
-}
+type Rebuild = ReplayRequest & { readonly labId: string };
 
-/** Replaces a lesson's lab and files by those of its solutions, and saves the learner's progress. End the session first. */
-export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<void> {
+/** Replaces a lesson's lab and files by those of its solutions. End the session first. */
+export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Promise<void> {
   const { cluster, library } = tools;
-  const { lesson, labId, target, signal } = rebuild;
+  const { lesson, target, signal } = request;
+  const labId = ownLabIdOf(lesson) ?? '';
+  const rebuild: Rebuild = { ...request, labId };
   const scripts = parseLearnerScript(readLearnerScript(library.sourceOf(lesson)), lesson);
   const steps = playedStepsOf(lesson, target);
   const ports = portsOfSolutions(steps, scriptsOf(lesson, steps, scripts));
@@ -38,9 +38,8 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
     await requirePorts(tools, ports);
     signal.throwIfAborted();
     if (cluster.exerciseId !== labId) {
-      await leaveUsersLab(tools, lesson);
+      await leaveUsersLab(tools, lesson); // the run then shows the lesson's own lab
       signal.throwIfAborted();
-      cluster.use(labId, false, lesson.title);
       await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
     }
     let { onBackup } = rebuild;
@@ -50,8 +49,7 @@ export async function rebuildLab(tools: LessonTools, rebuild: Rebuild): Promise<
       signal.throwIfAborted();
       return play(tools, rebuild, scripts);
     };
-    const played = await repeatAfterSleep(realClock, renewAndPlay, signal);
-    library.saveProgress(lesson.id, withReplay(lesson, library.progressOf(lesson.id), played, target));
+    request.onPlayed(await repeatAfterSleep(realClock, renewAndPlay, signal));
     await removeReplayMarker(dataDir);
   } finally {
     lock.dispose();
@@ -66,7 +64,7 @@ async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onB
     await writeReplayMarker(cluster.folderOf(labId), target);
     await closeLessonFiles(tools, lesson);
     const backup = await library.renewFiles(lesson);
-    if (backup !== undefined) onBackup(backup);
+    if (backup !== undefined) onBackup(path.relative(library.folderPathOf(lesson), backup));
     await deleteSecondCluster(tools, lesson);
   });
 }

@@ -1,4 +1,4 @@
-import { isFinished, type Lesson, noProgress } from '../../../lessons/index.ts';
+import { isFinished, type Lesson, withoutWork } from '../../../lessons/index.ts';
 import { needsOwnLab } from '../../../practice/index.ts';
 import { labIdOf } from '../../cluster/lab/lab-ids.ts';
 import { labNameOf } from '../../cluster/lab/lab-name.ts';
@@ -8,13 +8,17 @@ import { backupFolder } from '../scene/lesson-files.ts';
 import { clearLesson } from './lesson-labs.ts';
 import { saveAllLessonFiles, type Workplace } from './lesson-workplace.ts';
 
-/** Deletes the objects, files and progress of a lesson that has no session. Its notes stay. */
+/** Deletes the objects of a lesson that has no session, and replaces its files. */
+export async function deleteLessonWork(tools: Workplace, lesson: Lesson): Promise<void> {
+  await saveAllLessonFiles(tools, lesson);
+  await clearLesson(tools, lesson, () => tools.library.renewFiles(lesson));
+}
+
+/** Deletes the objects, files and progress of a lesson that is not open. Its notes stay. */
 export async function forgetLesson(tools: Workplace, lesson: Lesson): Promise<void> {
   const { library } = tools;
-  await saveAllLessonFiles(tools, lesson);
-  await clearLesson(tools, lesson, () => library.renewFiles(lesson));
-  const { note, isInOwnLab } = library.progressOf(lesson.id);
-  library.saveProgress(lesson.id, { ...noProgress, note, isInOwnLab });
+  await deleteLessonWork(tools, lesson);
+  library.saveProgress(lesson.id, withoutWork(library.progressOf(lesson.id)));
 }
 
 /** Removes what a lesson has in the user's lab, because another one needs the room. If it is not done, it starts over. */

@@ -1,5 +1,5 @@
 // @module-tag mocks-vscode
-import { existsSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { readLessonAt, readPracticeCatalog } from '../../../../../scripts/lesson/course.ts';
@@ -7,7 +7,6 @@ import { Emitter } from '../../../../../src/base/index.ts';
 import { isLocked } from '../../../../../src/editor/extension/cluster/lab/lab-folder.ts';
 import { labIdOf, projectLabId } from '../../../../../src/editor/extension/cluster/lab/lab-ids.ts';
 import { createWindowLabs } from '../../../../../src/editor/extension/cluster/lab/window-labs.ts';
-import { OpenLessonLab } from '../../../../../src/editor/extension/course/panel/open-lesson-lab.ts';
 import { deleteFinishedLabs, viewStoredLabs } from '../../../../../src/editor/extension/course/map/stored-labs.ts';
 import { type Answer, answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
 import { findPortConflict, withOwnPages } from '../../../../../src/editor/extension/course/workplace/lesson-ports.ts';
@@ -26,6 +25,7 @@ import { lockFolder, readOpenPorts, realClock, realSockets } from '../../../../.
 import { buildProgram } from '../../../../support/program.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { screen } from '../../../../support/fake-vscode.ts';
+import { isHalfSetUp, markSetUp } from '../../../../../src/editor/extension/course/workplace/set-up-marker.ts';
 
 vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
 screen.settings.set('autoStart', 'never').set('nodes', 1);
@@ -122,6 +122,19 @@ it('runs one lesson lab at most, and a closed one for ten more minutes', async (
   expect(existsSync(cluster.folderOf('lesson-labs/pods'))).toBe(false);
 });
 
+it('cancels the start of a lab that the window has left', async () => {
+  const { cluster } = openWindow();
+  cluster.use('lesson-labs/pods');
+  const starting = cluster.start().then(
+    () => 'running',
+    () => 'cancelled',
+  );
+  await new Promise((resolve) => cluster.onDidChange(resolve));
+  cluster.use('lesson-labs/labels');
+  await cluster.start();
+  expect([await starting, await isLocked(cluster.folderOf('lesson-labs/pods'))]).toEqual(['cancelled', false]);
+});
+
 it('names the lab that holds a port, and counts no page of it', async () => {
   const tools = openWindow();
   const { cluster } = tools;
@@ -187,24 +200,12 @@ it.each([
 ])('with progress from elsewhere, deletes only a half-built lab: %s', async (_, lesson, isSetUp, isKept) => {
   const tools = openWindow();
   const { cluster } = tools;
-  const host = { lesson: () => lesson, startSession() {}, async endSession() {}, show() {} };
-  const parts = { ...tools, terminal: { onCommand: new Emitter().event } };
-  const enter = (): OpenLessonLab => {
-    const lab = new OpenLessonLab(parts as never, host);
-    lab.enter(new Promise(() => undefined)); // it never starts
-    return lab;
-  };
-  const first = enter();
-  await cluster.isInUse('');
-  const folder = cluster.folderOf(first.id);
+  const labId = labIdOf(lesson, () => noProgress);
+  const folder = cluster.folderOf(labId);
   mkdirSync(folder, { recursive: true });
-  if (isSetUp) tools.saveProgress(lesson.id, { ...noProgress, sceneId: 'scene' });
-  await expect.poll(() => readdirSync(folder).length).toBe(isSetUp ? 1 : 0);
-  first.dispose();
-  cluster.use(undefined);
+  if (isSetUp) await markSetUp(tools, labId);
 
-  tools.progress.clear();
-  enter().dispose();
+  cluster.use(labId, isHalfSetUp(tools, lesson, labId));
   await cluster.isInUse('');
   expect(existsSync(folder)).toBe(isKept);
 });

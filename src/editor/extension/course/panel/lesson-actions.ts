@@ -1,0 +1,137 @@
+/** The buttons of a lesson's page that change its run. `lesson-requests.ts` has those that only use the window. */
+import * as vscode from 'vscode';
+import { isFinished, type Lesson, lessonReferenceOf, type LessonSession } from '../../../lessons/index.ts';
+import type { LessonPanelMessage } from '../../../protocol/index.ts';
+import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
+import { ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
+import { hideErrorToasts } from '../../ui/notifications.ts';
+import type { LessonRun } from '../run/lesson-run.ts';
+import { SceneError } from '../scene/scene-error.ts';
+import { runInTerminal } from '../workplace/lesson-terminal.ts';
+import type { LessonTools } from '../workplace/lesson-tools.ts';
+import { makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from '../workplace/start-over.ts';
+import { answerWindowRequest, type ShownLesson } from './lesson-requests.ts';
+import type { LiveLesson } from './live-lesson.ts';
+import type { StepWindow } from './step-window.ts';
+
+/** The lesson on whose page the learner has acted. After a wait, its run may be closed, and then does nothing. */
+export interface OpenLesson extends ShownLesson {
+  readonly tools: LessonTools;
+  readonly run: LessonRun<LiveLesson>;
+  readonly window: StepWindow;
+  bringTerminal(): Promise<void>;
+}
+
+/** Does what a message from the page of this step asks for. */
+export async function actOnLesson(open: OpenLesson, stepId: string, message: LessonPanelMessage): Promise<unknown> {
+  const { tools, run, window } = open;
+  const onStep = (act: (session: LessonSession) => void): Promise<boolean> => run.actOnStep(stepId, act);
+  const isShown = run.state.step.id === stepId;
+  switch (message.type) {
+    case 'choose':
+      return onStep((session) => session.choose(message.question, message.option));
+    case 'write':
+      return onStep((session) => session.write(message.part, message.text));
+    case 'compare':
+      return onStep((session) => session.compare());
+    case 'revealHint':
+      return onStep((session) => session.revealHint());
+    case 'openStep':
+      return run.openStep(message.stepId);
+    case 'next':
+    case 'skip':
+      hideErrorToasts();
+      return (await run.leaveStep(stepId, message.type)) && window.putFilesBehind();
+    case 'runTrial':
+      return isShown && runTrial(open);
+    case 'stopTrial':
+      return run.live?.scene.project?.stopTrial();
+    case 'retry':
+      return isShown && retry(open);
+    case 'startAt':
+    case 'showStep':
+      return run.replay({ stepId: message.stepId, isShown: message.type === 'showStep' });
+    case 'cancelReplay':
+      return run.cancelReplay();
+    case 'setScene':
+      return removeObstacle(open);
+    case 'stopOtherLab':
+      return run.live?.warnings.stopOtherLab();
+    case 'cleanUp':
+      return cleanUp(open);
+    case 'reset':
+      return startOverAfterAsking(open);
+    case 'openLesson':
+      return goToLesson(open, message.lessonId);
+    case 'runCommand':
+      return isShown && answerWindowRequest(tools, open, message);
+    case 'createSummaryFile':
+      window.leaveRecap();
+      return answerWindowRequest(tools, open, message);
+    default:
+      return answerWindowRequest(tools, open, message);
+  }
+}
+
+/** Deletes the lesson's progress, files and objects. Ask first. */
+export async function startOver(open: OpenLesson): Promise<void> {
+  const { run, tools } = open;
+  if (ownLabIdOf(run.lesson) !== undefined) return run.clear('startOver');
+  if (!(await run.resetSession())) return; // the page says why
+  await tools.library.folderOf(run.lesson, true);
+  await open.bringTerminal(); // it needs its kubeconfig again
+}
+
+async function startOverAfterAsking(open: OpenLesson): Promise<void> {
+  if (await mayStartOver(open.run.lesson, open.run.labId)) await startOver(open);
+}
+
+async function retry(open: OpenLesson): Promise<void> {
+  const { run, tools } = open;
+  if (tools.library.canReplay(run.lesson)) return run.replay({ stepId: run.state.step.id, isShown: false });
+  if (await offerStartOver(run.lesson)) await startOverAfterAsking(open);
+}
+
+/** Does what the scene's button offers. That may be to clean up another lesson, which uses the whole cluster. */
+async function removeObstacle(open: OpenLesson): Promise<void> {
+  const { run, tools } = open;
+  const { scene, step } = run.state;
+  const session = run.live?.session;
+  if (scene === 'lost') return tools.library.canReplay(run.lesson) ? retry(open) : startOverAfterAsking(open);
+  if (!(scene instanceof Error)) {
+    if (scene === 'restarted') for (const command of step.afterRestart) await runInTerminal(tools, run.lesson, command);
+    return session?.resume();
+  }
+
+  const { reason, subject } = scene instanceof SceneError ? scene : {};
+  if (reason === 'not trusted') return void vscode.commands.executeCommand('drydock.trustFolder');
+  const other = reason === 'taken' ? (await tools.library.lessons()).find(({ id }) => id === subject) : undefined;
+  if (other !== undefined && !(await mayCleanUp(tools, other))) return;
+  if (other !== undefined) await makeRoom(tools, other);
+  run.setSceneAgain();
+}
+
+async function cleanUp({ run, tools }: OpenLesson): Promise<void> {
+  const isAgreed = await (run.labId === undefined ? mayCleanUp(tools, run.lesson) : mayDeleteLab(run.labId));
+  if (isAgreed) await (ownLabIdOf(run.lesson) === undefined ? run.live?.session.cleanUp() : run.clear('cleanUp'));
+}
+
+async function mayCleanUp({ cluster: { session } }: LessonTools, lesson: Lesson): Promise<boolean> {
+  return session === undefined || mayRestoreNodesOf(session, lesson);
+}
+
+async function goToLesson(open: OpenLesson, lessonId: string): Promise<void> {
+  const { run, tools, panel } = open;
+  const { lesson } = run;
+  if (lesson.usesWholeCluster && run.labId === undefined && isFinished(lesson, run.state.progress)) await cleanUp(open);
+  if (run.phaseName === 'closed') return;
+  tools.graph.uncover(panel.viewColumn);
+  void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(lessonId));
+}
+
+function runTrial({ run, tools, panel }: OpenLesson): void {
+  const check = run.state.step.checks.find((one) => one.kind === 'trial');
+  if (check === undefined) return;
+  tools.graph.showBeside(panel.viewColumn);
+  void run.live?.scene.project?.runTrial(check.trial);
+}
