@@ -10,6 +10,7 @@ import { measureKubectl } from './bench/kubectl.ts';
 import { measureEditor } from './bench/editor.ts';
 import type { Row } from './bench/row.ts';
 import { measureLessonLabs } from './bench/lesson-labs.ts';
+import { measureNextLesson } from './bench/next-lesson.ts';
 import { measureNetwork } from './bench/network.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
 import { measurePython } from './bench/python.ts';
@@ -42,6 +43,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   graph: measureGraph,
   editor: () => measureEditor(folder),
   'lesson-labs': () => measureLessonLabs(folder),
+  'next-lesson': () => measureNextLesson(folder),
   window: () => measureWindow(folder),
   waits: () => measureWaits(folder),
   replay: measureReplay,

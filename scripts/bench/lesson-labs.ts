@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdtemp } from 'node:fs/promises';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { swapBuild } from '../../test/support/window/swap-build.ts';
 import { terminalOf } from '../../test/support/window/terminal-parts.ts';
@@ -31,7 +31,7 @@ const lessonIds = [
 const restMs = 30_000;
 
 /** Times in ms from the click. */
-interface Opening {
+export interface Opening {
   readonly step: number;
   readonly terminal: number;
 }
@@ -63,7 +63,7 @@ export async function measureLessonLabs(folder: string): Promise<readonly Row[]>
     for (const [index, id] of lessonIds.entries()) {
       for (const { page, openings } of sides) {
         if (index > 0 && index % 2 === 0) await closeLesson(page);
-        openings.push(await timeOpening(page, id));
+        openings.push(await timeOpeningFromMap(page, id));
       }
       console.log(id, JSON.stringify(sides.map(({ openings }) => openings.at(-1))));
     }
@@ -75,16 +75,21 @@ export async function measureLessonLabs(folder: string): Promise<readonly Row[]>
   }
 }
 
-/** The terminal works once kubectl has answered in it. */
-async function timeOpening(page: Page, id: string): Promise<Opening> {
+async function timeOpeningFromMap(page: Page, id: string): Promise<Opening> {
   await runCommand(page, 'Drydock: Open Course Map');
   const map = await webviewWith(page, '[role=searchbox]');
   const { title } = await readLessonAt(id, 'en');
-  const { step } = await timeClick(map.locator('.lesson strong').getByText(title, { exact: true }), 'step');
+  return timeOpening(page, map.locator('.lesson strong').getByText(title, { exact: true }), new RegExp(`${id} \\$$`));
+}
+
+/** Clicks on what opens a lesson with this prompt. The terminal works once kubectl has answered in it. */
+export async function timeOpening(page: Page, target: Locator, prompt: RegExp): Promise<Opening> {
+  const { step } = await timeClick(target, 'step');
   const stepAtMs = performance.now();
   const terminal = terminalOf(page);
   await page.locator('.editor-group-container .terminal-wrapper.active').waitFor(); // it loses keys while it moves there
-  await terminal.shows(new RegExp(`${id} \\$$`));
+  await terminal.shows(prompt);
+  const id = `at${Math.round(stepAtMs)}`;
   // Past the keyboard, because the layout may still take the focus away.
   const line = `kubectl get node node-1 -o jsonpath=${id}:{.kind}\r`;
   await (await terminal.xterm()).evaluate((xterm, text) => xterm.input(text), line);

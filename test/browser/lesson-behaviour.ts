@@ -67,8 +67,8 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   assert.equal(await isInSight(), true, 'the first press of Next leads to the result');
   assert.equal((await sent()).includes('next'), false);
   await page.screenshot({ path: picture });
-  await page.locator('[data-focus=next]').click();
-  assert.equal((await sent()).includes('next'), true);
+  await page.locator('[data-focus=next]').dblclick();
+  assert.equal((await sent()).filter((type) => type === 'next').length, 1, 'a double click counts once');
 
   await show({ ...step, id: 'answer' });
   await page.locator('.option', { hasText: 'A node' }).click();
@@ -170,7 +170,9 @@ async function assertKeysAndWrapping(page: Page, show: (shown: LessonStepView) =
   await page.evaluate('sent.length = 0');
   await page.getByRole('radio').first().focus();
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
-  assert.deepEqual(await page.evaluate('sent'), [{ type: 'choose', question: '', option: 'A node' }]);
+  assert.deepEqual(await page.evaluate('sent'), [
+    { type: 'choose', question: '', option: 'A node', from: { lessonId: 'a', stepId: 'keys' } },
+  ]);
 }
 
 /** The result just fits above a footer of one line, but then the button's longer text needs a second one. */

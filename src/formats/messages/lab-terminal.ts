@@ -75,6 +75,8 @@ export type ShellRequest =
       readonly size: ShellSize;
       readonly isTrusted: boolean;
     }
+  /** Only before `start`: loads the tools, while the process has nothing else to do. */
+  | { readonly type: 'warmUp' }
   | { readonly type: 'keys'; readonly text: string }
   | { readonly type: 'resize'; readonly size: ShellSize }
   /** Moves the shell. It takes effect at the prompt. The background jobs of another lesson are ended. */

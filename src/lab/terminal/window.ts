@@ -5,7 +5,7 @@ import { realClock } from '../../platform/real/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
 import { LessonHints } from './lesson-hints.ts';
 import { PacedScreen } from './paced-screen.ts';
-import type { ToolThread } from './tools/tool-pool.ts';
+import { type ToolThread, startWorkerThread } from './tools/tool-pool.ts';
 
 /** The shell of one of a window's terminals. */
 export interface WindowShell extends Disposable {
@@ -22,6 +22,12 @@ export async function serveWindow(): Promise<number> {
   process.on('disconnect', () => process.exit(0));
   process.on('SIGTERM', () => process.exit(143)); // unlike the default, this ends the computer's programs too
   await once(process, 'message');
+  const threads: ToolThread[] = [];
+  if (requests[0]?.type === 'warmUp') {
+    requests.shift();
+    threads.push(startWorkerThread());
+    if (requests.length === 0) await once(process, 'message');
+  }
   const start = requests.shift();
   if (start?.type !== 'start') throw new Error('the first message must be "start"');
 
@@ -29,7 +35,12 @@ export async function serveWindow(): Promise<number> {
   const post = (event: ShellEvent): void => {
     sent = new Promise((resolve) => process.send?.(event, () => resolve()));
   };
-  const shell = startWindowShell(start, await loadStrings(start.settings.language), post);
+  const shell = startWindowShell(
+    start,
+    await loadStrings(start.settings.language),
+    post,
+    () => threads.pop() ?? startWorkerThread(),
+  );
   onRequest = shell.receive;
   for (const request of requests) onRequest(request);
   const exitCode = await shell.exited;

@@ -65,6 +65,7 @@ describe('messages of the lesson panel', () => {
       { type: 'reset' },
       { type: 'runCommand', command: 'kubectl get pods' },
       { type: 'revealHint' },
+      { type: 'next', from: { lessonId: 'pods', stepId: 'run' } },
       { type: 'choose', question: '', option: 'two' },
       { type: 'write', part: 'ip', text: '10.244.1.2' },
       { type: 'openStep', stepId: 'run' },
@@ -79,6 +80,7 @@ describe('messages of the lesson panel', () => {
       'ProtocolError: url must begin with https://',
     );
     check({ type: 'choose', question: '', option: 2 }, 'ProtocolError: option must be a string');
+    check({ type: 'next', from: { lessonId: 'pods' } }, 'ProtocolError: stepId must be a string');
     check({ type: 'runCommand' }, 'ProtocolError: command must be a string');
   });
 });

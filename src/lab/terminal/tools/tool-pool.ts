@@ -135,7 +135,8 @@ export class ToolPool {
   }
 }
 
-function startWorkerThread(): ToolThread {
+/** Starts a thread that loads the tools, and then waits for commands. */
+export function startWorkerThread(): ToolThread {
   return new Worker(path.join(__dirname, 'shell-tools.js'), {
     resourceLimits: { maxOldGenerationSizeMb: heapMiBMax, stackSizeMb: 8 },
   });

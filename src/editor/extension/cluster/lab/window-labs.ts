@@ -13,10 +13,12 @@ import { labNameOf } from './lab-name.ts';
 import { lingerUnseen } from './linger.ts';
 import { markShown } from './shown-marks.ts';
 import { findPlaces } from './window-lab.ts';
+import { markUsed } from './unused-mark.ts';
+import { LabAhead } from './lab-ahead.ts';
 
 /**
  * The lab that a window works with: the user's own, empty machines, or the lab of a lesson or an exercise. The own one
- * runs on meanwhile. Of the others, a window runs one at most, and each keeps its data until it is removed.
+ * runs on meanwhile. Of the others, a window runs one at most, and one ahead. Each keeps its data until it is removed.
  */
 export interface WindowLabs extends Cluster {
   readonly own: Cluster;
@@ -32,6 +34,13 @@ export interface WindowLabs extends Cluster {
    * It has no ports of the computer meanwhile, unless another window shows it.
    */
   linger(): void;
+  /**
+   * Starts a lesson's lab ahead, if it has never existed. Being empty, it has no ports of the computer. It is deleted
+   * if the window goes anywhere else first.
+   */
+  prepare(labId: string, title: string): void;
+  /** Fires with true when a lab is started ahead, and with false when that lab is given up. */
+  readonly onDidPrepare: Listen<boolean>;
   /** A lab's data folder. */
   folderOf(labId: string | undefined): string;
   /** Stops any lab, in all windows. */
@@ -61,6 +70,7 @@ export function createWindowLabs(
   const logError = (error: unknown): void => log.error(messageOf(error));
   const announce = (change: ClusterChange): void => {
     state = change.state;
+    if (isLessonLab(exerciseId)) markUsed(folderOf(exerciseId), logError);
     void vscode.commands.executeCommand('setContext', 'drydock.clusterState', change.state);
     void vscode.commands.executeCommand('setContext', 'drydock.emptyMachines', isMachinesLab(exerciseId));
     changes.fire(change);
@@ -76,6 +86,7 @@ export function createWindowLabs(
   let state = own.state;
   let isOver = false;
   let lingering: { readonly id: string; readonly lab: Cluster; readonly watch: Disposable } | undefined;
+  const ahead = new LabAhead(logError);
   let mark: Disposable | undefined;
   const folderOf = (id: string | undefined): string => findPlaces(context, log, id).dataDir;
   const deleteIfIdle = async (id: string): Promise<boolean> => {
@@ -109,7 +120,9 @@ export function createWindowLabs(
   /** Nothing in this window can start the lab until `next` has ended. */
   const stopAnd = (id: string, next?: () => Promise<void>): Promise<void> => {
     if (lingering?.id === id) retire(takeLingering());
+    const discarded = ahead.id === id ? ahead.discard() : undefined;
     return mutex(async () => {
+      await discarded;
       if (id === exerciseId) await current.stop();
       else if (await isLocked(folderOf(id))) {
         const other = create(id);
@@ -138,6 +151,7 @@ export function createWindowLabs(
       return current.pid;
     },
     use(id, isFresh = false, title = undefined) {
+      if (ahead.id !== id) void ahead.discard();
       if (id === exerciseId || isOver) return;
       retire(current);
       if (id === undefined) return show(id, own);
@@ -145,9 +159,10 @@ export function createWindowLabs(
       retire(takeLingering());
       if (isFresh) mutex(() => deleteIdleLab(folderOf(id))).catch(logError);
       resumed?.ownProcess?.setPortsReleased(false);
-      show(id, resumed ?? create(id, title));
+      show(id, resumed ?? ahead.take() ?? create(id, title));
     },
     linger() {
+      void ahead.discard();
       if (exerciseId === undefined || isOver) return;
       if (current.ownProcess === undefined) retire(current);
       else {
@@ -157,6 +172,10 @@ export function createWindowLabs(
       }
       show(undefined, own);
     },
+    prepare(id, title) {
+      if (!isOver && id !== exerciseId) ahead.start(id, folderOf(id), () => create(id, title));
+    },
+    onDidPrepare: ahead.onDidChange,
     folderOf,
     isInUse: (id) => mutex(async () => id === exerciseId || isLocked(folderOf(id))),
     stopLab: (id) => (id === undefined ? own.stop() : stopAnd(id)),
@@ -174,17 +193,18 @@ export function createWindowLabs(
     reset: () => launch('reset'),
     stop() {
       retire(takeLingering());
+      void ahead.discard();
       return current.stop();
     },
     whenReady: () => current.whenReady(),
     async shutDown() {
       isOver = true;
       mark?.dispose();
-      await Promise.all([own.shutDown(), current.shutDown(), takeLingering()?.shutDown()]);
+      await Promise.all([own.shutDown(), current.shutDown(), takeLingering()?.shutDown(), ahead.discard()]);
     },
     dispose() {
       isOver = true;
-      for (const part of new Set([own, current, changes, removals])) part.dispose();
+      for (const part of new Set([own, current, changes, removals, ahead])) part.dispose();
     },
   };
 }

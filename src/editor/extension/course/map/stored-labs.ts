@@ -14,6 +14,7 @@ import { showWarning } from '../../ui/notifications.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { deleteSecondCluster } from '../workplace/lesson-labs.ts';
 import type { Workplace } from '../workplace/lesson-workplace.ts';
+import { isUnused } from '../../cluster/lab/unused-mark.ts';
 
 type Tools = Workplace & { readonly practice: Pick<Practice, 'listLeftLabs' | 'deleteLabs'> };
 
@@ -31,7 +32,7 @@ export async function viewStoredLabs(tools: Tools): Promise<StoredLabsView> {
   const { cluster, library, practice } = tools;
   const lessons = await library.lessons();
   const labIds = [...lessons.flatMap((lesson) => ownLabIdOf(lesson) ?? []), ...(await library.exercises.stored())];
-  const labs = [...new Set(labIds)].map(cluster.folderOf).filter(existsSync);
+  const labs = [...new Set(labIds)].map(cluster.folderOf).filter((folder) => existsSync(folder) && !isUnused(folder));
   const secondClusters = lessons
     .filter(({ secondCluster }) => secondCluster !== undefined)
     .map((lesson) => secondLabFolder(library.folderPathOf(lesson)));

@@ -34,6 +34,7 @@ import { actOnLesson, type OpenLesson, startOver } from './lesson-actions.ts';
 import { toLessonView } from './lesson-view.ts';
 import type { LiveLesson } from './live-lesson.ts';
 import { StepWindow } from './step-window.ts';
+import { prepareLabOf } from '../workplace/next-lab.ts';
 
 /** What the host has last shown of a run. It is replaced with the run. */
 interface Opening {
@@ -248,6 +249,7 @@ export class LessonHost {
     opening.view = json;
     this.page.post({ type: 'lesson', lesson: view });
     pointGraph(tools, state, view.step, opening.pointed);
+    if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(view);
 
     // A file that an earlier step had rejected would look like this step's problem.
     if (step.id !== opening.stepId && isLessonLab(labId)) tools.reasons.dismissRefused();
@@ -257,6 +259,15 @@ export class LessonHost {
     if (scene === 'setting' || view.obstacle?.button === undefined)
       tools.reasons.hide(hiddenCauseOf(lesson, view.step, step), keptDownBy(step), scope);
     else tools.reasons.hide(undefined, []);
+  }
+
+  private prepareNextLab({ nextCoreLesson, nextLesson }: LessonView): void {
+    const next = this.texts.lessons.find(({ id }) => id === (nextCoreLesson ?? nextLesson)?.id);
+    try {
+      if (next !== undefined) prepareLabOf(this.tools, next);
+    } catch (error) {
+      this.tools.log.warn(messageOf(error)); // the next lesson starts its lab itself, and shows what fails
+    }
   }
 
   private createView(): LessonView {

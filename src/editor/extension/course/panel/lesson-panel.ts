@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { createMutex, type Disposable } from '../../../../base/index.ts';
+import { createMutex, type Disposable, lazyLoad, messageOf } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import { type Lesson, lessonReferenceOf } from '../../../lessons/index.ts';
 import { labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
@@ -17,6 +17,7 @@ import { showError } from '../../ui/notifications.ts';
 import { LessonRuns } from '../run/lesson-runs.ts';
 import { createRunTools } from './window-run-tools.ts';
 import { pointNowhere } from '../scene/lesson-pointer.ts';
+import { deleteUnusedLabs } from '../workplace/next-lab.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
@@ -51,11 +52,15 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   const mutex = createMutex();
   const { context, cluster, library, terminal, graph } = tools;
   const runs = new LessonRuns(createRunTools(tools, clock));
+  const deleteUnusedLabsOnce = lazyLoad(() =>
+    deleteUnusedLabs(tools).catch((error: unknown) => tools.log.warn(messageOf(error))),
+  );
   let host: LessonHost | undefined;
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
     graph.guide('lesson', true);
     reach('hasLesson');
+    void deleteUnusedLabsOnce();
     host = new LessonHost(tools, runs, panel, lesson);
     panel.onDidDispose(() => {
       if (host?.panel !== panel) return; // a new panel has replaced a restored one

@@ -95,6 +95,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   close(): void {
     this.state = 'closed';
     this.stopShell();
+    this.stopSpare();
   }
 
   handleInput(text: string): void {
@@ -116,12 +117,21 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     if (this.state === 'dead') this.startShell();
   }
 
+  /** Loads a shell and its tools for the next lab, or ends one that is no longer needed. */
+  setSpareWanted(isWanted: boolean): void {
+    if (this.state !== 'open') return;
+    if (!isWanted) return this.stopSpare();
+    if (this.spare !== undefined) return;
+    this.spare = this.spawnShell();
+    this.spare.send({ type: 'warmUp' });
+  }
+
   /** Ends the shell with its programs and jobs, until `revive`. The output stays in the scrollback. */
   suspend(): void {
     if (this.state !== 'open') return;
     this.stopShell();
     this.state = 'dead';
-    this.spare = this.spawnShell();
+    this.spare ??= this.spawnShell();
     this.written.fire(resetModes);
     this.scrollOffScreen();
     this.say(this.window.t('A new shell starts here when the lesson’s lab is ready.'));
@@ -200,13 +210,14 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   private spawnShell(): ShellProcess {
     const { window } = this;
-    return startShellProcess({
+    const shell: ShellProcess = startShellProcess({
       cliPath: window.cliPath,
       environment: window.environment,
       onEvent: (event) => this.receive(event),
       onBadMessage: (reason) => window.log.error(`terminal: ignored a message: ${reason}`),
-      onEnd: (end) => this.end(end),
+      onEnd: (end) => (shell === this.spare ? this.stopSpare() : this.end(end)),
     });
+    return shell;
   }
 
   private stopShell(): void {
@@ -215,10 +226,13 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.remoteEdits.end();
     this.draftNotice = this.rescueDraft() ?? this.draftNotice;
     void this.shell?.stop();
-    void this.spare?.stop();
     this.shell = undefined;
-    this.spare = undefined;
     this.queue.reset();
+  }
+
+  private stopSpare(): void {
+    void this.spare?.stop();
+    this.spare = undefined;
   }
 
   private rescueDraft(): string | undefined {

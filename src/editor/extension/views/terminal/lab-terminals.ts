@@ -75,6 +75,9 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   for (const listener of [
     vscode.workspace.onDidChangeWorkspaceFolders(refresh),
     cluster.onDidChange(({ state }) => (state === 'running' || state === 'stopped') && refresh()), // it may be another lab now
+    cluster.onDidPrepare((isPrepared) => {
+      for (const [pty, { lesson, role }] of places) pty.setSpareWanted(isPrepared && lesson !== undefined && !role);
+    }),
     vscode.workspace.onDidGrantWorkspaceTrust(() => {
       for (const pty of places.keys()) pty.grantTrust();
     }),

@@ -31,7 +31,7 @@ export interface ShellProcessOptions {
 
 /** The process of one lab terminal. */
 export interface ShellProcess {
-  /** Does nothing if the process has ended. The first request must be `start`. */
+  /** Does nothing if the process has ended. The first request must be `start`, or `warmUp` and then `start`. */
   send(request: ShellRequest): void;
   /** Ends the process and its programs. No listener is called after this. Resolves when the process is gone. */
   stop(): Promise<void>;

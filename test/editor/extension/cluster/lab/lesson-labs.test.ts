@@ -21,11 +21,19 @@ import {
 import { formatProgressFile } from '../../../../../src/editor/lessons/progress/progress-file.ts';
 import { makeExercise, readPupil, taskInExam } from '../../../../../src/editor/practice/index.ts';
 import { resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
-import { lockFolder, readOpenPorts, realClock, realSockets } from '../../../../../src/platform/real/index.ts';
+import {
+  lockFolder,
+  readOpenPorts,
+  realClock,
+  realSockets,
+  lockHolder,
+} from '../../../../../src/platform/real/index.ts';
 import { buildProgram } from '../../../../support/program.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { screen } from '../../../../support/fake-vscode.ts';
 import { isHalfSetUp, markSetUp } from '../../../../../src/editor/extension/course/workplace/set-up-marker.ts';
+import { reserveUnusedLab } from '../../../../../src/editor/extension/cluster/lab/unused-mark.ts';
+import { deleteUnusedLabs } from '../../../../../src/editor/extension/course/workplace/next-lab.ts';
 
 vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
 screen.settings.set('autoStart', 'never').set('nodes', 1);
@@ -133,6 +141,44 @@ it('cancels the start of a lab that the window has left', async () => {
   cluster.use('lesson-labs/labels');
   await cluster.start();
   expect([await starting, await isLocked(cluster.folderOf('lesson-labs/pods'))]).toEqual(['cancelled', false]);
+});
+
+it('starts a new lab ahead, and deletes it only if no window has shown it', async () => {
+  const { cluster } = openWindow();
+  const exists = (id: string) => existsSync(path.dirname(cluster.folderOf(`lesson-labs/${id}`)));
+  const runs = (id: string) => isLocked(cluster.folderOf(`lesson-labs/${id}`));
+  const pidOf = (id: string) => lockHolder(cluster.folderOf(`lesson-labs/${id}`));
+  cluster.prepare('lesson-labs/pods', 'Pods');
+  await expect.poll(() => pidOf('pods')).toBeDefined();
+  const pid = await pidOf('pods');
+  cluster.use('lesson-labs/pods');
+  await cluster.start();
+  expect(cluster.pid).toBe(pid);
+
+  cluster.prepare('lesson-labs/labels', 'Labels');
+  await expect.poll(() => pidOf('labels')).toBeDefined();
+  expect(await readOpenPorts(cluster.folderOf('lesson-labs/labels'))).toEqual([]);
+  cluster.use(undefined);
+  await expect.poll(() => exists('labels')).toBe(false);
+
+  await cluster.isInUse('');
+  cluster.prepare('lesson-labs/pods', 'Pods');
+  cluster.prepare('lesson-labs/jobs', 'Jobs');
+  await cluster.shutDown();
+  expect([exists('pods'), await runs('pods'), exists('jobs')]).toEqual([true, false, false]);
+});
+
+it('deletes what a killed window has started ahead, unless the lesson is begun', async () => {
+  const tools = openWindow();
+  const folders = ['pods', 'labels', 'jobs'].map((id) => tools.cluster.folderOf(`lesson-labs/${id}`));
+  for (const folder of folders) {
+    reserveUnusedLab(folder);
+    mkdirSync(folder);
+  }
+  tools.saveProgress('labels', { ...noProgress, sceneId: 'scene' });
+  tools.cluster.use('lesson-labs/jobs');
+  await deleteUnusedLabs(tools);
+  expect(folders.map((folder) => existsSync(folder))).toEqual([false, true, true]);
 });
 
 it('names the lab that holds a port, and counts no page of it', async () => {

@@ -118,3 +118,18 @@ it("exports a teacher's lesson by its name, unless an earlier release would take
   const text = formatProgressFile(new Map(['teacher.week-nine', 'teacher.helm'].map((id) => [id, noProgress])));
   expect(Object.keys(JSON.parse(text).lessons)).toEqual(['week-nine', 'teacher.helm']);
 });
+
+it('tells a teacher’s new texts from a new lesson.yaml', async () => {
+  const { home, open } = createPupil('week-nine');
+  const library = await open(true);
+  const readAfter = async (file: string, from: string, to: string) => {
+    const source = path.join(home, '.drydock', 'lessons', 'week-nine', file);
+    writeFileSync(source, readFileSync(source, 'utf8').replace(from, to));
+    library.forget();
+    return (await library.find('teacher.week-nine')) ?? expect.fail();
+  };
+  const first = await readAfter('en.md', '', '');
+  const reworded = await readAfter('en.md', 'Do it.', 'Do it now.');
+  const changed = await readAfter('lesson.yaml', 'pods/web', 'pods/shop');
+  expect([reworded, changed].map((lesson) => library.hasSameStructure(first, lesson))).toEqual([true, false]);
+});

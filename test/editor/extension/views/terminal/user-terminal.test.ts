@@ -80,6 +80,7 @@ async function setUp(setting: readonly [string, string] = ['terminal', 'system']
     start: async () => session,
     onDidChange: () => ({ dispose: () => undefined }),
     onDidRemove: removed.event,
+    onDidPrepare: new Emitter().event,
     folderOf: (id = '') => path.join(folder, id, 'lab'),
   } as never;
   const context = { extensionPath: root, globalStorageUri: { fsPath: folder }, workspaceState: new Map() };

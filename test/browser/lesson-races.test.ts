@@ -1,0 +1,131 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Frame, Page } from 'playwright-core';
+import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { readLessonAt } from '../../scripts/lesson/course.ts';
+import { until } from '../../scripts/lesson/until.ts';
+import { isLocked } from '../../src/editor/extension/cluster/lab/lab-folder.ts';
+import { lockHolder } from '../../src/platform/real/index.ts';
+import { it } from '../support/window/fixture.ts';
+import { agree, openLesson, pressNext } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { inKorean } from '../support/window/korean.ts';
+import { lessonLabOf } from '../support/window/lesson-labs.ts';
+
+it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
+  const work = path.join(walk.scratch, 'work');
+  mkdirSync(work);
+  const code = await startVsCode(walk, 'w', { settings: { 'drydock.autoStart': 'never' } });
+  const page = await code.open(work);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await closeWelcome(page);
+  const labOf = (id: string) => lessonLabOf(code.lab, id);
+  const open = async (id: string, window: Page = page) => openLesson(window, (await readLessonAt(id, 'en')).title);
+  const atStep = (panel: Frame, number: number) =>
+    panel
+      .locator('.bar button')
+      .nth(number - 1)
+      .and(panel.locator('[aria-current]'))
+      .waitFor();
+
+  await walk.step('a double click on Next skips no reading', async () => {
+    const panel = await open('labels');
+    await panel.locator('.option').first().click();
+    const next = panel.locator('[data-focus=next]:not([aria-disabled])');
+    await next.waitFor();
+    await panel.locator('.note').scrollIntoViewIfNeeded();
+    await next.evaluate(async (button) => {
+      button.click();
+      await new Promise((resolve) => setTimeout(resolve, 20));
+      if (button.isConnected) button.click();
+    });
+    await atStep(panel, 2);
+    await panel.locator('.note').scrollIntoViewIfNeeded();
+    await next.dblclick({ delay: 150 });
+    await atStep(panel, 3);
+    await panel.locator('[data-focus=back]').click(); // its answer comes after those of all earlier clicks
+    await atStep(panel, 2);
+  });
+  await walk.step('a second window follows a replay, and never says that the work is gone', async () => {
+    const panel = await open('manifest');
+    const startAt = async (number: number) => {
+      await panel
+        .locator('.bar button')
+        .nth(number - 1)
+        .click();
+      await agree(page);
+      await atStep(panel, number);
+      await panel.locator('.replayed').waitFor();
+    };
+    await startAt(5);
+    const second = await code.open(path.join(walk.scratch, 'second'));
+    const other = await open('manifest', second);
+    await atStep(other, 5);
+    await terminalOf(second).shows(/manifest \$$/);
+    await other.evaluate(`globalThis.texts = new Set();
+      new MutationObserver(() => texts.add(document.body.innerText)).observe(document.body, { childList: true, subtree: true })`);
+    await startAt(7);
+    await atStep(other, 7);
+    await other.locator('[data-focus=next]').waitFor();
+    assert.doesNotMatch(await other.evaluate<string>('[...texts].join()'), /no longer has what you made/);
+    await second.close();
+  });
+  await walk.step('the next lesson’s lab starts during the recap, and is deleted if it is not used', async () => {
+    const { id, steps } = await readLessonAt('first-app', 'en');
+    const lessons = { [id]: { doneSteps: steps.map((step) => step.id) } };
+    writeFileSync(path.join(work, 'progress.json'), JSON.stringify({ kind: 'DrydockProgress', lessons }));
+    await runCommand(page, 'Drydock: Open Course Map');
+    const map = await webviewWith(page, '[role=searchbox]');
+    await map.getByText('What I have done').first().click();
+    await map.getByText('Import…').click();
+    await page.locator('.quick-input-list').getByText('progress.json').click();
+    await page.locator('.statusbar-item', { hasText: 'Lessons imported' }).waitFor();
+    const ahead = labOf('heal-and-scale');
+    const untilAhead = () =>
+      until(
+        () => 'no lab has started ahead',
+        () => isLocked(ahead),
+      );
+
+    await open(id);
+    await untilAhead();
+    await open('labels');
+    await until(
+      () => 'the unused lab stays',
+      () => !existsSync(path.dirname(ahead)),
+    );
+
+    const panel = await open(id);
+    await untilAhead();
+    const pid = await lockHolder(ahead);
+    await pressNext(panel);
+    await panel.locator('.lesson-summary').waitFor();
+    await pressNext(panel);
+    await terminalOf(page).shows(/heal-and-scale \$$/);
+    await terminalOf(page).enter('kubectl get nodes');
+    await terminalOf(page).shows('node-3');
+    assert.equal(await lockHolder(ahead), pid);
+    await partsOf(page).picture('races-next-lesson');
+  });
+  await walk.step('a change of language gives new texts, and starts no stopped lab', async () => {
+    await runCommand(page, 'Drydock: Stop Cluster');
+    await page.locator('.statusbar-item', { hasText: 'stopped' }).waitFor();
+    const file = path.join(walk.scratch, 'w', 'User', 'settings.json');
+    await runCommand(page, 'Preferences: Open User Settings (JSON)');
+    await page.locator('.monaco-editor.focused[data-uri$="settings.json"]').waitFor();
+    await page.keyboard.press('ControlOrMeta+A');
+    await page.keyboard.insertText(
+      JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), 'drydock.language': 'ko' }),
+    );
+    await page.keyboard.press('ControlOrMeta+S');
+    await page
+      .locator('.tab', { hasText: (await readLessonAt('heal-and-scale', 'ko')).title })
+      .first()
+      .waitFor();
+    await page.locator('.statusbar-item', { hasText: inKorean('stopped') }).waitFor();
+    await partsOf(page).picture('races-stopped');
+    assert.equal(await isLocked(labOf('heal-and-scale')), false);
+  });
+});
