@@ -2,7 +2,6 @@ import { DisposableStore, Emitter, type Listen, messageOf, toDisposable } from '
 import {
   commandsAfterReplay,
   type Lesson,
-  type LessonProgress,
   type LessonSession,
   type LessonState,
   mayOpen,
@@ -15,10 +14,11 @@ import {
 import type { ReplayView } from '../../../protocol/index.ts';
 import { isLessonLab, labIdOf } from '../../cluster/lab/lab-ids.ts';
 import { type LastReplay, toReplayView } from './last-replay.ts';
-import { hasOtherWork, otherWindowPeriodMs, untilOtherReplayEnds } from './other-window.ts';
+import { otherWindowPeriodMs, untilOtherReplayEnds } from './other-window.ts';
 import type { RunEvent, RunPhase } from './run-phase.ts';
 import type { Clearing, LiveSession, RunTools } from './run-tools.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
+import { RunProgress } from './run-progress.ts';
 
 /** What a new run waits for. */
 export interface RunStart {
@@ -49,6 +49,7 @@ export class LessonRun<Live extends LiveSession> {
   /** Undefined: the user's lab. */
   labId: string | undefined;
   private readonly tools: RunTools<Live>;
+  private readonly progress: RunProgress;
   private readonly listeners = new DisposableStore();
   private readonly changed = this.listeners.add(new Emitter<void>());
   readonly onDidChange: Listen<void> = this.changed.event;
@@ -60,26 +61,20 @@ export class LessonRun<Live extends LiveSession> {
   /** True from a request of the learner until the lab is told to start. */
   private owesStart = true;
   private isPageLoaded: boolean;
-  private isSaving = false;
   private isAskingForReplay = false;
   private lastReplay: LastReplay | undefined;
-  /** The scene of the progress that this run has last used. */
-  private sceneId: string | undefined;
 
   constructor(tools: RunTools<Live>, lesson: Lesson, { earlierWork, pageLoaded }: RunStart = {}) {
     this.tools = tools;
     this.lesson = lesson;
     if (earlierWork !== undefined) void this.track(earlierWork);
-    this.sceneId = this.stored.sceneId;
+    this.progress = this.listeners.add(
+      new RunProgress(tools, lesson.id, () => this.dispatch({ type: 'progressReplaced' })),
+    );
     this.isPageLoaded = pageLoaded === undefined;
     void pageLoaded?.then(() => this.dispatch({ type: 'pageLoaded' }));
     this.listeners.add(
       tools.labs.onDidChange(({ state }) => this.dispatch({ type: 'labChanged', isStopping: state === 'stopping' })),
-    );
-    this.listeners.add(
-      tools.library.onDidChangeProgress((id) => {
-        if (id === lesson.id && !this.isSaving) this.dispatch({ type: 'progressReplaced' });
-      }),
     );
     this.dispatch({ type: 'opened' });
   }
@@ -95,7 +90,7 @@ export class LessonRun<Live extends LiveSession> {
   /** Without a session, it comes from the stored progress. */
   get state(): LessonState {
     if (this.live !== undefined) return this.live.session.state;
-    const state = stateWithoutCluster(this.lesson, this.stored);
+    const state = stateWithoutCluster(this.lesson, this.progress.stored);
     const isComing = this.tools.labs.state !== 'stopped' && (this.labId !== undefined || this.phase.name === 'ending');
     return isComing && !state.progress.doneSteps.includes(state.step.id) ? { ...state, scene: 'setting' } : state;
   }
@@ -234,7 +229,7 @@ export class LessonRun<Live extends LiveSession> {
         return this.proceed();
       case 'noteWritten':
         if (phase.name === 'live') return phase.live.session.writeNote(event.note);
-        return this.save({ ...this.stored, note: event.note });
+        return this.progress.update((stored) => ({ ...stored, note: event.note }));
       case 'sceneAsked':
         return this.renewSession();
       case 'replayAgreed':
@@ -264,11 +259,11 @@ export class LessonRun<Live extends LiveSession> {
         this.chooseLab();
         return this.renewSession();
       case 'windowFocused':
-        if (phase.name === 'live' && !this.isBehind(phase.saved)) return;
+        if (phase.name === 'live' && !this.progress.isBehind) return;
         this.chooseLab();
         return this.renewSession();
       case 'sessionChanged':
-        if (phase.name === 'live') this.saveSession(phase);
+        if (phase.name === 'live') this.progress.saveSession(phase.live.session.state.progress);
         return;
       case 'replayReported':
         return;
@@ -369,48 +364,18 @@ export class LessonRun<Live extends LiveSession> {
   private beginSession(lab: LabSession): void {
     const { tools } = this;
     const own = new DisposableStore();
-    const saved = { ...this.stored, isInOwnLab: isLessonLab(this.labId) };
-    const live = tools.startSession(lab, this.lesson, saved);
-    const phase: RunPhase<Live> = { name: 'live', own, live, lab, saved };
-    this.enter(phase);
-    this.sceneId = saved.sceneId;
+    const live = tools.startSession(lab, this.lesson, this.progress.beginSession(isLessonLab(this.labId)));
+    this.enter({ name: 'live', own, live, lab });
     own.add(toDisposable(() => void this.track(live.end().catch(tools.notify))));
     own.add(live.onChange(() => this.dispatch({ type: 'sessionChanged' })));
 
     // If another window has replaced the lab, its progress is on the way.
     const follow = (): void => {
-      if (live.session.state.scene === 'lost' && this.isBehind(phase.saved))
-        this.dispatch({ type: 'progressReplaced' });
+      if (live.session.state.scene === 'lost' && this.progress.isBehind) this.dispatch({ type: 'progressReplaced' });
       else timer = tools.clock.schedule(otherWindowPeriodMs, follow);
     };
     let timer = tools.clock.schedule(otherWindowPeriodMs, follow);
     own.add(toDisposable(() => timer.dispose()));
-  }
-
-  /** The lesson may be open in another window too. The window that the learner works in decides. */
-  private saveSession(phase: RunPhase<Live> & { readonly name: 'live' }): void {
-    const { progress } = phase.live.session.state;
-    if (progress === phase.saved || (!this.tools.isFocused() && this.isBehind(phase.saved))) return;
-    phase.saved = progress;
-    this.sceneId = progress.sceneId;
-    this.save(progress);
-  }
-
-  private get stored(): LessonProgress {
-    return this.tools.library.progressOf(this.lesson.id);
-  }
-
-  private isBehind(saved: LessonProgress): boolean {
-    return hasOtherWork(this.stored, saved);
-  }
-
-  private save(progress: LessonProgress): void {
-    this.isSaving = true;
-    try {
-      this.tools.library.saveProgress(this.lesson.id, progress);
-    } finally {
-      this.isSaving = false;
-    }
   }
 
   private changeLesson(lesson: Lesson): void {
@@ -450,7 +415,7 @@ export class LessonRun<Live extends LiveSession> {
         },
         onPlayed: (played) => {
           signal.throwIfAborted();
-          this.save(withReplay(lesson, this.stored, played, target));
+          this.progress.update((stored) => withReplay(lesson, stored, played, target));
         },
       });
     };
@@ -470,7 +435,7 @@ export class LessonRun<Live extends LiveSession> {
     replay.hasCommandRun = false;
     if (failure === undefined) {
       this.proceed();
-      const commands = commandsAfterReplay(lesson, this.stored, replay.target);
+      const commands = commandsAfterReplay(lesson, this.progress.stored, replay.target);
       replay.restartedLines = commands.map(({ run }) => run.trimEnd());
       if (commands.length > 0 && this.live) tools.terminals.restartCommands(lesson, commands).catch(tools.notify);
       return;
@@ -491,7 +456,7 @@ export class LessonRun<Live extends LiveSession> {
     const abort = new AbortController();
     own.add(toDisposable(() => abort.abort()));
     this.enter({ name: 'replayingElsewhere', own });
-    void untilOtherReplayEnds(this.tools, this.lesson, this.sceneId, abort.signal)
+    void untilOtherReplayEnds(this.tools, this.lesson, this.progress, abort.signal)
       .catch((error: unknown) => own.isDisposed || this.tools.notify(error))
       .then(() => own.isDisposed || this.dispatch({ type: 'otherReplayEnded' }));
   }
@@ -516,7 +481,7 @@ export class LessonRun<Live extends LiveSession> {
     const clear = async (): Promise<void> => {
       await this.work;
       await tools.clear(lesson, clearing);
-      this.save(clearing === 'startOver' ? withoutWork(this.stored) : { ...this.stored, isCleanedUp: true });
+      this.progress.update(clearing === 'startOver' ? withoutWork : (stored) => ({ ...stored, isCleanedUp: true }));
     };
     void this.track(clear().catch(tools.notify)).then(() => own.isDisposed || this.dispatch({ type: 'cleared' }));
   }

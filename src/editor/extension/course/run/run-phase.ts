@@ -1,5 +1,5 @@
 import type { DisposableStore } from '../../../../base/index.ts';
-import type { Lesson, LessonProgress, ReplayTarget } from '../../../lessons/index.ts';
+import type { Lesson, ReplayTarget } from '../../../lessons/index.ts';
 import type { Clearing } from './run-tools.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 
@@ -10,8 +10,8 @@ export type RunPhase<Live> = { readonly own: DisposableStore } & (
   | { readonly name: 'ending' }
   /** The lab is starting, or stopped. */
   | { readonly name: 'waitingForLab' }
-  /** lab: the connection that the session uses. saved: the progress that it began with, or has saved last. */
-  | { readonly name: 'live'; readonly live: Live; readonly lab: LabSession; saved: LessonProgress }
+  /** lab: the connection that the session uses. */
+  | { readonly name: 'live'; readonly live: Live; readonly lab: LabSession }
   | { readonly name: 'replaying'; readonly abort: AbortController; readonly hadLab: boolean }
   /** Another window replays, or its result has not arrived here. */
   | { readonly name: 'replayingElsewhere' }
