@@ -250,20 +250,32 @@ export class GraphHost {
           if (await executeCommand('drydock.restoreRevision', message.revision)) this.post({ type: 'restored' });
         });
       case 'follow':
-        return this.ifRunning(async (session) => this.post(await readStory(session, message.revision)));
+        return this.showAnswer(
+          (session) => readStory(session, message.revision),
+          (story) => this.post(story),
+        );
       case 'openPast':
         return this.ifRunning((session) => this.openPast(session, message.object));
-      case 'askPacketAgain':
-        return this.ifRunning(async ({ client }) => {
-          if (this.packet !== undefined) this.showPacket(await askForPacket(client, this.packet.spec));
-        });
+      case 'askPacketAgain': {
+        const spec = this.packet?.spec;
+        return (
+          spec &&
+          this.showAnswer(
+            ({ client }) => askForPacket(client, spec),
+            (trace) => this.showPacket(trace),
+          )
+        );
+      }
       case 'readPacket':
-        return this.ifRunning(async ({ client }) => {
-          const trace = await readPacket(client, message.ref);
-          if (trace !== undefined) this.showPacket(trace, true);
-        });
+        return this.showAnswer(
+          ({ client }) => readPacket(client, message.ref),
+          (trace) => trace && this.showPacket(trace, true),
+        );
       case 'askChoices':
-        return this.ifRunning(async (session) => this.post(await findChoices(session, message.ref)));
+        return this.showAnswer(
+          (session) => findChoices(session, message.ref),
+          (choices) => this.post(choices),
+        );
       case 'choose':
         return this.ifRunning((session) => choose(session, message.ref, message.id));
       case 'savePicture':
@@ -288,6 +300,14 @@ export class GraphHost {
   private ifRunning(run: (session: ClusterSession) => Promise<void>): void {
     const { session } = this.tools.chosen;
     if (session !== undefined) void this.tools.report(() => run(session));
+  }
+
+  /** Drops the answer of a cluster that the window has left meanwhile. */
+  private showAnswer<T>(ask: (session: ClusterSession) => Promise<T>, show: (answer: T) => void): void {
+    this.ifRunning(async (session) => {
+      const answer = await ask(session);
+      if (session === this.tools.chosen.session) show(answer);
+    });
   }
 
   private startAndRun(run: (session: ClusterSession) => Promise<unknown>): void {
@@ -323,7 +343,7 @@ export class GraphHost {
   private async sendPast(session: ClusterSession, revision: string): Promise<void> {
     const turn = ++this.lookCount;
     for await (const message of readPast(session, revision)) {
-      if (turn !== this.lookCount) return;
+      if (turn !== this.lookCount || session !== this.tools.chosen.session) return;
       this.post(message);
     }
   }
