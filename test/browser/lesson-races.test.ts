@@ -61,6 +61,7 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
     };
     await startAt(5);
     const second = await code.open(path.join(walk.scratch, 'second'));
+    await second.locator('.statusbar-item', { hasText: 'Drydock' }).waitFor();
     const other = await open('manifest', second);
     await atStep(other, 5);
     await terminalOf(second).shows(/manifest \$$/);

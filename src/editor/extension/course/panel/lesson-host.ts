@@ -244,12 +244,12 @@ export class LessonHost {
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     live?.warnings.follow(state);
     const view = this.createView();
+    if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(view);
     const json = JSON.stringify([view, opening.pointed, progress.found]);
     if (json === opening.view) return;
     opening.view = json;
     this.page.post({ type: 'lesson', lesson: view });
     pointGraph(tools, state, view.step, opening.pointed);
-    if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(view);
 
     // A file that an earlier step had rejected would look like this step's problem.
     if (step.id !== opening.stepId && isLessonLab(labId)) tools.reasons.dismissRefused();
