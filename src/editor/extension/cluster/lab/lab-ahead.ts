@@ -17,6 +17,8 @@ export class LabAhead implements Disposable {
   readonly onDidChange: Listen<boolean> = this.changed.event;
   private readonly onError: (error: unknown) => void;
   private started: Started | undefined;
+  /** Resolves when all labs that were discarded so far are deleted. Never rejects. */
+  discarded: Promise<unknown> = Promise.resolve();
 
   constructor(onError: (error: unknown) => void) {
     this.onError = onError;
@@ -32,7 +34,7 @@ export class LabAhead implements Disposable {
     void this.discard();
     const lab = create();
     lab.start().catch((error: unknown) => error instanceof vscode.CancellationError || this.onError(error));
-    // Nobody may start an unseen lab again.
+    // After a crash, the lab would restart by itself.
     const watch = lab.onDidChange(({ state }) => state === 'running' || void this.discard());
     this.started = { id, dataDir, lab, watch };
     this.changed.fire(true);
@@ -46,14 +48,15 @@ export class LabAhead implements Disposable {
     return started?.lab;
   }
 
-  /** Stops the lab, and deletes it unless another window has shown it. Never rejects. */
-  async discard(): Promise<void> {
-    if (this.started === undefined) return;
+  /** Stops the lab, and deletes it unless another window has shown it. Returns `discarded`. */
+  discard(): Promise<unknown> {
+    if (this.started === undefined) return this.discarded;
     const { lab, dataDir } = this.started;
     this.take();
     this.changed.fire(false);
     const stopped = lab.shutDown().finally(lab.dispose);
-    await stopped.then(() => deleteUnusedLab(dataDir)).catch(this.onError);
+    this.discarded = Promise.all([this.discarded, stopped.then(() => deleteUnusedLab(dataDir)).catch(this.onError)]);
+    return this.discarded;
   }
 
   dispose(): void {

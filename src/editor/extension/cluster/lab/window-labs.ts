@@ -66,7 +66,8 @@ export function createWindowLabs(
   const removals = new Emitter<string>();
   const changes = new Emitter<ClusterChange>();
   /** A throw-away lab starts only when the one before it has ended, and its folder is ready. */
-  const mutex = createMutex();
+  const inOrder = createMutex();
+  const mutex = <T>(work: () => Promise<T>): Promise<T> => inOrder(() => ahead.discarded.then(work));
   const logError = (error: unknown): void => log.error(messageOf(error));
   const announce = (change: ClusterChange): void => {
     state = change.state;
@@ -120,9 +121,8 @@ export function createWindowLabs(
   /** Nothing in this window can start the lab until `next` has ended. */
   const stopAnd = (id: string, next?: () => Promise<void>): Promise<void> => {
     if (lingering?.id === id) retire(takeLingering());
-    const discarded = ahead.id === id ? ahead.discard() : undefined;
+    if (ahead.id === id || id === exerciseId) void ahead.discard();
     return mutex(async () => {
-      await discarded;
       if (id === exerciseId) await current.stop();
       else if (await isLocked(folderOf(id))) {
         const other = create(id);

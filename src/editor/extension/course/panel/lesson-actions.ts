@@ -13,6 +13,7 @@ import { makeRoom, mayDeleteLab, mayStartOver, offerStartOver } from '../workpla
 import { answerWindowRequest, type ShownLesson } from './lesson-requests.ts';
 import type { LiveLesson } from './live-lesson.ts';
 import type { StepWindow } from './step-window.ts';
+import { terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 
 /** The lesson on whose page the learner has acted. After a wait, its run may be closed, and then does nothing. */
 export interface OpenLesson extends ShownLesson {
@@ -77,9 +78,13 @@ export async function actOnLesson(open: OpenLesson, stepId: string, message: Les
 export async function startOver(open: OpenLesson): Promise<void> {
   const { run, tools } = open;
   if (ownLabIdOf(run.lesson) !== undefined) return run.clear('startOver');
-  if (!(await run.resetSession())) return; // the page says why
+  if (run.phaseName === 'closed') return;
+  await tools.cluster.start();
+  if (!(await run.resetSession())) return; // the page shows the scene's error
   await tools.library.folderOf(run.lesson, true);
-  await open.bringTerminal(); // it needs its kubeconfig again
+  if (run.live === undefined) return;
+  await terminalPlaceOf(tools, run.lesson); // a terminal that is open needs its kubeconfig again
+  await open.bringTerminal();
 }
 
 async function startOverAfterAsking(open: OpenLesson): Promise<void> {

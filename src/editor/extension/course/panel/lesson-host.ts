@@ -48,6 +48,8 @@ interface Opening {
   /** The object in the text at which the learner's pointer or focus is. */
   pointed?: string | undefined;
   missingPackages?: readonly string[];
+  /** The session during which the next lesson's lab was started. One that fails is not tried again. */
+  preparedIn?: LiveLesson;
 }
 
 /** Talks to the page of one lesson panel: it passes messages on to the lesson's run, and posts the run's views. */
@@ -244,7 +246,7 @@ export class LessonHost {
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
     live?.warnings.follow(state);
     const view = this.createView();
-    if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(view);
+    if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(live, view);
     const json = JSON.stringify([view, opening.pointed, progress.found]);
     if (json === opening.view) return;
     opening.view = json;
@@ -261,10 +263,13 @@ export class LessonHost {
     else tools.reasons.hide(undefined, []);
   }
 
-  private prepareNextLab({ nextCoreLesson, nextLesson }: LessonView): void {
+  private prepareNextLab(live: LiveLesson, { nextCoreLesson, nextLesson }: LessonView): void {
+    if (this.opening.preparedIn === live) return;
     const next = this.texts.lessons.find(({ id }) => id === (nextCoreLesson ?? nextLesson)?.id);
+    if (next === undefined) return;
+    this.opening.preparedIn = live;
     try {
-      if (next !== undefined) prepareLabOf(this.tools, next);
+      prepareLabOf(this.tools, next);
     } catch (error) {
       this.tools.log.warn(messageOf(error)); // the next lesson starts its lab itself, and shows what fails
     }

@@ -381,7 +381,9 @@ export class LessonRun<Live extends LiveSession> {
   private changeLesson(lesson: Lesson): void {
     const hasOnlyNewTexts = this.tools.library.hasSameStructure(this.lesson, lesson);
     this.lesson = lesson;
-    if (hasOnlyNewTexts) return this.live?.session.setTexts(lesson);
+    // The author may have repaired a manifest of the scene.
+    const hasFailed = this.live?.session.state.scene instanceof Error;
+    if (hasOnlyNewTexts && !hasFailed) return this.live?.session.setTexts(lesson);
     this.chooseLab();
     this.renewSession();
   }

@@ -161,7 +161,11 @@ it('starts a new lab ahead, and deletes it only if no window has shown it', asyn
   cluster.use(undefined);
   await expect.poll(() => exists('labels')).toBe(false);
 
-  await cluster.isInUse('');
+  cluster.use('lesson-labs/rbac');
+  cluster.prepare('lesson-labs/labels', 'Labels');
+  await cluster.remove('lesson-labs/rbac'); // as Start over does
+  expect(exists('labels')).toBe(false);
+
   cluster.prepare('lesson-labs/pods', 'Pods');
   cluster.prepare('lesson-labs/jobs', 'Jobs');
   await cluster.shutDown();

@@ -148,6 +148,19 @@ describe('a lesson’s run', () => {
     expect([window.counts.sessions, window.counts.starts, window.labState]).toEqual([2, 1, 'stopped']);
   });
 
+  it('sets a scene that has failed again when its teacher saves the lesson', async () => {
+    const computer = new SimulatedComputer();
+    const [window] = computer.windows;
+    window.failsToSetScene = true;
+    window.open('a');
+    await computer.clock.advance(5000);
+    expect(window.run?.state.scene).toBeInstanceOf(Error);
+    window.failsToSetScene = false;
+    window.changeTexts('en', 0);
+    await computer.clock.advance(5000);
+    expect(window.run?.state.scene).toBe('set');
+  });
+
   it('takes progress that another part of the window has saved, and does not overwrite it', async () => {
     const { window, wait } = await openAt('two');
     window.saveProgress('a', { ...window.progressOf('a'), isSkipped: true });

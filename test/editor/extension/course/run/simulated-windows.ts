@@ -84,6 +84,7 @@ export class SimulatedWindow {
   /** What the learner answers in a dialog. */
   agrees = true;
   failsToPlay = false;
+  failsToSetScene = false;
   readonly counts = { sessions: 0, starts: 0, dialogs: 0, replays: 0 };
   readonly errors: unknown[] = [];
   /** Each scene that a page has shown. */
@@ -275,8 +276,9 @@ export class SimulatedWindow {
     computer.require(lab.marker === undefined, 'a session runs in a half-built lab');
     const client = { resource: () => ({ get: async () => ({ metadata: {}, status: {} }) }) };
     const scene = {
-      async set() {
+      set: async () => {
         await clock.sleep(durations.scene);
+        if (this.failsToSetScene) throw new Error('a manifest is refused');
         return (lab.sceneId ??= `scene ${++computer.sceneCount}`);
       },
     };
