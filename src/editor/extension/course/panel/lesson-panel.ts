@@ -81,7 +81,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
     const lesson = await find(lessonId);
     if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
-    await context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
+    void context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
     terminal.leaveOtherLessons(lessonId);
     if (host === undefined) return createFor(lesson);
     const { panel, lesson: before } = host;
