@@ -135,6 +135,8 @@ it.each(releasesSince('204befc7'))(
       'containerd config default >/etc/containerd/config.toml; systemctl restart containerd',
       'echo net.ipv4.ip_forward=1 >/etc/sysctl.d/k8s.conf; sysctl --system',
       'swapoff -a; sed -i /swap/d /etc/fstab',
+      // On machines of 0.5, Flannel works without this module, and has to go on doing so.
+      ...(release === '204befc7' ? [] : ['echo br_netfilter >/etc/modules-load.d/k8s.conf; modprobe br_netfilter']),
     ].join('; ');
     const kubectl = 'ssh node-1 kubectl --kubeconfig /etc/kubernetes/admin.conf';
     const uids = () => lab.soon(`${kubectl} get node/node-1 configmap/kept -o jsonpath={..metadata.uid}`);
@@ -152,7 +154,6 @@ it.each(releasesSince('204befc7'))(
     await lab.run('ssh node-2', join);
     expect(await lab.soon(`${kubectl} get node node-2 -o name`)).toBe('node/node-2\n');
 
-    // Flannel needed no br_netfilter when these machines were made.
     const flannel = readFileSync(path.join(old.checkout, 'lessons/build-cluster/files/flannel.yaml'), 'utf8');
     await lab.run('ssh node-1', `cat >flannel.yaml <<'END'\n${flannel}END`);
     await lab.run(`${kubectl} apply -f flannel.yaml`);
