@@ -21,7 +21,7 @@ export class StepWindow {
   private readonly panel: vscode.WebviewPanel;
   private readonly host: StepWindowHost;
   private stepKey: string | undefined;
-  private arrangedFor: string | undefined;
+  private arrangedFor: { readonly key: string; readonly lessonId: string; readonly isReading: boolean } | undefined;
   private arranging: Promise<void> | undefined;
   /** True once the learner has read the results of the shown recap. The lab is then theirs to try things in. */
   private isPastRecap = false;
@@ -52,12 +52,15 @@ export class StepWindow {
       this.isPastRecap = state.step.type === 'recap' && state.progress.doneSteps.includes(state.step.id);
     this.stepKey = stepKey;
     const key = JSON.stringify([stepKey, this.stepLayout]);
-    if (key === this.arrangedFor) return true;
+    if (key === this.arrangedFor?.key) return true;
 
-    const isFirstPage = this.arrangedFor === undefined;
-    this.arrangedFor = key;
+    const before = this.arrangedFor;
+    const { isReading } = this;
+    this.arrangedFor = { key, lessonId: state.lesson.id, isReading };
     const arranged = this.arrangeFor(state).catch(this.host.fail);
-    if (isFirstPage) return true; // it would wait for the graph to open
+    if (before === undefined) return true; // it would wait for the graph to open
+    // A lesson's first page would wait behind the new lab's graph and terminal, although its width stays.
+    if (before.lessonId !== state.lesson.id && before.isReading === isReading) return true;
 
     this.arranging = arranged.then(() => {
       this.arranging = undefined;
