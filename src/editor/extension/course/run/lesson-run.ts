@@ -394,7 +394,8 @@ export class LessonRun<Live extends LiveSession> {
     const abort = new AbortController();
     const { signal } = abort;
     own.add(toDisposable(() => abort.abort()));
-    this.enter({ name: 'replaying', own, abort, hadLab: tools.labs.state !== 'stopped' });
+    const phase: RunPhase<Live> = { name: 'replaying', own, abort, hadLab: false };
+    this.enter(phase);
     // The backup of a replay that follows another one has only the player's files.
     const replay: LastReplay = {
       target,
@@ -406,6 +407,7 @@ export class LessonRun<Live extends LiveSession> {
     const rebuild = async (): Promise<void> => {
       await this.work;
       signal.throwIfAborted();
+      phase.hadLab = tools.labs.state !== 'stopped';
       await tools.replays.rebuild({
         ...{ lesson, target, signal },
         onBackup: (folder) => {

@@ -12,7 +12,8 @@ export type RunPhase<Live> = { readonly own: DisposableStore } & (
   | { readonly name: 'waitingForLab' }
   /** lab: the connection that the session uses. */
   | { readonly name: 'live'; readonly live: Live; readonly lab: LabSession }
-  | { readonly name: 'replaying'; readonly abort: AbortController; readonly hadLab: boolean }
+  /** hadLab: the rebuild has begun, and the lab was not stopped then. */
+  | { readonly name: 'replaying'; readonly abort: AbortController; hadLab: boolean }
   /** Another window replays, or its result has not arrived here. */
   | { readonly name: 'replayingElsewhere' }
   /** A replay has failed, or was cancelled or killed. */

@@ -148,6 +148,16 @@ describe('a lesson’s run', () => {
     expect([window.counts.sessions, window.counts.starts, window.labState]).toEqual([2, 1, 'stopped']);
   });
 
+  it('leaves the lab stopped after a replay that was cancelled before it began', async () => {
+    const { window, wait } = await openAt('two');
+    window.replay('two');
+    await wait(durations.dialog);
+    window.run?.cancelReplay();
+    window.stopLab();
+    await wait();
+    expect([window.counts.replays, window.labState]).toEqual([0, 'stopped']);
+  });
+
   it('sets a scene that has failed again when its teacher saves the lesson', async () => {
     const computer = new SimulatedComputer();
     const [window] = computer.windows;

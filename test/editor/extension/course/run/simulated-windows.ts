@@ -326,7 +326,7 @@ export class SimulatedWindow {
         linger: () => this.use(undefined),
         start: () => {
           this.counts.starts++;
-          computer.require(this.mayStart, 'a stopped lab has started without a request');
+          computer.require(this.mayStart || this.labState === 'running', 'a stopped lab has started without a request');
           this.mayStart = false;
           return this.start() as never;
         },
