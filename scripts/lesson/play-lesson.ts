@@ -71,6 +71,8 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly ownPorts?: Desk['ownPorts'];
   /** Tries other things when a step is open. It has to leave the lab as it was. */
   beforeStep?(desk: OpenDesk, script: StepScript, lab: Lab): Promise<void>;
+  /** Looks at a step that is done, before the next one opens. */
+  afterStep?(desk: Desk, lab: Lab): Promise<void>;
 }
 
 /** A lesson that is open in a window. */
@@ -184,7 +186,10 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
         await lab.restart();
         await reopen(stored);
       }
-      const play = (at: Desk) => (graph ? takeStepBesideGraph(at, script, graph, lab) : takeStep(at, script));
+      const play = (at: Desk) =>
+        graph
+          ? takeStepBesideGraph(at, script, graph, lab)
+          : takeStep(at, script, async () => options.afterStep?.(at, lab));
       await (output?.recorder.recordStep(desk, script, play) ?? play(desk));
       // Detours and restarts make lists longer, such as those of traces and events.
       if (!options.beforeStep && !options.reloads) hidden.push(...hiddenOutputOf(desk, scripts.indexOf(script)));
