@@ -2,10 +2,12 @@ id: labels
 namespace: labels
 start: [start/pods.yaml]
 needsSuccess: true
+showsLabels: true
 converts: [{ object: replicationcontrollers/kubia, to: Deployment }]
 steps:
   - id: guess
     type: predict
+    view: objects
     options: [two, three, four]
     right: four
   - id: why-labels
@@ -32,7 +34,6 @@ steps:
   - id: replicaset
     type: do
     optional: true
-    view: objects
     about: replicasets.apps/any-kubia
     files: [files/any-kubia.yaml]
     commands:

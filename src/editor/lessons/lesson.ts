@@ -44,6 +44,8 @@ export interface Lesson {
   readonly milestone?: number | undefined;
   /** A kubectl command that fails in the terminal passes no `request` check. */
   readonly needsSuccess: boolean;
+  /** The tab *Objects* draws labels and selectors in place of containers and images. */
+  readonly showsLabels?: boolean;
   /** The revision of the course that has brought this lesson. See lessonsToContinue. */
   readonly added: number;
   readonly steps: readonly LessonStep[];

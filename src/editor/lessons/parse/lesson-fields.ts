@@ -22,6 +22,7 @@ export const fields = {
     'repository',
     'milestone',
     'needsSuccess',
+    'showsLabels',
     'added',
     'steps',
     'formatVersion',

@@ -105,6 +105,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     repository: structure.at('repository').flag(),
     milestone: parseMilestone(structure, steps),
     needsSuccess: structure.at('needsSuccess').flag(),
+    ...(structure.at('showsLabels').flag() && { showsLabels: true }),
     added: parseRevision(structure.at('added')),
     resources: structure.at('resources').map(parseOwnResource),
     steps,
