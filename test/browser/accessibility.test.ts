@@ -122,6 +122,7 @@ async function tourCourse(browser: Browser, audit: Audit): Promise<void> {
     const { views } = await viewsOfLessons([lesson], 'en');
     for (const [type, view] of new Map(views.map((each) => [each.step.type, each]))) {
       await post({ type: 'lesson', lesson: view });
+      await page.locator('.note').scrollIntoViewIfNeeded();
       if (!view.step.isDone) await page.locator('[data-focus=next]').press('Enter');
       await audit(page, `a step of the type ${type}`);
     }

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeTab, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { cleanUp, goOn as leaveStep } from '../support/window/take-lesson.ts';
+import { cleanUp, goOn as leaveStep, pressNext } from '../support/window/take-lesson.ts';
 import { typeText } from '../support/window/typist.ts';
 import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
 
@@ -188,7 +188,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await choose('Only this computer');
   await choose('Its pod');
   await lesson.locator('.option:has([name="recap scenario"][value=forward])').click();
-  await lesson.locator('button', { hasText: 'Show summary' }).click();
+  await pressNext(lesson); // shows the summary
   await lesson.locator('.lesson-summary pre', { hasText: 'kind: Pod' }).waitFor();
   await lesson.locator('button', { hasText: 'Next lesson · ReplicationControllers: healing and scaling' }).waitFor();
   await lesson.locator('.outcome', { hasText: 'First deployment · 1 of' }).waitFor();

@@ -82,7 +82,11 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await show({ ...step, id: 'next', questions: [{ ...question, choice: 'next', reply: { isRight: true, text: '' } }] });
   await page.locator('.reply').waitFor();
   assert.equal(await page.locator('.option :focus').count(), 1, 'the chosen option keeps the focus');
-  assert.equal(await page.locator('[data-focus=next]').count(), 1, 'no id of a lesson is the focus key of a button');
+  assert.equal(
+    await page.locator('[data-focus=next], [data-focus=lead]').count(),
+    1,
+    'no id of a lesson is the focus key of a button',
+  );
 
   await show({ ...step, id: 'ask', asks: [{ id: 'word', text: 'Your word', pattern: '^(?:[a-z]{5,20})$' }] });
   const field = page.getByRole('textbox', { name: 'Your word', exact: true });
@@ -113,7 +117,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
     'a picture has only shapes, and words of one language',
   );
 
-  await assertFieldsAndGuess(page, show);
+  await assertFields(page, show);
   await assertKeysAndWrapping(page, show);
 
   const steps = ['first', 'last'].map((id) => ({ id, title: id, isDone: true, isOpen: true }));
@@ -127,7 +131,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await page.context().close();
 }
 
-async function assertFieldsAndGuess(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {
+async function assertFields(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {
   const answer = { id: 'name', text: 'Its name', isPassed: false, answer: '' };
   const long = { ...step, id: 'typed', body: `${step.body}\n\n`.repeat(9), checks: [...step.checks, answer] };
   await show(long);
@@ -153,13 +157,6 @@ async function assertFieldsAndGuess(page: Page, show: (shown: LessonStepView) =>
   await page.getByText('That is a little short.').waitFor();
   await show({ ...explain, sentence: { text: 'A node runs it.', isTooShort: false, other: 'The kubelet does.' } });
   await page.locator('.result:focus').waitFor();
-
-  const guess = { title: 'One dies', question: 'How many run then?', text: 'Two', isRight: false, reply: 'Three.' };
-  await show({ ...step, id: 'guess', guess });
-  await page.locator('.said', { hasText: guess.question }).waitFor();
-  await show({ ...step, id: 'guess', isDone: true, guess });
-  assert.equal(await page.locator('.result .said').textContent(), 'One dies · How many run then? You expected: Two');
-  assert.equal(await page.locator('.said').count(), 1);
 }
 
 async function assertKeysAndWrapping(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {

@@ -19,7 +19,7 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import type { LessonHostMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage, type ThemeName } from './graph-page.ts';
-import { findHiddenParts, crowdedSteps, hiddenQuestion } from './lesson-parts.ts';
+import { findHiddenParts } from './lesson-parts.ts';
 
 /** A lesson's page in a window of 1366 × 768. The walk `layout` checks this in VS Code. */
 export const laptopPage = { width: 504, height: 667 };
@@ -45,7 +45,7 @@ const emptyCluster: ClusterView = {
   written: () => undefined,
 };
 
-/** Shows each step of the course. Its text may scroll, but its work, warnings and checks have to be in view. */
+/** Shows each step of the course. Each has to keep the rules of findHiddenParts. */
 export async function checkLessonFit(browser: Browser): Promise<void> {
   const page = await openLessonPage(browser, readFileSync(path.join(root, 'dist', 'webview', 'lesson.js'), 'utf8'));
   assert.ok(await page.evaluate(hasKoreanFont), 'this test needs a Korean font, such as fonts-nanum');
@@ -53,12 +53,7 @@ export async function checkLessonFit(browser: Browser): Promise<void> {
   for (const language of ['en', 'ko'] as const)
     problems.push(...(await findUnfitSteps(page, await viewsOfLessons(await readLessons(language), language))));
   await page.context().close();
-  const isKnown = (problem: string) =>
-    problem.endsWith(hiddenQuestion) && crowdedSteps.some((id) => problem.startsWith(`${id} `));
-  assert.deepEqual(
-    problems.filter((problem) => !isKnown(problem)),
-    [],
-  );
+  assert.deepEqual(problems, []);
 }
 
 /** The lesson panel on a laptop, with this script. */
@@ -78,7 +73,7 @@ interface StepViews {
 
 /** A step as it opens, or later. */
 interface Moment {
-  readonly name: 'opening' | 'warning' | 'hints';
+  readonly name: 'opening' | 'warning';
   readonly isWide: boolean;
   readonly lesson: LessonView;
 }
@@ -108,11 +103,10 @@ const measureSteps = `async ([init, moments]) => {
   const problems = [];
   post(init);
   for (const { name, lesson } of moments) {
-    if (name === 'hints') all('[data-focus=hint]')[0]?.click();
     post({ type: 'lesson', lesson });
     await null; // Preact draws again after it has measured
     if (all('h1')[0].textContent !== lesson.step.title) throw new Error('the step is not shown');
-    const found = (${findHiddenParts})(name);
+    const found = await (${findHiddenParts})(name);
     if (all('main, pre code:not(.hint *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
     problems.push(...found.map((text) => lesson.id + '/' + lesson.step.id + ' (' + init.language + ', ' + name + '): ' + text));
   }
@@ -136,6 +130,7 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
     glossary: readGlossary(language),
     allButtons: false,
     canReplay: true,
+    isInLessonLab: true,
     terminalNotice: undefined,
   };
   const moments = lessons.flatMap(statesOf).flatMap((state) => momentsOf(state, toLessonView(state, options)));
@@ -146,7 +141,7 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
   };
 }
 
-/** A step as it opens, with its longest warning, and with all its hints. */
+/** A step as it opens, and with its longest warning. */
 function momentsOf({ lesson, step }: LessonState, view: LessonView): readonly Moment[] {
   const isWide = layoutOf(lesson, step.id).pane === 'reading';
   const momentWith = (name: Moment['name'], changes: Partial<LessonView['step']>): Moment => ({
@@ -162,8 +157,6 @@ function momentsOf({ lesson, step }: LessonState, view: LessonView): readonly Mo
     ...(longest
       ? [momentWith('warning', { advice: [longest], hasBrokenInvariant: invariants.includes(longest) })]
       : []),
-    // Hints don't change the work's height, so only the steps with the tallest work are tried.
-    ...(step.hints.length > 0 && step.questions.length > 0 ? [momentWith('hints', { hints: step.hints })] : []),
   ];
 }
 

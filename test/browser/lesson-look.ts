@@ -105,6 +105,7 @@ async function checkHeldUp(page: Page): Promise<void> {
     { id: 'advice', advice, missing: [...step.missing, ...advice], body: 'A long text.\n\n'.repeat(30) },
   ]) {
     await show(page, changes);
+    await page.locator('.note').scrollIntoViewIfNeeded();
     await page.locator('[data-focus=next]').press('Enter');
     await page.locator('.gaps ul').waitFor();
     assert.equal(await page.evaluate(tinted), 1, changes.id);
@@ -129,7 +130,7 @@ async function checkWrappedCommands(page: Page): Promise<void> {
   const isMarked = 'getComputedStyle(node, "::after").content.includes("↳")';
   assert.deepEqual(await all('.command code, .code-line:first-child', isMarked), [true, true]);
   const copied = '(getSelection().selectAllChildren(node), getSelection().toString().trim())';
-  assert.deepEqual(await all('.hint pre, .command code', copied), [block, run]);
+  assert.deepEqual(await all('.hint pre, .command code', copied), [run, block]);
   await page.evaluate('getSelection().empty()');
 }
 

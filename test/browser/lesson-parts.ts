@@ -11,30 +11,34 @@ export const visibleShare = `(node) => {
 }`;
 
 /**
- * Runs in a lesson's page, and says which of its parts are not wholly in view. At the moment `end` an answer may have
- * brought the result into sight, so the task and its inputs may have left at the top.
+ * Runs in a lesson's page, and resolves with what breaks its rules. The blocks of a step follow each other and cover
+ * nothing. Warnings, checks and buttons are in view. The main button brings the task, its commands and boxes, and the
+ * first question into view. At the moment `opening` it presses that button, and then scrolls back.
  */
-export const findHiddenParts = `(moment) => {
+export const findHiddenParts = `async (moment) => {
   const all = (selector) => [...document.querySelectorAll(selector)];
-  const isCovered = (node) => node.matches('main *:not(.work *, .beside *)') && all('.work:not(:empty)').some(
-    (work) => node.getBoundingClientRect().bottom > work.getBoundingClientRect().top + 1);
-  const isPassed = (node) => moment === 'end' && node.getBoundingClientRect().top < all('main')[0].offsetTop;
-  const isHidden = (node) => !isPassed(node) && ((${visibleShare})(node) < 1 || isCovered(node));
-  const lastParagraph = moment === 'opening' ? all('main > div:not(.reading) > :is(p, ul, ol, pre, table):not(.work ~ *)').slice(-1) : [];
-  const parts = {
-    'the task': all('.task').length > 0 ? all('.task') : lastParagraph,
-    'a command': all('.command'),
-    'a box': all('.field, .answer'),
-    'a question': all('.option, legend:not(.sr-only)'),
+  const isHidden = (node) => (${visibleShare})(node) < 1;
+  const staying = {
     'a warning': all('.advice, .notice:not(:empty)'),
     'a check': all('.checks li'),
-    'the last hint': moment === 'hints' ? all('.hint h2').slice(-1) : [],
     'the diagram': moment === 'opening' && innerWidth >= 1000 ? all('.reading figure').slice(0, 1) : [],
     'a button': all('body > footer button'),
   };
-  return Object.keys(parts).filter((name) => parts[name].some(isHidden)).map((name) => name + ' is out of view');
-}`;
+  const found = Object.keys(staying).filter((name) => staying[name].some(isHidden)).map((name) => name + ' is out of view');
 
-/** These have a box, several commands and three checks. The last options of their question are behind “More below”. */
-export const crowdedSteps = ['rbac/account', 'kube-proxy/stopped', 'gitops/pipeline'];
-export const hiddenQuestion = 'a question is out of view';
+  const blocks = all('main > div > *').map((node) => node.getBoundingClientRect()).filter(({ height }) => height > 0);
+  if (blocks.some(({ top }, at) => at > 0 && top < blocks[at - 1].bottom - 1)) found.push('the step is not one column');
+  if (moment !== 'opening') return found;
+
+  const [main] = all('main');
+  const scrollTop = main.scrollTop;
+  const pressesMax = 5;
+  let unseen = [...all('.task, .command, .ask'), ...all('.sentence, fieldset').slice(0, 1)].filter(isHidden);
+  for (let press = 0; press < pressesMax && unseen.length > 0; press++) {
+    all('[data-focus=lead]')[0]?.click();
+    await null; // Preact draws again after it has measured
+    unseen = unseen.filter(isHidden);
+  }
+  main.scrollTop = scrollTop;
+  return [...found, ...unseen.map((node) => 'the main button does not lead to the ' + (node.className || 'question'))];
+}`;

@@ -69,7 +69,7 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
       new MutationObserver(() => texts.add(document.body.innerText)).observe(document.body, { childList: true, subtree: true })`);
     await startAt(7);
     await atStep(other, 7);
-    await other.locator('[data-focus=next]').waitFor();
+    await other.locator('[data-focus=next], [data-focus=lead]').waitFor();
     assert.doesNotMatch(await other.evaluate<string>('[...texts].join()'), /no longer has what you made/);
     await second.close();
   });

@@ -74,6 +74,7 @@ async function checkWideReading(page: Page, { figures = [] }: LessonStepView, sh
 async function checkCrowdedStep(page: Page, show: ShowStep): Promise<void> {
   const crowded = (commandCount: number): Partial<LessonStepView> => ({
     type: 'do',
+    isDone: false,
     body: longText.slice(0, longText.length * 0.6),
     task: 'Run them.',
     commands: Array.from({ length: commandCount }, (_, at) => ({ run: `echo ${at}`, hasButton: true })),
@@ -85,9 +86,7 @@ async function checkCrowdedStep(page: Page, show: ShowStep): Promise<void> {
   await show({ ...crowded(3), id: 'paged' });
   await page.locator('.advice', { hasText: 'Retry this step' }).waitFor();
   assert.deepEqual(await findViolations(page), []);
-  await page.getByRole('button', { name: 'More text' }).click();
-  await page.locator('.more').waitFor({ state: 'detached' });
-  assert.deepEqual(await page.evaluate(`(${findHiddenParts})('warning')`), []);
+  assert.deepEqual(await page.evaluate(`(${findHiddenParts})('opening')`), []);
 
   const isFocusOnTop = `{
     const { x, y, width, height } = document.activeElement.getBoundingClientRect();
@@ -97,7 +96,7 @@ async function checkCrowdedStep(page: Page, show: ShowStep): Promise<void> {
     await page.setViewportSize(size);
     await show({ ...crowded(15), id: `crowded-${size.width}` });
     await page.locator('h1').focus();
-    for (let stop = 0; (await page.locator('[data-focus=next]:focus').count()) === 0; stop++) {
+    for (let stop = 0; (await page.locator('footer .primary:focus').count()) === 0; stop++) {
       await page.keyboard.press('Tab');
       await settle(page);
       assert.ok(stop < 50 && (await page.evaluate(isFocusOnTop)), `Tab stop ${stop} is hidden at ${size.width} px`);

@@ -11,6 +11,7 @@ import { checkInsideBehaviour } from './inside-behaviour.ts';
 import { checkLessonBehaviour } from './lesson-behaviour.ts';
 import { checkLessonFit } from './lesson-fit.ts';
 import { checkLessonLook } from './lesson-look.ts';
+import { checkLessonOrder } from './lesson-order.ts';
 import { checkLessonReading } from './lesson-reading.ts';
 import { checkEntryPoints, checkObjectsBehaviour } from './objects-behaviour.ts';
 import { it } from '../support/window/fixture.ts';
@@ -35,9 +36,10 @@ it('the panels can be used', async ({ walk }) => {
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );
+  await step('a step reads as explanation, task, question and result', () => checkLessonOrder(browser));
   await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser, screens));
   await step('a reading stays one click away, and its picture can be stepped through', () =>
     checkLessonReading(browser),
   );
-  await step('each task of the course is in view on a laptop’s screen', () => checkLessonFit(browser));
+  await step('each step of the course is one column, and its button leads to the task', () => checkLessonFit(browser));
 });

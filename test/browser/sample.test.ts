@@ -128,6 +128,7 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     const lesson = await webviewWith(page, '.bar');
     await lesson.locator('h1', { hasText: 'IP respond?' }).waitFor();
     await picture('08-lesson');
+    await lesson.locator('.note').scrollIntoViewIfNeeded();
     await lesson.locator('[data-focus=next]').click({ force: true }); // it is not done, but answers
     await lesson.locator('.gaps', { hasText: 'Choose an answer.' }).waitFor();
     await lesson.locator('.option', { hasText: 'It responds' }).click();

@@ -5,7 +5,7 @@ import type { LabSession } from '../../src/editor/extension/cluster/connection/s
 import { stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.ts';
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
-import { crowdedSteps, findHiddenParts, hiddenQuestion, visibleShare } from './lesson-parts.ts';
+import { findHiddenParts, visibleShare } from './lesson-parts.ts';
 import { partsOf, setTheme } from '../support/window/walk.ts';
 
 /** The panes move and the graph draws a little after the page. What is still hidden after this time is a finding. */
@@ -20,7 +20,7 @@ const themeLabels = new Map([
 
 type Moment = 'opening' | 'end';
 
-/** Measures in VS Code that a step's subject, task, inputs and checks are in view, and takes pictures of steps. */
+/** Measures in VS Code that a step's subject is in view and its page keeps the rules, and takes pictures of steps. */
 export class StepInspector {
   private readonly findings: string[] = [];
   private readonly themes = process.env['THEMES']?.split(',') ?? (process.env['SCREENSHOTS'] === '1' ? ['dark'] : []);
@@ -80,9 +80,7 @@ async function findHidden(panel: Frame, cluster: LabSession, state: LessonState,
   if (isReading !== isWide)
     return [isReading ? 'the reading does not take the window' : 'the lesson covers the window'];
 
-  const parts = await panel.evaluate<string[]>(`(${findHiddenParts})('${moment}')`);
-  const isCrowded = crowdedSteps.includes(`${state.lesson.id}/${state.step.id}`);
-  const hidden = parts.filter((part) => !isCrowded || part !== hiddenQuestion);
+  const hidden = await panel.evaluate<string[]>(`(${findHiddenParts})('${moment}')`);
   if (isReading || state.step.about === undefined) return hidden;
   const mayCoverGraph = moment === 'opening' || !isAboutGraph(state.lesson, state.step);
   const showsFile =

@@ -30,7 +30,7 @@ import { lockHolder } from '../../src/platform/real/index.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from '../support/window/lesson-labs.ts';
 import { trialsInPanel } from './panel-trials.ts';
-import { cleanUp, openWay, pressNext, typeIntoFile } from '../support/window/take-lesson.ts';
+import { chooseOption, cleanUp, openWay, pressNext, typeIntoFile } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { StepInspector } from './step-in-view.ts';
 import { untilBaseline } from '../support/window/stored-state.ts';
@@ -251,8 +251,7 @@ function mirrorInPanel(own: LessonSession, panel: Frame): { session: LessonSessi
     choose(questionId, optionId) {
       const { questions } = own.state.step;
       const at = questions.findIndex(({ id }) => id === questionId);
-      const option = `.option:has([value="${optionId}"])`;
-      actions.set(`choose ${at}`, () => panel.locator('fieldset').nth(at).locator(option).click());
+      actions.set(`choose ${at}`, () => chooseOption(panel, at, optionId));
       own.choose(questionId, optionId);
     },
     write(part, text) {

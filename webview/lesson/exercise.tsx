@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { ExamView, ExerciseView, LessonView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
-import { type ButtonsProps, HintButton } from './footer.tsx';
+import { type ButtonsProps, HintButton, leadLabels } from './footer.tsx';
 import { PostButton, usePost } from './post.tsx';
 
 /** From here on, a screen reader hears each minute. */
@@ -39,8 +39,7 @@ export function ExerciseHeader({
       {exam && <ExamTasks exam={exam} lessonId={id} />}
       {hasOwnLab && (
         <p class="own-lab">
-          <b>{translate('Throw-away lab')}</b>{' '}
-          {translate('Your own lab is untouched, and is back when you close this tab.')}
+          {translate('This is a throw-away lab. Yours is untouched, and is back when you close this tab.')}
         </p>
       )}
     </header>
@@ -99,6 +98,7 @@ export function ExerciseButtons({
   return (
     <div class="row">
       <span class="space" />
+      <LeadButton readOn={readOn} />
       {obstacle === undefined && <HintButton step={step} isOffered={offersHint} />}
       <button
         type="button"
@@ -106,14 +106,26 @@ export function ExerciseButtons({
         data-focus="next"
         onClick={step.isDone ? goOn : () => post({ type: 'nextExercise' })}
       >
-        {!step.isDone ? translate('Skip') : readOn.hasMore ? translate('Read on ↓') : next}
+        {!step.isDone ? translate('Skip') : readOn.below ? leadLabels.rest() : next}
       </button>
     </div>
   );
 }
 
+/** It never takes the place of Skip, where one click too many would leave the exercise. */
+const LeadButton = ({ readOn: { below, leadToNext } }: Pick<ButtonsProps, 'readOn'>): JSX.Element | null =>
+  below === undefined || below === 'rest' ? null : (
+    <button type="button" class="button primary" data-focus="lead" onClick={leadToNext}>
+      {leadLabels[below]()}
+    </button>
+  );
+
 /** Next leads to the following task that is not solved, and from the last one back to those that were skipped. */
-export function ExamButtons({ exam: { tasks }, lessonId }: ExamProps): JSX.Element {
+export function ExamButtons({
+  exam: { tasks },
+  lessonId,
+  readOn,
+}: ExamProps & Pick<ButtonsProps, 'readOn'>): JSX.Element {
   const at = tasks.findIndex((task) => task.lessonId === lessonId);
   const next = [...tasks.slice(at + 1), ...tasks.slice(0, at)].find(({ isSolved }) => !isSolved);
   const isSolved = tasks[at]?.isSolved === true;
@@ -123,6 +135,7 @@ export function ExamButtons({ exam: { tasks }, lessonId }: ExamProps): JSX.Eleme
         {translate('End the exam')}
       </PostButton>
       <span class="space" />
+      <LeadButton readOn={readOn} />
       {next && (
         <PostButton
           name="next"

@@ -90,7 +90,7 @@ export function Sentence({ text, isTooShort, other }: NonNullable<LessonStepView
   const isRefused = other === undefined && isTooShort && offered?.trim() === text.trim();
   return (
     <>
-      <div class="field">
+      <div class="field sentence" tabIndex={-1}>
         <textarea
           ref={area}
           defaultValue={text}

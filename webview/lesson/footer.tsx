@@ -46,6 +46,13 @@ export interface ButtonsProps {
   goOn(click: MouseEvent): void;
 }
 
+/** What the main button says while it leads down the page. */
+export const leadLabels: Readonly<Record<NonNullable<ReadOn['below']>, () => string>> = {
+  task: () => translate('To the task ↓'),
+  question: () => translate('To the question ↓'),
+  rest: () => translate('Read on ↓'),
+};
+
 /** Back, the notes, Hint and Next. */
 export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn }: ButtonsProps): JSX.Element {
   const { steps, step, isCleanedUp, nextLesson, nextCoreLesson } = lesson;
@@ -64,6 +71,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const needsLab = isLabWorkOpen(step);
   const hasAllHints = step.hints.length >= step.hintCount;
   const offersDemo = needsLab && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
+  const leadsToWork = !step.isDone && readOn.below !== undefined;
   const row = useRef<HTMLDivElement>(null);
   // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
   useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
@@ -104,11 +112,11 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
         <button
           type="button"
           class="button primary"
-          data-focus="next"
-          aria-disabled={step.isDone ? undefined : true}
+          data-focus={leadsToWork ? 'lead' : 'next'}
+          aria-disabled={step.isDone || leadsToWork ? undefined : true}
           onClick={goOn}
         >
-          {readOn.hasMore && step.isDone ? translate('Read on ↓') : label}
+          {readOn.below === undefined ? label : leadLabels[readOn.below]()}
         </button>
       )}
     </div>

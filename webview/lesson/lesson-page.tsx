@@ -15,6 +15,7 @@ import { Advice } from './help.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
+import { useQuestionDisclosure } from './question.tsx';
 import { ReplayNote, ReplayPage } from './replay.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
 import { Skip } from './skip.tsx';
@@ -81,6 +82,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     if (message.type === 'openStep' && summary !== undefined) setSummaryOpen(false);
     send(message);
   });
+  const disclosure = useQuestionDisclosure(main, step);
   const readOn = useReadOn(main, step);
   const isStuck = useIsStuck(step);
   const notes = useNotes(main, lesson.note);
@@ -91,8 +93,9 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const showsSummary = summary !== undefined;
   const goOn = ({ detail: clickCount }: MouseEvent) => {
     if (clickCount === 2) return; // the second click of a double click may land on the next page
-    if (!step.isDone) return setTries(tries + 1);
     if (readOn.leadToNext()) return;
+    if (!disclosure.isShown && hasPassedAllChecks(step)) return disclosure.request();
+    if (!step.isDone) return setTries(tries + 1);
     if (exercise !== undefined) post({ type: 'nextExercise' });
     else if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
     else if (lesson.summary !== undefined && !showsSummary) setSummaryOpen(true);
@@ -114,22 +117,17 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
             <VariantChoice lesson={lesson} />
             {obstacle === undefined && !showsSummary && <ReplayNote lesson={lesson} />}
             {obstacle === undefined &&
-              (showsSummary ? <Summary {...summary} /> : <Step {...{ step, kind, canRetry }} />)}
+              (showsSummary ? <Summary {...summary} /> : <Step {...{ step, kind, canRetry, disclosure }} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
-            {lesson.labName !== undefined && step.id === steps[0]?.id && step.checks.length === 0 && (
+            {lesson.isInLessonLab && step.id === steps[0]?.id && step.checks.length === 0 && (
               <p class="own-lab">
-                <b>{lesson.labName}</b> {translate('Your own lab is untouched, and is back when you close this tab.')}
+                {translate(
+                  'This lesson runs in a separate lab. Yours is untouched, and is back when you close this tab.',
+                )}
               </p>
             )}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
-          {readOn.hasMore && !step.isDone && (
-            <div class="fold">
-              <button type="button" class="link more" onClick={readOn.showMore}>
-                {translate('More below ↓')}
-              </button>
-            </div>
-          )}
         </main>
         {obstacle === undefined && (
           <div class="warnings">
@@ -145,7 +143,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
           <Gaps step={step} isHeldUp={isHeldUp} />
           {obstacle !== undefined && <Skip lesson={lesson} />}
           {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
-          {exam && <ExamButtons exam={exam} lessonId={lesson.id} />}
+          {exam && <ExamButtons exam={exam} lessonId={lesson.id} readOn={readOn} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}
           {obstacle === undefined && kind === undefined && (
             <Buttons {...{ lesson, offersHint, readOn, notes, showsSummary, goOn }} />
@@ -155,6 +153,10 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     </PostContext.Provider>
   );
 }
+
+/** The row without an id is no check. It says what else holds the step up. */
+const hasPassedAllChecks = ({ checks }: LessonStepView): boolean =>
+  checks.every(({ id, isPassed }) => isPassed || id === '');
 
 /** The summary is a page after the last step. `summary` is undefined while that page is not open. */
 function useSummary(main: RefObject<HTMLElement | null>, lesson: LessonView) {

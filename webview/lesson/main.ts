@@ -32,11 +32,13 @@ function reduce(before: PageState, message: LessonHostMessage): PageState {
   }
 }
 
-/** Which checks have just passed, for a screen reader. */
+/** Which checks have just passed, and that a question has appeared, for a screen reader. */
 function describeProgress(before: LessonView, { step }: LessonView): string {
   const news = step.checks
     .filter((check, index) => check.isPassed && before.step.checks[index]?.isPassed === false)
     .map((check) => toPlainText(check.text));
+  if (before.step.areQuestionsWaiting && !step.areQuestionsWaiting && !step.questions.some(({ choice }) => choice))
+    news.push(translate('Answer the question below to go on.'));
   if (step.isDone && !before.step.isDone && step.type !== 'read') news.push(translate('Step done: {0}', step.title));
   return news.join('. ');
 }

@@ -7,21 +7,44 @@ import { StatusIcon } from './status-icon.tsx';
 
 type Guess = NonNullable<LessonStepView['guess']>;
 
-/** What the learner expected, and what that was about. */
-export const Expectation = ({ guess }: { readonly guess: Guess }): JSX.Element => (
-  <p class="said">
-    <span>
-      <InlineMarkdown text={questionOf(guess)} />
-    </span>{' '}
-    <span>
-      {translate('You expected')}
-      {': '}
-      <strong>
-        <InlineMarkdown text={guess.text} />
-      </strong>
-    </span>
-  </p>
-);
+interface ExpectationProps {
+  readonly guess: Guess;
+  /** The step has shown what happens. */
+  readonly isDecided: boolean;
+}
+
+/** What the learner expected. Once that proves wrong, its reply stands under it, and then the right answer. */
+export function Expectation({ guess, isDecided }: ExpectationProps): JSX.Element {
+  const isRefuted = isDecided && !guess.isRight;
+  return (
+    <div class="said">
+      {questionLinesOf(guess).map((line) => (
+        <p key={line}>
+          <InlineMarkdown text={line} />
+        </p>
+      ))}
+      <dl>
+        <dt>{translate('You expected')}</dt>
+        <dd>
+          <strong>
+            <InlineMarkdown text={guess.text} />
+          </strong>
+          {isRefuted && <Markdown text={guess.reply} />}
+        </dd>
+        {isRefuted && (
+          <>
+            <dt>{translate('Right answer')}</dt>
+            <dd>
+              <strong>
+                <InlineMarkdown text={guess.rightAnswer} />
+              </strong>
+            </dd>
+          </>
+        )}
+      </dl>
+    </div>
+  );
+}
 
 /** Holds the result against what the learner expected. */
 export function Result({ step: { guess, result = '', ownCommands } }: { readonly step: LessonStepView }): JSX.Element {
@@ -34,8 +57,7 @@ export function Result({ step: { guess, result = '', ownCommands } }: { readonly
             <StatusIcon status={guess.isRight ? 'right' : 'info'} />
             {guess.isRight ? translate('As you expected') : translate('Not quite what you expected')}
           </h2>
-          <Expectation guess={guess} />
-          <Markdown text={guess.reply} />
+          <Expectation guess={guess} isDecided />
         </>
       )}
       <Markdown text={result} />
@@ -44,9 +66,9 @@ export function Result({ step: { guess, result = '', ownCommands } }: { readonly
 }
 
 /** A question such as “What happens?” needs its step's title. If the title asks too, the longer one says more. */
-function questionOf({ title, question }: Guess): string {
-  if (title !== question && !title.endsWith('?')) return `${title} · ${question}`;
-  return title.length > question.length ? title : question;
+function questionLinesOf({ title, question }: Guess): readonly string[] {
+  if (title !== question && !title.endsWith('?')) return [title, question];
+  return [title.length > question.length ? title : question];
 }
 
 /** The lesson's repair beside the learner's. */

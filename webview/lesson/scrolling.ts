@@ -13,6 +13,7 @@ const replyMsMax = 1000;
 /** A text counts as seen when this much of it is in sight: about six lines. */
 const seenPx = 150;
 const scrollMarginPx = 16;
+const roundingPx = 2;
 /** What stays in sight when the text is paged: about two lines. */
 const overlapPx = 44;
 
@@ -36,84 +37,94 @@ export function useRepliesInSight(scroller: Scroller, send: Post): Post {
   };
 }
 
-/** What the learner has yet to see below: what keeps the step open, or its result, picture and box. */
+/** What the learner has yet to see below the edge: the task or a question of an open step, or the rest of a done one. */
 export interface ReadOn {
-  readonly hasMore: boolean;
-  /** Brings the first of it into sight. */
-  showMore(): void;
-  /** Scrolls to the first of it, but to each part only once. Returns false if nothing is left. */
+  readonly below: 'task' | 'question' | 'rest' | undefined;
+  /** Scrolls towards it, but to each part of the rest only once. Returns false if nothing is left. */
   leadToNext(): boolean;
 }
 
 /** Follows what is below the visible part of a step. */
-export function useReadOn(scroller: Scroller, { type, isDone }: LessonStepView): ReadOn {
-  const [hasMore, setHasMore] = useState(false);
+export function useReadOn(scroller: Scroller, step: LessonStepView): ReadOn {
+  const [below, setBelow] = useState<ReadOn['below']>();
   const [ledTo] = useState(() => new WeakSet<Element>());
-  const nextBelow = () => {
-    const page = scroller.current;
-    const afterwards = type === 'read' ? ':is(p, li, pre, table, figure):not(details *)' : '.result, figure, .today';
-    const wanted = isDone ? afterwards : '.command, .field, .option';
-    return [...(page?.querySelectorAll(wanted) ?? [])].find((node) => page && isBelow(node, page) && !ledTo.has(node));
-  };
-  const look = () => setHasMore(nextBelow() !== undefined);
+  const find = () => (scroller.current ? findBelow(scroller.current, step, ledTo) : undefined);
+  const look = () => setBelow(find()?.part);
   useLayoutEffect(() => {
     const page = scroller.current;
     if (page === null) return;
-    const observer = new ResizeObserver(look);
-    observer.observe(page);
+    const measure = () => {
+      page.style.setProperty('--page-height', `${page.clientHeight}px`); // for the pictures beside a wide reading
+      look();
+    };
+    const observer = new ResizeObserver(measure);
+    for (const node of [page, ...page.children]) observer.observe(node);
     page.addEventListener('scroll', look, { passive: true });
-    look();
+    measure();
     return () => {
       observer.disconnect();
       page.removeEventListener('scroll', look);
     };
   });
   return {
-    hasMore,
-    showMore: () => reveal(scroller.current, nextBelow(), 'nearest'),
+    below,
     leadToNext() {
-      const unseen = nextBelow();
-      if (unseen === undefined) return false;
-      ledTo.add(unseen);
-      reveal(scroller.current, unseen, 'start');
+      const page = scroller.current;
+      const found = find();
+      if (page === null || found === undefined) return false;
+      if (found.part === 'rest') {
+        ledTo.add(found.node);
+        reveal(page, found.node, 'start');
+      } else pageDownTo(page, found.node);
       look();
       return true;
     },
   };
 }
 
-/** How much of the text is behind or below the step's work. */
-export function coveredPx(page: Element): number {
-  const topOf = (selector: string) => page.querySelector(selector)?.getBoundingClientRect().top ?? 0;
-  return topOf('.text-end') - topOf('.work');
+interface PartBelow {
+  readonly part: NonNullable<ReadOn['below']>;
+  readonly node: HTMLElement;
 }
 
-/** Shows the next part of the text that the step's work covers. */
-export function turnPage(page: Element | null): void {
-  page?.scrollBy(0, Math.min(coveredPx(page), textBottomOf(page) - page.getBoundingClientRect().top - overlapPx));
+function findBelow(page: Element, { type, isDone }: LessonStepView, ledTo: WeakSet<Element>): PartBelow | undefined {
+  const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
+  if (isDone) {
+    const rest = all(type === 'read' ? ':is(p, li, pre, table, figure):not(details *)' : '.result, figure, .today');
+    const node = rest.find((one) => isBelow(one, page, seenPx) && !ledTo.has(one));
+    return node && { part: 'rest', node };
+  }
+
+  // The button never leads past a question that is in view and has no right answer yet.
+  const [question] = all('fieldset:not(:has(.reply.right)), .sentence:has(.button)');
+  const [work] = all(question ? '.work:not(:empty)' : '.work');
+  if (work && isBelow(work, page)) return { part: 'task', node: work };
+  return question && isBelow(question, page) ? { part: 'question', node: question } : undefined;
+}
+
+/** Scrolls by at most one page, so that no text is skipped. The part gets the focus once its end is in view. */
+function pageDownTo(page: Element, node: HTMLElement): void {
+  const toEnd = node.getBoundingClientRect().bottom - page.getBoundingClientRect().bottom + overlapPx;
+  page.scrollBy(0, Math.min(toEnd, Math.max(page.clientHeight - overlapPx, overlapPx)));
+  if (!isBelow(node, page)) node.focus({ preventScroll: true });
 }
 
 /** Scrolls only the step. `scrollIntoView` would also shift VS Code's frame around the page by a few pixels. */
 export function reveal(page: Element | null, node: Element | null | undefined, block: 'start' | 'nearest'): void {
   if (!page || !node) return;
   const visible = page.getBoundingClientRect();
-  if (node.closest('.work') !== null) {
-    const { top, bottom } = node.getBoundingClientRect();
-    if (top >= visible.top && bottom <= visible.bottom) return;
-    page.scrollBy(0, coveredPx(page)); // only from there on does the work move
-  }
-
   const box = node.getBoundingClientRect();
   const toTop = box.top - visible.top - scrollMarginPx;
-  const edge = node.matches('.hint:has(~ .work)') ? textBottomOf(page) : visible.bottom;
-  const toBottom = box.bottom - edge + scrollMarginPx;
+  const toBottom = box.bottom - visible.bottom + scrollMarginPx;
   page.scrollBy(0, block === 'start' ? toTop : Math.min(toTop, Math.max(toBottom, 0)));
 }
 
-const textBottomOf = (page: Element): number =>
-  Math.min(page.getBoundingClientRect().bottom, page.querySelector('.work')?.getBoundingClientRect().top ?? Infinity);
+/** Brings the content of a fold into sight when the learner opens it. */
+export function revealOpened({ currentTarget: fold }: { readonly currentTarget: HTMLDetailsElement }): void {
+  if (fold.open) reveal(fold.closest('main'), fold, 'nearest');
+}
 
-function isBelow(node: Element, page: Element): boolean {
+function isBelow(node: Element, page: Element, enoughPx = Infinity): boolean {
   const { top, height } = node.getBoundingClientRect();
-  return top + Math.min(height - 4, seenPx) > page.getBoundingClientRect().bottom;
+  return top + Math.min(height - roundingPx, enoughPx) > page.getBoundingClientRect().bottom;
 }

@@ -10,9 +10,8 @@ import { Notes } from './notes.tsx';
 import { Passages } from './passages.tsx';
 import { PostButton } from './post.tsx';
 import { Project } from './project.tsx';
-import { Question } from './question.tsx';
+import { type QuestionDisclosure, Questions } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
-import { Work } from './work.tsx';
 
 const typeNames = {
   predict: () => translate('Predict'),
@@ -30,12 +29,17 @@ interface StepProps {
   /** Only for an exercise. */
   readonly kind: ExerciseView['kind'] | undefined;
   readonly canRetry: boolean;
+  readonly disclosure: QuestionDisclosure;
 }
 
-/** A step from its title to its result. Its warnings and checks are not here, because they don't scroll. */
-export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
+/** A step in reading order: explanation, task, question, result. Its warnings and checks are apart, and don't scroll. */
+export function Step({ step, kind, canRetry, disclosure }: StepProps): JSX.Element {
   const { type, guess, picture, sentence, today } = step;
   const leadsWithPicture = type === 'predict' || (type === 'read' && step.result === undefined);
+  const hasCommands = step.commands.length > 0 || step.needsTerminal;
+  const predictsCommands = type === 'predict' && hasCommands;
+  const questions = <Questions step={step} {...disclosure} />;
+  const hints = (kind === undefined || !step.isDone) && <Hints step={step} canRetry={canRetry} />;
   return (
     <>
       <div class="title">
@@ -54,28 +58,26 @@ export function Step({ step, kind, canRetry }: StepProps): JSX.Element {
           {translate('If you skip now, and unfinished work gets in the way later, press “Retry this step” there.')}
         </p>
       )}
-      {guess && !step.isDone && <Expectation guess={guess} />}
+      {guess && !step.isDone && <Expectation guess={guess} isDecided={false} />}
       <Passages text={step.body} figures={step.figures} picture={leadsWithPicture ? picture : undefined} />
-      {(kind === undefined || !step.isDone) && <Hints step={step} canRetry={canRetry} />}
-      <Work>
+      <div class="work" tabIndex={-1}>
         {step.task !== undefined && (
           <p class="task">
             <InlineMarkdown text={step.task} />
           </p>
         )}
+        {predictsCommands && questions}
         {step.asks.map((ask) => (
           <AskField key={ask.id} {...ask} />
         ))}
         {step.files.length > 0 && <Files files={step.files} />}
-        {(step.commands.length > 0 || step.needsTerminal) && (
-          <Commands step={step} hasScratchFile={kind !== undefined} />
-        )}
+        {hasCommands && <Commands step={step} hasScratchFile={kind !== undefined} />}
         {step.project && <Project {...step.project} />}
-        {sentence && <Sentence {...sentence} />}
-        {step.questions.map((question) => (
-          <Question key={question.id} step={step} question={question} />
-        ))}
-      </Work>
+      </div>
+      {hasCommands && hints}
+      {sentence && <Sentence {...sentence} />}
+      {!predictsCommands && questions}
+      {!hasCommands && hints}
       {step.isDone && (step.result !== undefined || guess !== undefined) && <Result step={step} />}
       {picture && !leadsWithPicture && <Picture {...picture} />}
       {today !== undefined && (

@@ -44,14 +44,15 @@ main { position: relative; flex: 1; min-height: 35vh; overflow: auto; padding: 4
 .notice .link { margin-left: 12px; font-size: 13px; }
 .notice p { margin: 0 0 8px; }
 .error { color: var(--vscode-errorForeground); }
-.said > :first-child { margin-right: 4px; }
-.said { line-height: 1.4; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
-.said strong { color: var(--vscode-foreground); font-weight: 600; }
-fieldset { border: 0; margin: 0 0 var(--gap); padding: 0; min-width: 0; }
+.said { margin: 0 0 var(--gap); line-height: 1.5; border-left: 2px solid var(--line); padding: 0 0 0 10px; color: var(--vscode-descriptionForeground); font-size: 13px; }
+.said :is(p, dd) { margin: 0; }
+.said dl { display: grid; grid-template-columns: max-content 1fr; align-items: baseline; gap: 6px 12px; margin: 4px 0 0; }
+.said dd { color: var(--vscode-foreground); }
+.said strong { font-weight: 600; }
+fieldset { border: 0; margin: 12px 0; padding: 0; min-width: 0; }
 fieldset > p { margin: 6px 0 0; }
 legend { padding: 0; margin: 0 0 4px; font-weight: 600; }
 .options { display: grid; gap: 3px; }
-.task ~ fieldset .options { display: flex; flex-wrap: wrap; }
 .option { flex: auto; display: flex; align-items: center; gap: 8px; min-height: 28px; padding: 2px 10px; border: 1px solid var(--line); border-radius: 3px; cursor: pointer; }
 .option:hover { background: var(--vscode-list-hoverBackground); }
 .option:has(:checked) { border-color: var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) 10%, var(--vscode-editor-background)); }
@@ -60,6 +61,7 @@ legend { padding: 0; margin: 0 0 4px; font-weight: 600; }
 .option:is(.right, .wrong) { position: relative; border-color: var(--status); box-shadow: inset 0 0 0 1px var(--status); background: var(--tint); }
 .option:is(.right, .wrong) input { opacity: 0; }
 .option .status-icon { position: absolute; left: 9px; pointer-events: none; }
+.reply { margin: 0 0 5px 17px; padding: 2px 0 2px 15px; border-left: 2px solid var(--status); }
 .reply > strong:first-child { color: color-mix(in srgb, var(--status) 80%, var(--vscode-foreground)); }
 .field { display: block; margin: 0 0 var(--gap); }
 .field > span { display: block; margin-bottom: 4px; }
@@ -142,24 +144,15 @@ textarea { height: 60px; resize: vertical; }
 .transcript li pre { margin: 4px 0 0; padding: 0; overflow: auto; border: 0; background: none; font: inherit; white-space: pre; }
 .transcript [data-change="+"] { background: var(--vscode-diffEditor-insertedLineBackground); }
 .transcript [data-change="-"] { background: var(--vscode-diffEditor-removedLineBackground); }
+.replayed .link { display: block; }
 .replayed .transcript { margin-top: 8px; }
 .notes, .quiet-action { padding: 0 4px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 :is(.notes, .quiet-action):hover { color: var(--vscode-foreground); text-decoration: underline; }
-.fold { position: sticky; z-index: 1; bottom: 0; }
 .task { margin: 0 0 var(--gap); padding: 5px 10px; border-left: 3px solid var(--vscode-focusBorder); background: color-mix(in srgb, var(--vscode-focusBorder) var(--tint-share, 11%), var(--vscode-editor-background)); }
-.work { --gap: 6px; display: flow-root; line-height: 1.4; }
-.work fieldset + fieldset { margin-top: 10px; }
-/* The text keeps --text-min of the page, however tall the work is. work.tsx measures the two heights. */
-@media (min-height: 480px) {
-  main { --text-min: 120px; --work-max: calc(var(--page-height) - var(--text-min)); }
-  main:has(+ .warnings .advice) { --text-min: 84px; }
-  .work:not(:empty) { position: sticky; z-index: 1; bottom: min(0px, var(--work-max) - var(--work-height)); margin-inline: -20px; padding: 4px 20px 0; background: var(--vscode-editor-background); }
-  main :is(button, .term):not(.work *, .beside *, .more) { scroll-margin-bottom: calc(min(var(--work-height), var(--work-max)) + 24px); }
-}
-@media (max-height: 479px) { .fold { display: none; } }
-.work.covers { box-shadow: 0 -1px var(--line), 0 -10px 10px var(--vscode-editor-background); }
-.fold .more { right: 50%; translate: 50%; }
-.more { position: absolute; right: 20px; top: -24px; padding: 0 10px; border: 1px solid var(--line); border-radius: 12px; background: var(--vscode-editor-background); font-size: 12px; line-height: 22px; }
+.work { --gap: 6px; }
+:is(.work, fieldset, .sentence):focus { outline: none; }
+.question-ahead { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; column-gap: 12px; }
+.question-ahead .link { min-height: 24px; }
 main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .reading { --gap: 12px; }
 .reading li + li { margin-top: 4px; }
@@ -200,10 +193,10 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
 .exercise pre code { font-size: 12px; white-space: pre-wrap; }
 .exercise .ways:has(pre) { grid-template-columns: 100%; }
 .ways section { min-width: 0; }
-/* A wide page has its pictures beside the text, and a recap's questions side by side. */
+/* A wide page has its pictures beside the text. */
 @media (min-width: 1000px) and (min-height: 480px) {
-  body:has(.beside, .recap .work) { --side: max(32px, (100vw - 1500px) / 2); --text-width: min(540px, 47vw); --rest: calc(100vw - 2 * var(--side) - var(--text-width)); }
-  body:has(.beside, .recap .work) :is(footer, .checklist, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
+  body:has(.beside) { --side: max(32px, (100vw - 1500px) / 2); --text-width: min(540px, 47vw); --rest: calc(100vw - 2 * var(--side) - var(--text-width)); }
+  body:has(.beside) :is(footer, .checklist, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
   main > div:has(.beside) { position: relative; display: flow-root; width: var(--text-width); min-height: 100%; }
   .reading { --gap: 10px; }
   .passage { position: relative; min-height: calc(var(--page-height) - 80px); }
@@ -213,13 +206,6 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
   .beside figure svg { max-width: none; max-height: calc(var(--page-height) - 200px); }
   .beside figcaption { margin-top: 12px; font-size: 15px; }
   .beside .frame-buttons { margin-bottom: 12px; }
-  .recap > :not(.work) { max-width: var(--text-width); }
-  .recap .work { display: flex; flex-wrap: wrap; gap: 0 32px; line-height: inherit; }
-  .recap .work > :not(fieldset, .more) { width: 100%; }
-  .recap .work fieldset { flex: 1 280px; max-width: var(--text-width); margin-top: 10px; }
-  .recap .work :is(textarea, .result > *, .hint) { max-width: var(--text-width); }
-  .recap .work .result { margin: 0; padding: 0; border: 0; }
-  .recap .option { padding-block: 6px; }
 }
 @media (forced-colors: active) { .passed .tick { forced-color-adjust: none; } }
 `;

@@ -83,6 +83,7 @@ export {
   wordsOfPorts,
 } from './progress/step-goals.ts';
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
+export { areQuestionsWaiting } from './question-timing.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './parse/shown-text.ts';
 export { hasOwnWords } from './session/own-words.ts';

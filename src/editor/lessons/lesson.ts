@@ -91,7 +91,7 @@ export interface LessonStep {
   readonly title: string;
   /** Markdown. */
   readonly body: string;
-  /** True if the last paragraph of the body is the task, which stays in view. */
+  /** True if the last paragraph of the body is the task. */
   readonly hasTask: boolean;
   /** The pictures that the body shows. */
   readonly figures: readonly LessonPicture[];

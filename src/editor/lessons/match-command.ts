@@ -37,12 +37,17 @@ export function matchText(template: string, text: string): string | undefined {
  * of kinds make no difference. Undefined if the line is another command, or has more than one word in that place.
  */
 export function matchCommand(template: string, line: string): string | undefined {
-  if (line.length > lineLengthMax || onlyShows(line) !== onlyShows(template)) return undefined;
-  if (extraWords(splitWords(template), splitWords(line)) === undefined) return undefined;
+  if (!hasWordsOf(template, line)) return undefined;
   const wanted = splitWords(splitCommands(template).find((command) => command.includes(slot)) ?? '');
   return splitCommands(line)
     .map((command) => matchWords(wanted, splitWords(command)))
     .findLast((value) => value !== undefined);
+}
+
+/** True if a typed line has all words of a command, apart from the names of flags. */
+export function hasWordsOf(template: string, line: string): boolean {
+  if (line.length > lineLengthMax || onlyShows(line) !== onlyShows(template)) return false;
+  return extraWords(splitWords(template), splitWords(line)) !== undefined;
 }
 
 /** A shell word, or a part of one between `=` and `/`. */

@@ -89,7 +89,7 @@ export interface LessonStepView {
   readonly type: 'predict' | 'read' | 'do' | 'observe' | 'explain' | 'repair' | 'recap';
   readonly title: string;
   readonly body: string;
-  /** What to do. It follows the body, and stays in view while that scrolls. */
+  /** What to do. It follows the body. */
   readonly task?: string | undefined;
   /** The pictures in the body. */
   readonly figures?: readonly PictureView[];
@@ -100,9 +100,13 @@ export interface LessonStepView {
     readonly question: string;
     readonly text: string;
     readonly isRight: boolean;
+    /** Why the guess is wrong. */
     readonly reply: string;
+    readonly rightAnswer: string;
   };
   readonly questions: readonly LessonQuestionView[];
+  /** The questions are about commands that have not run yet. The page shows them only on request. */
+  readonly areQuestionsWaiting?: boolean;
   readonly asks: readonly LessonAskView[];
   /**
    * Shell commands. The panel offers to run those with a button. The extension refuses to run others. An empty one marks
@@ -220,8 +224,8 @@ export interface LessonView {
   readonly exam?: ExamView;
   /** The window shows this exercise's throw-away lab. */
   readonly hasOwnLab?: boolean;
-  /** The name of the lesson's or the project's own lab. */
-  readonly labName?: string | undefined;
+  /** The window shows the lesson's or the project's own lab. */
+  readonly isInLessonLab?: boolean | undefined;
   /** What *Retry this step* leads to. Only `replay` has *Show me* and *Start here*. */
   readonly wayOut?: 'replay' | 'startOver';
   readonly replay?: ReplayView | undefined;

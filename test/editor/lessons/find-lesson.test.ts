@@ -217,11 +217,11 @@ it('no checklist is complete while its step has an unanswered question', () => {
   expect(new Set(openRows)).toEqual(new Set(['Choose an answer.']));
 });
 
-it('the reply to a wrong guess names the right answer', () => {
+it('a wrong guess comes with the right answer', () => {
   const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
   const progress = { ...noProgress, doneSteps: ['guess', 'two-systems'], choices: { 'guess/': 'two' } };
   const [view] = lessons.slice(0, 1).map((lesson) => toLessonView(stateWithoutCluster(lesson, progress), options));
-  expect(view?.step.guess?.reply).toMatch(/^Right answer: One server, without virtual machines/);
+  expect(view?.step.guess?.rightAnswer).toMatch(/^One server, without virtual machines/);
 });
 
 it('a lesson offers the next core lesson too, if that is another one', () => {

@@ -70,6 +70,14 @@ export async function pressNext(panel: Frame): Promise<void> {
   await next.click();
 }
 
+/** Answers a step's question. Asks for it first, if it still waits for the commands. */
+export async function chooseOption(panel: Frame, questionIndex: number, optionId: string): Promise<void> {
+  await panel.locator('fieldset, [data-focus=question]').first().waitFor();
+  // In one call, because the question may replace its button at any time.
+  await panel.evaluate(`document.querySelector('[data-focus=question]')?.click()`);
+  await panel.locator('fieldset').nth(questionIndex).locator(`.option:has([value="${optionId}"])`).click();
+}
+
 /** Presses the main button of a dialog. */
 export const agree = (page: Page): Promise<void> =>
   page.locator('.monaco-dialog-box .monaco-button:not(.secondary)').click();
@@ -191,11 +199,7 @@ export async function takeLesson(
         await panel.locator('.field .button').click();
       }
       for (const [at, { options }] of step.questions.entries())
-        await panel
-          .locator('fieldset')
-          .nth(at)
-          .locator(`.option:has([value="${options.find(({ isRight }) => isRight)?.id}"])`)
-          .click();
+        await chooseOption(panel, at, options.find(({ isRight }) => isRight)?.id ?? '');
       assert.equal(await panel.locator('fieldset').count(), step.questions.length, `the questions of ${step.id}`);
       await panel.locator('[data-focus=next]:not([aria-disabled])').waitFor();
       await panel.locator('.note').scrollIntoViewIfNeeded();

@@ -90,7 +90,8 @@ export function startLessonSession(given: LessonSessionOptions): LessonSession {
     if (beginsStep || state.progress.values !== before.values) evaluator.poller.reset();
     if (beginsStep || event.type === 'commandsAccepted' || event.type === 'sceneRequested') resumption.followStep();
     if (beginsStep) void ports.review();
-    if (event.type !== 'evaluated' || state.progress !== before) evaluator.evaluateSoon();
+    const affectsChecks = !['evaluated', 'lineStarted', 'lineEnded'].includes(event.type);
+    if (affectsChecks || state.progress !== before) evaluator.evaluateSoon();
     changed.fire(shownState());
   }
 
@@ -142,13 +143,16 @@ export function startLessonSession(given: LessonSessionOptions): LessonSession {
     },
     commandStarted(command) {
       const { lesson, progress, results } = state;
-      evaluator.exitCodes.start(command, isEndless(command) || keepsRunningIn(lesson, command));
+      const keepsRunning = isEndless(command) || keepsRunningIn(lesson, command);
+      evaluator.exitCodes.start(command, keepsRunning);
+      dispatch({ type: 'lineStarted', line: command, isAwaited: !keepsRunning });
       if (!isAtFinish(lesson, progress)) void evaluator.noteCommands(untracedCommandsOf(command));
       if (!options.keepsValues) save(withTypedValues(options.lesson, progress, results, command));
       ports.commandStarted(command);
     },
     async commandEnded(command, exitCode) {
       resumption.commandEnded(command);
+      dispatch({ type: 'lineEnded', line: command });
       await Promise.all([evaluator.exitCodes.end(command, exitCode), ports.commandEnded(command, exitCode)]);
       evaluator.evaluateSoon();
     },

@@ -9,6 +9,8 @@ import type { ProjectState } from '../project.ts';
 import { doneStepsOf } from '../progress/readings.ts';
 import { personalLesson, shownStepOf } from '../progress/step-goals.ts';
 
+const terminalLinesMax = 100;
+
 /** The state of a lesson that the panel shows. */
 export interface LessonState {
   /** With the learner's own values in it. */
@@ -29,6 +31,8 @@ export interface LessonState {
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
   readonly project?: ProjectState | undefined;
+  /** The latest lines that shells have reported since the step opened. isAwaited: it runs, and will end by itself. */
+  readonly terminalLines?: readonly { readonly line: string; readonly isAwaited: boolean }[];
   /** True while the ports of the computer in the step's commands may still change. */
   readonly isChoosingPorts?: boolean;
   /** A port that was taken during this step, and the one that the lesson offers in its place. */
@@ -54,6 +58,8 @@ export type SessionEvent =
   | { readonly type: 'commandsAccepted' }
   | { readonly type: 'stepOpened'; readonly progress: LessonProgress }
   | { readonly type: 'progressChanged'; readonly progress: LessonProgress }
+  | { readonly type: 'lineStarted'; readonly line: string; readonly isAwaited: boolean }
+  | { readonly type: 'lineEnded'; readonly line: string }
   | { readonly type: 'commandFailed'; readonly check: LessonCheck; readonly requestKeys: readonly string[] }
   | { readonly type: 'evaluated'; readonly progress: LessonProgress; readonly results: LessonState['results'] }
   | { readonly type: 'portChanged'; readonly id: string; readonly port: number; readonly taken: number | undefined }
@@ -105,11 +111,22 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
         results: new Map(),
         progress: event.progress,
         replacedPort: undefined,
+        terminalLines: [],
         ...(isUnused && { scene: 'unused' }),
       };
     }
     case 'progressChanged':
       return { progress: event.progress };
+    case 'lineStarted': {
+      const { line, isAwaited } = event;
+      return { terminalLines: [...(state.terminalLines ?? []), { line, isAwaited }].slice(-terminalLinesMax) };
+    }
+    case 'lineEnded': {
+      const { terminalLines = [] } = state;
+      return {
+        terminalLines: terminalLines.map((one) => (one.line === event.line ? { ...one, isAwaited: false } : one)),
+      };
+    }
     case 'commandFailed':
       return { progress: withoutRequests(state, event.check, event.requestKeys) };
     case 'evaluated':

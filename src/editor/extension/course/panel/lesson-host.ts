@@ -15,7 +15,6 @@ import {
   parseLessonPanelMessage,
 } from '../../../protocol/index.ts';
 import { isLessonLab } from '../../cluster/lab/lab-ids.ts';
-import { labNameOf } from '../../cluster/lab/lab-name.ts';
 import { hiddenCauseOf, keptDownBy, scopeOf } from '../../editing/documents/hidden-cause.ts';
 import { readSettings } from '../../settings.ts';
 import { currentLanguage } from '../../ui/l10n.ts';
@@ -288,7 +287,7 @@ export class LessonHost {
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: live?.unappliedFiles.names,
       driftedFiles: live?.unappliedFiles.drifted,
-      labName: isLessonLab(labId) ? labNameOf(labId) : undefined,
+      isInLessonLab: isLessonLab(labId),
       canReplay: library.canReplay(lesson),
       replay: replayView,
       labWarning: live?.warnings.view,

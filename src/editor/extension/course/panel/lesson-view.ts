@@ -1,5 +1,6 @@
 import { say } from '../../../../base/index.ts';
 import {
+  areQuestionsWaiting,
   drawPicture,
   type LessonPicture,
   readingsBefore,
@@ -64,7 +65,7 @@ export interface LessonViewOptions {
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
   readonly driftedFiles?: readonly DriftedFile[] | undefined;
-  readonly labName?: string | undefined;
+  readonly isInLessonLab?: boolean;
   readonly canReplay?: boolean;
   readonly replay?: LessonView['replay'];
   readonly labWarning?: LessonView['labWarning'];
@@ -108,7 +109,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
     ...((lesson.emptyMachines || lesson.milestone) && { wayOut: 'startOver' }),
     ...(options.canReplay && { wayOut: 'replay' }),
-    labName: options.labName,
+    isInLessonLab: options.isInLessonLab,
     replay: options.replay,
     labWarning: options.labWarning,
     note: progress.note,
@@ -189,7 +190,8 @@ function toStepView(
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
   const checks = withUnappliedNotice(checkViews(state, isDone), unappliedFiles);
-  const gap = gapText(gapOf(step, progress));
+  const awaitsCommands = areQuestionsWaiting(state);
+  const gap = gapText(gapOf(step, progress), awaitsCommands);
   // Without a row for what else holds the step up, the list would look complete.
   const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
   const remaining = isHeldByInvariant(step, state.results) ? t('You have fixed the problem described above') : gap;
@@ -226,6 +228,7 @@ function toStepView(
         question,
       ),
     ),
+    areQuestionsWaiting: awaitsCommands,
     asks: step.asks.map(({ id, text, pattern }) => {
       const value = progress.values[id];
       return { id, text, pattern, ...(value === undefined ? {} : { value }) };
@@ -363,22 +366,16 @@ function guessOf(lesson: Lesson, { step, progress }: LessonState): LessonStepVie
   if (chosen === undefined) return undefined;
   const asked = question.text || (lastQuestion.exec(predict.body)?.[0] ?? predict.title);
   const { text, isRight, reply } = chosen;
-  const answer = question.options.find((option) => option.isRight)?.text;
-  return {
-    title: predict.title,
-    question: asked,
-    text,
-    isRight,
-    reply: isRight ? reply : `${t('Right answer')}: ${answer}\n\n${reply}`,
-  };
+  const rightAnswer = question.options.find((option) => option.isRight)?.text ?? '';
+  return { title: predict.title, question: asked, text, isRight, reply, rightAnswer };
 }
 
-function gapText(gap: StepGap): string | undefined {
+function gapText(gap: StepGap, awaitsCommands: boolean): string | undefined {
   switch (gap) {
     case 'value':
       return t('Fill in your own value.');
     case 'choice':
-      return t('Choose an answer.');
+      return awaitsCommands ? t('Run all the commands, then answer the question.') : t('Choose an answer.');
     case 'sentence':
       return t('Write a sentence, then compare it.');
     case undefined:
