@@ -83,10 +83,16 @@ export async function findUnfitSteps(page: Page, { init, moments }: StepViews): 
   const problems: string[] = [];
   for (const size of [widePage, laptopPage]) {
     await page.setViewportSize(size);
-    const shown = moments.filter(({ isWide }) => isWide === (size === widePage));
+    const shown = moments.filter(({ isWide }) => isWide === (size === widePage)).map(withEmptyReadings);
     problems.push(...(await page.evaluate<string[]>(`(${measureSteps})(${JSON.stringify([init, shown])})`)));
   }
   return problems;
+}
+
+/** The earlier readings are most of a view's bytes, and the page shows only their button. */
+function withEmptyReadings({ lesson, ...moment }: Moment): Moment {
+  const readings = (lesson.readings ?? []).map(({ id, title }) => ({ id, title, body: '' }));
+  return { ...moment, lesson: { ...lesson, readings } };
 }
 
 /** Without a font, all syllables are drawn as the same box. */

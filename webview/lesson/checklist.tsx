@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { LessonCheckView } from '../../src/editor/protocol/index.ts';
+import type { LessonCheckView, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
 import { AnswerField } from './fields.tsx';
@@ -33,6 +33,10 @@ export function Checklist({ checks, isHeldUp }: ChecklistProps): JSX.Element {
     </section>
   );
 }
+
+/** Ignores the row without an id, which says what else holds the step up. */
+export const hasPassedAllChecks = ({ checks }: LessonStepView): boolean =>
+  checks.every(({ id, isPassed }) => isPassed || id === '');
 
 const Check = ({
   id,

@@ -5,7 +5,7 @@ import { parsePassageLink } from '../shared/passage-link.ts';
 import { type Links, LinksContext } from '../shared/markdown.tsx';
 import { progressRing } from '../shared/toolkit.ts';
 import { translate } from '../shared/translate.ts';
-import { Checklist } from './checklist.tsx';
+import { Checklist, hasPassedAllChecks } from './checklist.tsx';
 import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
@@ -153,10 +153,6 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     </PostContext.Provider>
   );
 }
-
-/** The row without an id is no check. It says what else holds the step up. */
-const hasPassedAllChecks = ({ checks }: LessonStepView): boolean =>
-  checks.every(({ id, isPassed }) => isPassed || id === '');
 
 /** The summary is a page after the last step. `summary` is undefined while that page is not open. */
 function useSummary(main: RefObject<HTMLElement | null>, lesson: LessonView) {

@@ -2,6 +2,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { LessonPanelMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
+import { hasPassedAllChecks } from './checklist.tsx';
 import type { Post } from './post.tsx';
 
 type Scroller = RefObject<HTMLElement | null>;
@@ -87,7 +88,8 @@ interface PartBelow {
   readonly node: HTMLElement;
 }
 
-function findBelow(page: Element, { type, isDone }: LessonStepView, ledTo: WeakSet<Element>): PartBelow | undefined {
+function findBelow(page: Element, step: LessonStepView, ledTo: WeakSet<Element>): PartBelow | undefined {
+  const { type, isDone } = step;
   const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
   if (isDone) {
     const rest = all(type === 'read' ? ':is(p, li, pre, table, figure):not(details *)' : '.result, figure, .today');
@@ -96,7 +98,10 @@ function findBelow(page: Element, { type, isDone }: LessonStepView, ledTo: WeakS
   }
 
   // The button never leads past a question that is in view and has no right answer yet.
-  const [question] = all('fieldset:not(:has(.reply.right)), .sentence:has(.button)');
+  const [question] = [
+    ...all('fieldset:not(:has(.reply.right)), .sentence:has(.button)'),
+    ...(hasPassedAllChecks(step) ? all('.question-ahead button') : []),
+  ];
   const [work] = all(question ? '.work:not(:empty)' : '.work');
   if (work && isBelow(work, page)) return { part: 'task', node: work };
   return question && isBelow(question, page) ? { part: 'question', node: question } : undefined;
