@@ -1,5 +1,6 @@
 import { type Document, isNode, isScalar, LineCounter, parseDocument } from 'yaml';
 import { messageOf } from '../../base/index.ts';
+import { fileHint } from '../../formats/index.ts';
 import { readLessonYaml } from './yaml-12.ts';
 
 /** The error for a mistake in a lesson's files. The message says where it is. */
@@ -141,7 +142,11 @@ export function parsePlaces(source: string, file = 'lesson.yaml'): Place {
   if (json !== undefined) return new Place(file, () => parseSyntax(source), [], json);
   const { document, lines } = parseSyntax(source);
   const [error] = document.errors;
-  if (error !== undefined) throw new LessonError(file, lines.linePos(error.pos[0]).line, error.message);
+  if (error !== undefined) {
+    const hint = fileHint(source, file);
+    const problem = hint === undefined ? error.message : `${error.message}; ${hint}`;
+    throw new LessonError(file, lines.linePos(error.pos[0]).line, problem);
+  }
   try {
     return new Place(file, () => ({ document, lines }), [], readLessonYaml(source, document));
   } catch (cause) {

@@ -102,6 +102,10 @@ describe('a teacher’s lesson', () => {
     expect(saveAndRead(inCp949)).rejects.toThrow(/^ko\.md is not UTF-8: line 7 looks like CP949/));
   it('is refused with a LessonError if an alias has no anchor', () =>
     expect(() => parsePlaces('id: *other')).toThrow(LessonError));
+  it('is refused with the name of a pasted character that breaks its syntax', () =>
+    expect(() => parsePlaces('id: a\nnamespace:\u00a0b\nsteps: []')).toThrow(
+      'line 2 of lesson.yaml has a no-break space',
+    ));
 
   it('gives a LessonError or nothing if one value is null, a string, a list or a map', async () => {
     for (const [seed, file] of globSync('*/lesson.yaml', { cwd: lessonsFolder }).sort().entries()) {
