@@ -37,12 +37,11 @@ export async function requirePorts(tools: Workplace, ports: readonly number[]): 
   for (const port of ports) if (!own.includes(port)) await requireFreePort(port);
 }
 
+/** In the lab's terminal, `localhost` has both addresses. */
 async function requireFreePort(port: number): Promise<void> {
   for (let waitedMs = 0; waitedMs < portWaitMsMax; waitedMs += portPeriodMs) {
-    const connection = await realSockets.connect(port).catch(() => undefined);
-    if (connection === undefined) return;
-    connection.reader.cancel();
-    connection.writer.end();
+    const isTaken = (await realSockets.isListening('127.0.0.1', port)) || (await realSockets.isListening('::1', port));
+    if (!isTaken) return;
     await realClock.sleep(portPeriodMs);
   }
   throw new Error(t('Another program uses port {0}, which this lesson needs. End it, and try again.', port));

@@ -1,5 +1,7 @@
 // @module-tag rest
 // @module-tag mocks-vscode
+import { once } from 'node:events';
+import net from 'node:net';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../../../scripts/lesson/course.ts';
@@ -9,7 +11,7 @@ import {
   writeReplayMarker,
 } from '../../../../../src/editor/extension/course/workplace/replay-marker.ts';
 import { type Lesson, noProgress } from '../../../../../src/editor/lessons/index.ts';
-import { realSockets } from '../../../../../src/platform/real/index.ts';
+import { realClock } from '../../../../../src/platform/real/index.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { createReplays } from '../../../../../src/editor/extension/course/replay/window-replays.ts';
 
@@ -44,9 +46,15 @@ function openWindow(lesson = firstApp) {
   return { tools, replays: createReplays(tools), dataDir, deletes };
 }
 
-it('deletes nothing while another program has a port that a solution calls', async () => {
-  const other = await realSockets.listen(0, ({ writer }) => writer.end());
-  onTestFinished(() => other.dispose());
+it.for(['127.0.0.1', '::1'])('deletes nothing while a solution’s port is taken at %s', async (host, { skip }) => {
+  const server = net.createServer((socket) => socket.end()).listen(0, host);
+  await once(server, 'listening').catch(() => skip(`this computer has no ${host}`));
+  const sleep = vi.spyOn(realClock, 'sleep').mockResolvedValue();
+  onTestFinished(() => {
+    server.close();
+    sleep.mockRestore();
+  });
+  const other = server.address() as net.AddressInfo;
   const commands = [
     { run: `curl -X DELETE localhost:${other.port}`, shown: '', hasButton: false, keepsRunning: false },
   ];
