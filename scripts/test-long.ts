@@ -85,7 +85,7 @@ function walkPart(file: string): Part {
     name: nameOfWalk(file),
     entries: [file, walksConfig],
     async run() {
-      await packageOnce();
+      await prepareEditor();
       return runVitest(file, ['--config', walksConfig, file, ...flags], { signal });
     },
   };
@@ -97,7 +97,7 @@ function extensionHostPart(): Part {
     name,
     entries: [extensionHostScript],
     async run() {
-      await packageOnce();
+      await prepareEditor();
       // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.
       const timeout = AbortSignal.timeout(extensionHostMsMax);
       return runExtensionHost(name, ['(long)'], { signal: AbortSignal.any([signal, timeout]) });
@@ -105,7 +105,9 @@ function extensionHostPart(): Part {
   };
 }
 
-function packageOnce(): Promise<string> {
+/** Installs a browser if there is none, and packages the extension once. */
+async function prepareEditor(): Promise<void> {
+  (await import('./test-editor.ts')).ensureChromium();
   packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
-  return packaged;
+  await packaged;
 }
