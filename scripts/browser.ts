@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { chromium, type Browser, type Frame, type Page } from 'playwright-core';
+import { chromium, type Browser, type Frame, type Locator, type Page } from 'playwright-core';
 import { waitFactor } from './wait-limits.ts';
 
 const disabledFeatures = [
@@ -95,14 +95,27 @@ async function pick(page: Page, key: string, text: string, line: string): Promis
   for (let triesLeft = 2; ; triesLeft--) {
     await page.keyboard.press(key);
     try {
-      await page.locator('.quick-input-widget input').first().fill(text, { timeout });
+      const input = page.locator('.quick-input-widget input').first();
+      await input.fill(text, { timeout });
       // At first, the list shows what was used last. The line may be among them, but Enter would choose another one.
       await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: line }).waitFor({ timeout });
-      return await page.keyboard.press('Enter');
+      return await pressEnterIn(input);
     } catch (error) {
       if (triesLeft === 0) throw error;
     }
   }
+}
+
+/** Rejects if the key went elsewhere. VS Code focuses a terminal that moves below a lesson, and that closes a list. */
+async function pressEnterIn(input: Locator): Promise<void> {
+  const keys = await input.evaluateHandle((element) => {
+    const seen = { hasArrived: false };
+    element.addEventListener('keydown', () => (seen.hasArrived = true), { once: true, capture: true });
+    return seen;
+  });
+  await input.page().keyboard.press('Enter');
+  const hasArrived = await keys.evaluate((seen) => seen.hasArrived).catch(() => true); // the command may reload the window
+  if (!hasArrived) throw new Error('the list lost the focus before Enter');
 }
 
 /** The page inside the visible webview. */
