@@ -40,7 +40,7 @@ steps:
     ask:
       - { id: copies, pattern: "[3-5]" }
     commands:
-      - { run: kubectl apply -f files/stop-scheduler.yaml, shown: kubectl ___ files/stop-scheduler.yaml }
+      - kubectl apply -f files/stop-scheduler.yaml
       - { run: "kubectl scale deployment/kubia --replicas={{copies}}", shown: "" }
       - { run: "kubectl exec client -- curl -sS http://kubia", hasButton: true }
     objects:
@@ -56,7 +56,7 @@ steps:
     type: do
     about: { object: pods/kube-scheduler-node-1, namespace: kube-system }
     commands:
-      - { run: kubectl delete faults --all, shown: kubectl ___ faults --all }
+      - kubectl delete faults --all
       - "kubectl get requesttraces --field-selector spec.name={{waiting}},spec.verb!=get"
     options: [api, node]
     right: api

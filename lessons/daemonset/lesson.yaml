@@ -15,7 +15,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/agent.yaml, shown: "" }
       - { run: kubectl get pods, hasButton: true }
-      - { run: kubectl logs -l app=agent, shown: kubectl logs ___ app=agent }
+      - kubectl logs -l app=agent
     options: [replicas, nodes, scheduler]
     right: nodes
     checks:

@@ -16,7 +16,7 @@ steps:
     guess: guess
     commands:
       - kubectl run extra --image=luksa/kubia --labels=app=kubia
-      - { run: kubectl describe rs kubia, shown: kubectl describe rs ___ }
+      - { run: kubectl describe rs kubia, shown: kubectl describe ___ kubia }
     objects:
       - { id: controller, object: replicasets.apps/kubia }
     options: [kubelet, controller, scheduler]

@@ -29,10 +29,10 @@ steps:
     about: dockercontainers.lab.drydock.dev/store
     guess: guess
     commands:
-      - { run: docker run --name store -d redis, shown: docker run --name store -d ___ }
-      - { run: docker run --rm redis redis-cli -h localhost ping, shown: docker run --rm ___ redis-cli -h localhost ping }
+      - docker run --name store -d redis
+      - { run: docker run --rm redis redis-cli -h localhost ping, shown: docker run --rm redis redis-cli -h ___ ping }
       - run: docker run --name stranger redis redis-cli -h store ping
-        shown: docker run --name stranger ___ redis-cli -h store ping
+        shown: docker run --name stranger redis redis-cli -h ___ ping
     checks:
       - { id: runs, object: dockercontainers.lab.drydock.dev/store, equals: { status.state: running } }
       - id: tried
@@ -83,7 +83,7 @@ steps:
       - { id: port, default: 4600, of: dockercontainers.lab.drydock.dev/live, to: 80 }
     commands:
       - docker run --name live -d -p {{port}}:80 -v ./files/page:/usr/share/nginx/html:ro nginx
-      - { run: "curl http://localhost:{{port}}", shown: "curl http://localhost:___" }
+      - "curl http://localhost:{{port}}"
     checks:
       - { id: edited, file: files/page/index.html, contains: Open, lacks: Closed }
       - { id: changed, after: edited, http: "http://localhost:{{port}}", contains: Open }

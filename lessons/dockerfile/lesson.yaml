@@ -23,7 +23,7 @@ steps:
     files: [files/greeter/Dockerfile, files/greeter/greet.sh]
     commands:
       - { run: docker build -t greeter files/greeter, hasButton: true }
-      - { run: docker run --name greet greeter Mina, shown: docker run --name greet ___ Mina }
+      - docker run --name greet greeter Mina
     checks:
       - { id: built, object: "dockerimages.lab.drydock.dev/machine:greeter:latest" }
       - { id: ran, object: dockercontainers.lab.drydock.dev/greet, equals: { status.command: sh greet.sh Mina, status.exitCode: 0 } }
@@ -70,7 +70,7 @@ steps:
     files: [files/report/report.sh, files/report/Dockerfile]
     commands:
       - { run: docker build -t report files/report, hasButton: true }
-      - { run: docker run --name report report, shown: docker run --name report ___ }
+      - docker run --name report report
     checks:
       - id: ran
         cel: object.status.exitCode == 0 && object.status.command.contains('report.sh')
@@ -90,7 +90,7 @@ steps:
       - { id: port, default: 4500, of: dockercontainers.lab.drydock.dev/minisite, to: 8080 }
     commands:
       - { run: docker build -t minisite files/site, hasButton: true }
-      - { run: "docker run --name minisite -p {{port}}:8080 -d minisite", shown: "docker run --name minisite -p {{port}}:8080 -d ___" }
+      - "docker run --name minisite -p {{port}}:8080 -d minisite"
     checks:
       - { id: page, http: "http://localhost:{{port}}", contains: "page: built" }
       - { id: lean, after: page, http: "http://localhost:{{port}}", contains: "build tools: none" }

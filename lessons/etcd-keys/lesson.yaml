@@ -43,7 +43,7 @@ steps:
       - { id: bread, pattern: "[A-Za-z0-9]([-._A-Za-z0-9]{0,61}[A-Za-z0-9])?" }
     commands:
       - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }
-      - { run: "kubectl create configmap menu --from-literal=today={{bread}}", shown: "kubectl create ___ menu --from-literal=today={{bread}}" }
+      - "kubectl create configmap menu --from-literal=today={{bread}}"
       - kubectl get configmap menu
     options: [both, create]
     right: create

@@ -13,7 +13,7 @@ steps:
     files: [files/kubia-rc.yaml]
     commands:
       - kubectl apply -f files/kubia-rc.yaml
-      - { run: kubectl get pods, shown: kubectl get ___ }
+      - kubectl get pods
     objects:
       - { id: controller, object: replicationcontrollers/kubia }
     checks:

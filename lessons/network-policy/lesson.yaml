@@ -14,7 +14,7 @@ steps:
     guess: guess
     commands:
       - run: kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
-        shown: kubectl ___ stranger -n street -- curl --silent --show-error --max-time 3 http://web.bakery
+        shown: kubectl exec stranger -n street -- curl --silent --show-error --max-time 3 http://___
     checks:
       - { id: called, packet: "from=stranger,to=web,sent=true,verdict=Delivered", namespace: street }
   - id: allow-list

@@ -42,7 +42,7 @@ steps:
     guess: guess
     commands:
       - { run: "kubectl exec client -- curl -sS {{server.status.podIP}}:8080", shown: "" }
-      - { run: kubectl logs server -c server, shown: kubectl ___ server -c server }
+      - kubectl logs server -c server
     objects:
       - { id: client, object: pods/client }
       - { id: server, object: pods/server }

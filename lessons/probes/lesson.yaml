@@ -36,7 +36,7 @@ steps:
     files: [files/sick.yaml]
     commands:
       - { run: kubectl apply -f files/sick.yaml, shown: "" }
-      - { run: kubectl get pods -w, keepsRunning: true, shown: kubectl get pods ___ }
+      - { run: kubectl get pods -w, keepsRunning: true }
     objects:
       - { id: cured, new: pods -l app=sick, prefer: "has(object.spec.containers[0].livenessProbe)" }
     options: [container, pod]

@@ -24,7 +24,7 @@ steps:
     files: [files/stop.yaml]
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml", hasButton: true }
-      - { run: kubectl get raftmembers, shown: kubectl get ___ }
+      - kubectl get raftmembers
     objects:
       - { id: second, object: raftmembers.lab.drydock.dev -l role=leader }
     options: [same, higher]
@@ -59,7 +59,7 @@ steps:
       - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", hasButton: true }
-      - { run: kubectl get configmap note -o yaml, shown: kubectl get ___ note -o yaml }
+      - kubectl get configmap note -o yaml
     options: [leader, follower]
     right: follower
     checks:
@@ -70,7 +70,7 @@ steps:
     files: [files/slow.yaml]
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/slow.yaml", hasButton: true }
-      - { run: kubectl label configmap note checked=yes, shown: kubectl ___ configmap note checked=yes }
+      - kubectl label configmap note checked=yes
     options: [waits, quick]
     right: quick
     checks:

@@ -13,7 +13,7 @@ steps:
     commands:
       - kubectl config get-contexts
       - kubectl config use-context harbour
-      - { run: kubectl get nodes, shown: kubectl get ___ }
+      - kubectl get nodes
     options: [one, three]
     right: one
   - id: same-file

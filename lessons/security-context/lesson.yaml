@@ -36,7 +36,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }
       - kubectl exec deployment/worker -- id
-      - { run: kubectl exec deployment/worker -- touch /etc/note, shown: kubectl exec deployment/worker -- ___ /etc/note }
+      - kubectl exec deployment/worker -- touch /etc/note
     checks:
       - { id: uid, exec: "test $(id -u) = 1000 && echo right", from: app=worker, contains: right }
       - { id: gid, after: uid, exec: "test $(id -g) = 3000 && echo right", from: app=worker, contains: right }
@@ -46,7 +46,7 @@ steps:
     files: [files/worker.yaml]
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }
-      - { run: kubectl exec deployment/worker -- touch /tmp/note /data/note, shown: kubectl exec deployment/worker -- ___ /tmp/note /data/note }
+      - kubectl exec deployment/worker -- touch /tmp/note /data/note
     options: [both, tmp, data]
     right: tmp
     checks:

@@ -211,7 +211,7 @@ describe('the course', () => {
         const isWhole = shown === run && !hasButton;
         if (hasButton && countWith(skill, earlier) < 2 && run.length < longLength)
           wrong.push(`${lesson.id}: a button for “${run}”`);
-        if (isWhole && before > 0) wrong.push(`${lesson.id}: “${run}” is shown whole, after ${before} lessons`);
+        if (isWhole && before > 1) wrong.push(`${lesson.id}: “${run}” is shown whole, after ${before} lessons`);
         if (shown.includes('___') && before > 1) wrong.push(`${lesson.id}: “${run}” needs no gap, only the goal`);
       }
     }
