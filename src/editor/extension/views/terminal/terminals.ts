@@ -119,7 +119,7 @@ export class Terminals implements Disposable {
 
   /** Shows a terminal at a place. Opens a new one if there is none, or if the user runs a program in it. */
   async open(place: TerminalPlace = workspacePlace): Promise<vscode.Terminal> {
-    return (await this.acquire(place, ({ queue }) => !queue.isTaken)).terminal;
+    return (await this.acquireForTyping(place)).terminal;
   }
 
   /** Brings back the terminal that was in the panel before a reload. Never rejects. */
@@ -139,7 +139,7 @@ export class Terminals implements Disposable {
 
   /** Like `open`, but warns if kubectl there may use another cluster. */
   async openChecked(place: TerminalPlace): Promise<void> {
-    await this.ensureOurs(await this.acquire(place, ({ queue }) => !queue.isTaken));
+    await this.ensureOurs(await this.acquireForTyping(place));
   }
 
   /** Runs a command at a prompt. It waits for the commands of earlier buttons, and avoids the user's own programs. */
@@ -259,6 +259,12 @@ export class Terminals implements Disposable {
     // Outside of a lesson, its program is the user's own.
     const mayMove = companion !== undefined && (companion.place.lesson !== undefined || isIdle(companion));
     return mayMove ? companion : this.tabs.find(isIdle);
+  }
+
+  /** The request may wait for the layout. A new terminal must not cover a program that the user starts meanwhile. */
+  private acquireForTyping(place: TerminalPlace): Promise<TerminalTab> {
+    const takenAtRequest = new Set(this.tabs.filter(({ queue }) => queue.isTaken));
+    return this.acquire(place, (tab) => !(takenAtRequest.has(tab) && tab.queue.isTaken));
   }
 
   /** Shows a terminal at a place that `isFree` accepts: one that is there, one that can move there, or a new one. */

@@ -204,3 +204,17 @@ it.skipIf(process.platform === 'win32').each([
   await terminals.open();
   expect(opened[0]?.creationOptions.env?.[variable]).toBe(path.join(folder, name));
 });
+
+it.each(['open', 'openChecked'] as const)(
+  '%s does not cover a program that was started after the request',
+  async (open) => {
+    const { terminals, place } = await setUp();
+    await terminals.openChecked(place);
+    const request = terminals[open](place);
+    tell('start', 'kubectl get pods -w');
+    await request;
+    expect(opened).toHaveLength(1);
+    await terminals[open](place);
+    expect(opened).toHaveLength(2);
+  },
+);
