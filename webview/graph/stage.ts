@@ -239,7 +239,7 @@ export class Stage implements DrawnGrid {
     // A box's height is known only when it is drawn. Then the rows below it are placed again.
     for (let triesLeft = 2; this.drawOnce(rows, view) && triesLeft > 0; triesLeft--);
 
-    if (this.scene !== undefined && step.followsSubject) {
+    if (this.scene !== undefined && this.scene.packet === undefined && step.followsSubject) {
       const inSight = { top: view.top, height: clientHeight - this.headsHeight };
       const top = scrollTopForChecked(this.scene, subjectsOf(step.point), inSight);
       if (top !== view.top) grid.scrollTop = top;

@@ -101,7 +101,8 @@ export function PartBox({ scene, select, part, rect, node, textWidthMax, below, 
   const room = (textWidthMax ?? rect.width) - 2 * pad;
   const style = textWidth(title, 'title') <= room ? 'title' : 'smallTitle';
   const hasIcon = textWidth(title, style) + 19 <= room;
-  const lines = below === undefined ? fitLines(now, room, Math.floor((rect.height - 20) / lineHeight)) : [];
+  const linesMax = Math.floor((rect.height - 20) / lineHeight);
+  const lines = below === undefined && linesMax > 0 ? fitLines(now, room, linesMax) : [];
   const top = rect.y + Math.round((rect.height - 15 - (below === undefined ? lines.length * lineHeight : 18)) / 2);
   const isActive =
     scene.routes.at(-1)?.some((route) => route.includes(part)) === true ||

@@ -20,6 +20,8 @@ export function createPacketLine(): { readonly root: HTMLElement; draw(scene: Sc
     packet,
     marks,
   );
+  /** The stop that was last scrolled into view. */
+  let revealed: Scene['packet'];
   return {
     root,
     draw({ packet: shown, plan }) {
@@ -39,6 +41,10 @@ export function createPacketLine(): { readonly root: HTMLElement; draw(scene: Sc
           return mark;
         }),
       );
+      // The rows get their height later in this frame.
+      if (shown !== revealed)
+        requestAnimationFrame(() => marks.children[shown.stop]?.scrollIntoView({ block: 'nearest' }));
+      revealed = shown;
     },
   };
 }

@@ -5,7 +5,7 @@ export const packetStyles = `
 .has-packet .rows { margin-top: 40px; min-height: 0; }
 .has-packet .columns { top: -40px; }
 .has-packet .uses > :not(.shield) { background: var(--page); }
-.has-packet .calls, .request:not([hidden]) ~ .packet { display: none; }
+.has-packet :is(.calls, .container-count), .request:not([hidden]) ~ .packet { display: none; }
 .packet header { padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .packet header > div { display: flex; gap: 12px; align-items: baseline; justify-content: space-between; }
 .packet header span:has(> button) { display: flex; flex: none; gap: 10px; align-items: center; font-size: 12px; }
@@ -33,7 +33,7 @@ export const packetStyles = `
 .packet-line, .packet-line > svg { position: absolute; inset: 0; width: 100%; height: 100%; overflow: visible; pointer-events: none; }
 .packet-line path { fill: none; stroke: var(--vscode-focusBorder); stroke-width: 2; stroke-linejoin: round; }
 .packet-line .lane { position: absolute; top: -29px; }
-.packet-line .hop-mark { position: absolute; z-index: 5; left: -9px; top: -9px; }
+.packet-line .hop-mark { position: absolute; z-index: 5; left: -9px; top: -9px; scroll-margin: 56px 0 34px; }
 .parcel { position: absolute; z-index: 4; left: 0; top: 0; width: 26px; height: 26px; border-radius: 50%; background: var(--vscode-focusBorder); transition: offset-distance .5s ease-in-out; }
 @media (max-height: 640px) {
 .has-packet:has(.request[hidden]) :is(.tools, .time) { display: none; }
@@ -41,5 +41,12 @@ export const packetStyles = `
 .packet h2 { overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 .hop { padding-block: 1px; }
 .hop:not([aria-current=step]) :is(p, .rule, details) { display: none; }
+}
+@media (max-height: 450px) {
+.has-packet .grid { max-height: 58%; }
+.has-packet :is(.heads, .head) { height: 26px; padding-top: 4px; overflow: hidden; }
+.has-packet .head > :not(.title), .has-packet .heads .corner { visibility: hidden; }
+.hop { font-size: 12px; }
+body:not(.narrow) .hop { grid-template-columns: 18px minmax(0, 1fr) minmax(0, 1fr); }
 }
 `;

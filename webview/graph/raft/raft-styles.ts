@@ -86,6 +86,24 @@ main:has(> .raft:not([hidden])) > :is(.time, .packet, .past, .planes), main:has(
   .raft:not(.many) .own > :nth-child(2) { grid-column: 2; }
   .many .tier .member { margin: 0 2px; padding: 5px 4px; }
 }
+@media (max-height: 480px) {
+  .raft .story { min-height: 44px; padding-block: 3px; font-size: 12px; }
+  .raft .story p { line-height: 17px; }
+  .tiers { padding-block: 5px; }
+  .balancer, .server { line-height: 17px; }
+  .tier:has(> .balancer) .about > * { display: inline; margin-right: 6px; }
+  .tier > .server { margin-block: 5px; }
+  .server::before, .server::after { height: 6px; }
+  .tier .member { padding-block: 2px; }
+  .member .break { top: -1px; }
+  .raft .legend { margin-top: 0; padding: 3px 0 0; }
+  .log .tier { padding: 1px 0; }
+}
+@media (max-height: 345px) {
+  .tier:has(> .balancer), .server::before, .log .tier:not(.own) small { display: none; }
+  .tier > .server { margin-top: 0; }
+  .tier .member { line-height: 16px; }
+}
 .planes { flex: none; }
 .planes .notice { flex-wrap: wrap; gap: 4px 6px; font-size: 12px; }
 .planes .notice > span { margin-right: 4px; color: var(--muted); }

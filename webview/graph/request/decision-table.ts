@@ -20,7 +20,7 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     element(
       'tr',
       { class: isSame ? 'same' : '' },
-      element('th', { scope: 'row' }, question, plugin !== '' && element('code', {}, plugin)),
+      element('th', { scope: 'row', title: plugin }, question, plugin !== '' && element('code', {}, plugin)),
       ...shown.map((name) => cell(name, ...answer(name))),
     );
   const heading = (text: string) =>

@@ -52,6 +52,33 @@ li:last-child > .stop .spine::before { bottom: auto; height: 16px; }
 .decision .sum > * { font-weight: 600; font-size: 13px; border-top-color: var(--vscode-foreground); }
 .score { display: block; height: 4px; margin-top: 3px; border-radius: 1px; background: var(--muted); }
 .chosen .score { background: var(--vscode-focusBorder); }
+.decision th[scope=col] { white-space: nowrap; }
+@media (max-height: 560px) {
+  .request header { padding: 3px 12px 4px; }
+  .request header p { margin: 0; min-height: 0; font-size: 12px; line-height: 17px; }
+  .strip { display: flex; gap: 12px; align-items: center; }
+  .strip .bar { flex: 1 0 20%; height: 6px; }
+  .strip .labels { margin-top: 0; }
+  .way { grid-template-columns: minmax(300px, 34%) 1fr; }
+  .way ol { padding-block: 0 4px; }
+  .way .note { padding-block: 2px; font-size: 11px; line-height: 14px; }
+  .stop { padding-right: 4px; font-size: 12px; }
+  .stop .at { padding-top: 3px; }
+  .stop .spine::after { top: 7px; }
+  .stop .what { padding: 4px 4px 4px 8px; }
+  .stop b { line-height: 16px; }
+  .stop.out .what { margin-left: 12px; }
+  .stop.out .what::before { left: -16px; top: 11px; width: 18px; }
+  .stop[aria-expanded=false] .what span { display: none; }
+  .stop-detail { display: flex; flex-direction: column; padding: 5px 12px; font-size: 12px; }
+  .stop-detail h2 { order: -2; font-size: 13px; line-height: 18px; }
+  .stop-detail > div { order: -1; }
+  .stop-detail :is(p, .quiet) { margin: 2px 0 4px; max-width: none; }
+  .decision tr :is(th[scope], td), .decision .heading > * { padding: 1px 4px; line-height: 16px; }
+  .decision td { font-size: 11px; }
+  .decision:not(.whole) th code { display: none; }
+  .score { height: 3px; margin: 0 0 1px; }
+}
 .slim header { padding: 10px 12px; }
 .slim .way { display: block; overflow: auto; }
 .slim .way ol { overflow: visible; }

@@ -30,6 +30,8 @@ export function createRequest(context: PanelContext): TabPart {
   addStyles(requestStyles);
   let changes: readonly GraphMoment[] = [];
   let lesson: LessonStory = { hasNews: false };
+  /** The stop that was last scrolled into view, and the size of the tab then. */
+  let revealed = '';
   const detail = element('section', { class: 'stop-detail', 'aria-live': 'polite' });
   const root = element('div', { class: 'request', hidden: true });
 
@@ -70,6 +72,8 @@ export function createRequest(context: PanelContext): TabPart {
   const draw = () => {
     const stops = lesson.told?.story?.stops ?? [];
     const isWide = root.clientWidth >= wideMin;
+    const listTop = root.querySelector(isWide ? 'ol' : '.way')?.scrollTop ?? 0;
+    const detailTop = detail.scrollTop;
     root.classList.toggle('slim', !isWide);
     const stop = stops.find(({ id }) => id === lesson.chosen) ?? stops.find(({ id }) => id === 'schedule') ?? stops[0];
     if (stop === undefined) return root.replaceChildren(head());
@@ -96,7 +100,16 @@ export function createRequest(context: PanelContext): TabPart {
       ),
       ...items,
     );
-    root.replaceChildren(head(), element('div', { class: 'way' }, list, isWide && detail));
+    const way = element('div', { class: 'way' }, list, isWide && detail);
+    root.replaceChildren(head(), way);
+
+    // A story is drawn again as it grows. That must not undo the user's scrolling.
+    const scroller = isWide ? list : way;
+    const now = [lesson.told?.revision, stop.id, root.clientWidth, root.clientHeight].join();
+    scroller.scrollTop = listTop;
+    if (now === revealed) detail.scrollTop = detailTop;
+    else list.querySelector('li:has(> [aria-expanded=true])')?.scrollIntoView({ block: 'nearest' });
+    revealed = now;
   };
   root.addEventListener('keydown', (event) => {
     const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
@@ -107,11 +120,8 @@ export function createRequest(context: PanelContext): TabPart {
     const next = ids[ids.indexOf(current) + by];
     if (next !== undefined) choose(next);
   });
-  let width = 0;
   new ResizeObserver(() => {
     followLast();
-    if (root.clientWidth === width) return;
-    width = root.clientWidth;
     draw();
   }).observe(root);
 

@@ -44,7 +44,11 @@ export interface DiagramSize {
 }
 
 const widthMin = 500;
-const heightMin = 268;
+const heightMin = 216;
+/** Below this height the gaps shrink. */
+const usualHeight = 268;
+/** Below this height the components of a node have only their names. */
+const tightHeight = 250;
 const heightMax = 520;
 const margin = 8;
 const nodeGap = 8;
@@ -68,11 +72,11 @@ export function layOutDiagram(
   nodes: readonly string[],
   hasFolded: boolean,
 ): DiagramLayout {
-  const grow = (from: number, to: number): number =>
-    Math.round(from + (to - from) * Math.min(1, (height - heightMin) / 170));
+  const grow = (usual: number, large: number, tight = usual): number =>
+    height < usualHeight ? tight : Math.round(usual + (large - usual) * Math.min(1, (height - usualHeight) / 170));
   const gap = width < 640 ? 8 : 16;
   const inner = { x: margin + 6, width: width - 2 * margin - 12 };
-  const row = { y: grow(23, 34), height: grow(40, 58) };
+  const row = { y: grow(23, 34, 20), height: grow(40, 58, 37) };
   const client = { x: inner.x, ...row, width: Math.round(Math.min(150, inner.width * 0.16)) };
   const cornerX = client.x + client.width + gap;
   const share = (inner.x + inner.width - cornerX - 3 * gap) / 3;
@@ -81,11 +85,11 @@ export function layOutDiagram(
     ...row,
     width: Math.floor(share),
   });
-  const api = { ...inner, y: row.y + row.height + grow(22, 42), height: grow(42, 58) };
-  const top = grow(4, 10);
+  const api = { ...inner, y: row.y + row.height + grow(22, 42, 19), height: height < tightHeight ? 38 : grow(42, 58) };
+  const top = grow(4, 10, 2);
   const outer = { x: margin, y: top, width: width - 2 * margin, height: api.y + api.height + grow(4, 8) - top };
-  const band = { ...inner, y: api.y + api.height + grow(20, 42) };
-  const bandHeight = height - band.y - grow(4, 10);
+  const band = { ...inner, y: api.y + api.height + grow(20, 42, 18) };
+  const bandHeight = height - band.y - grow(4, 10, 2);
   const foldedWidth = hasFolded ? Math.max(104, Math.round(band.width / (nodes.length + 1) / 1.6)) : 0;
   const room = band.width - (hasFolded ? foldedWidth + nodeGap : 0) + nodeGap;
   const pitch = Math.min(440, room / Math.max(1, nodes.length));
@@ -97,7 +101,7 @@ export function layOutDiagram(
       width: Math.floor(pitch - nodeGap),
       height: bandHeight,
     };
-    return layOutNode(name, frame, grow(34, 42), grow(12, 20));
+    return layOutNode(name, frame, height < tightHeight ? 21 : grow(34, 42), grow(12, 20));
   });
   const folded = hasFolded
     ? { x: band.x + band.width - foldedWidth, y: band.y, width: foldedWidth, height: bandHeight }
