@@ -7,7 +7,6 @@ converts: [{ object: replicationcontrollers/kubia, to: Deployment }]
 steps:
   - id: guess
     type: predict
-    view: objects
     options: [two, three, four]
     right: four
   - id: why-labels
@@ -15,6 +14,7 @@ steps:
     covers: [key-value-pairs]
   - id: select
     type: do
+    view: objects
     rows: 14
     commands:
       - kubectl get pods --show-labels
@@ -44,7 +44,7 @@ steps:
     covers: [replicaset-replicas, replicaset, given-number, equality-only-against]
   - id: release
     type: do
-    about: sick
+    about: one
     was: labels
     guess: guess
     objects:

@@ -14,6 +14,7 @@ import { checkLessonLook } from './lesson-look.ts';
 import { checkLessonOrder } from './lesson-order.ts';
 import { checkLessonReading } from './lesson-reading.ts';
 import { checkEntryPoints, checkObjectsBehaviour } from './objects-behaviour.ts';
+import { checkLabels } from './objects-labels.ts';
 import { it } from '../support/window/fixture.ts';
 import { screens } from '../support/window/walk.ts';
 
@@ -31,6 +32,7 @@ it('the panels can be used', async ({ walk }) => {
     checkObjectsBehaviour(browser),
   );
   await step('a Service shows its type, and an Ingress that it has no address', () => checkEntryPoints(browser));
+  await step('a lesson on labels marks pairs and the last -l, unless a step hides labels', () => checkLabels(browser));
   await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>

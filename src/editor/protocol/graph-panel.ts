@@ -2,7 +2,7 @@ import type { JsonObject } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import type { CpuUse, DockerPicture, Fact, GraphItem } from '../graph/index.ts';
 import type { ProofPart } from '../../kubernetes/health/index.ts';
-import type { DiagramItems, DiagramLimits } from './objects.ts';
+import type { DiagramItems, DiagramLimits, TypedSelector } from './objects.ts';
 import type { GraphPacket } from './packet.ts';
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
 import type { LessonLink } from './practice.ts';
@@ -156,6 +156,8 @@ export interface GraphPoint {
   readonly hiddenFacts?: readonly Fact[];
   /** The lesson is about metrics, so pods show their CPU use. */
   readonly showsCpu?: boolean;
+  /** The lesson is about labels, so *Objects* draws them and the selectors. */
+  readonly showsLabels?: boolean;
   /** The id of the lesson. */
   readonly lesson?: string;
   /** The ids of the lesson and its shown step. When they change, the graph closes the details that the user has opened. */
@@ -189,6 +191,7 @@ export type GraphHostMessage =
   | GraphObjects
   | DiagramItems
   | DiagramLimits
+  | TypedSelector
   | GraphReasons
   | GraphAbilities
   | GraphChoices
@@ -262,6 +265,8 @@ const fromPanel = {
   readPacket: { ref: parseObjectRef },
   /** The view *Objects* wants DiagramItems from now on, or no longer. With a revision: those of the past. */
   watchObjects: { isOpen: parseFlag, revision: parseOptionalRevision },
+  /** The view *Objects* wants TypedSelector while it is open, or no longer. */
+  watchSelector: { isOn: parseFlag },
   /** The tab *Docker* wants GraphDocker from now on, or no longer. */
   watchDocker: { isOpen: parseFlag },
   /** A link on the card of a Docker container. */

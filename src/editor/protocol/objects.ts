@@ -1,3 +1,4 @@
+import type { LabelRequirement } from '../../kubernetes/api/index.ts';
 import type { ObjectItem } from '../graph/index.ts';
 
 /** Changes to the objects of the view *Objects*, in batches like GraphObjects. Sent only while the view is in sight. */
@@ -26,4 +27,15 @@ export interface DiagramLimits {
   readonly hiddenCauses: readonly string[];
   /** Those of them in which even the place of the mistake is not shown. */
   readonly quiet?: readonly string[] | undefined;
+}
+
+/** The label selector of the user's latest kubectl command that chose pods with `-l`. */
+export interface TypedSelector {
+  readonly type: 'typedSelector';
+  /** Another one for each command. */
+  readonly id: string;
+  /** Undefined: all. */
+  readonly namespace?: string | undefined;
+  readonly text: string;
+  readonly requirements: readonly LabelRequirement[];
 }

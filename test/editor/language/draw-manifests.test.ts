@@ -42,6 +42,7 @@ it('shows what workloads would make, and calls a reference broken only if it is 
       "planned Pod report-*",
       "missing ConfigMap setings",
       "unknown ClusterRole view",
+      "person User mina",
     ]
   `);
 });

@@ -3,6 +3,7 @@ import { say, translate } from '../../shared/translate.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
+import { type ChipLines, chipLinesOf, type PlacedChip } from './chips.ts';
 import { contentsOf, elsewhereText, nearText, shownDetailOf, stateOfBox, type Tone, type Wording } from './words.ts';
 
 /** A row of a box below its name. y: its top. */
@@ -11,10 +12,12 @@ export type Row = { readonly y: number } & (
   | { readonly type: 'container'; readonly container: ContainerItem }
   | { readonly type: 'port'; readonly text: string; readonly isBesideName: boolean }
   | { readonly type: 'tally' }
+  | { readonly type: 'chips'; readonly chips: readonly PlacedChip[] }
 );
 
 /** The texts of a box, fitted to its width. */
 export interface Face {
+  /** Empty if the name stands beside the icon. */
   readonly kindLines: readonly string[];
   readonly nameLines: readonly string[];
   /** The state, if it has room beside the kind. Otherwise it is a row. */
@@ -47,8 +50,8 @@ const nameLinesOf = ({ name, items }: Box, width: number): readonly string[] =>
   items[0]?.owner === undefined
     ? wrap(name.replace(/^(pvc-\w{8})-.{27}$/, '$1…'), 'title', width - 2 * padding, 2)
     : [name];
-const containersOf = ({ kind, items }: Box): readonly ContainerItem[] =>
-  (kind === 'Pod' && items[0]?.pod?.containers) || [];
+const containersOf = ({ kind, items, labels }: Box): readonly ContainerItem[] =>
+  (kind === 'Pod' && labels === undefined && items[0]?.pod?.containers) || [];
 
 /** The ports of a Service that need a row. An only port stands beside a short name. */
 function portRowsOf({ name, items }: Box, width: number): readonly string[] {
@@ -61,6 +64,7 @@ function portRowsOf({ name, items }: Box, width: number): readonly string[] {
 
 /** The contents of a box share its lines, so a file that is a ConfigMap's only value gets them all. */
 function contentLinesOf(box: Box, width: number, wording: Wording): readonly string[] {
+  if (box.labels !== undefined) return [];
   const contents = contentsOf(box, wording).slice(0, contentLinesMax);
   const linesEach = Math.floor(contentLinesMax / contents.length);
   return contents.flatMap((text) => wrap(text.replace(/\s+/g, ' '), 'note', width - 2 * padding, linesEach));
@@ -79,14 +83,29 @@ function typeRowOf(box: Box, width: number, wording: Wording): string | undefine
   return fitsRow || textWidth(type, 'note') <= cornerRoomOf(box, width) ? undefined : type;
 }
 
+/** In a picture about labels a pod has only its name and its labels, so that many pods are in view. */
+const isCompact = ({ kind, form, labels }: Box): boolean => kind === 'Pod' && form === 'object' && labels !== undefined;
+const compactHeadHeight = 21;
+
+/** Chips take the row of the detail or the state. A stack of pods keeps it. */
+const takesDetailRow = ({ counts }: Box, chipLines: ChipLines | undefined): boolean =>
+  chipLines !== undefined && counts === undefined;
+
 /** The height of a box. It does not depend on the state, so a change of state moves nothing. */
 export function heightOf(box: Box, width: number, frame: string, wording: Wording): number {
+  const chipLines = chipLinesOf(box, width - 2 * padding, wording);
+  if (isCompact(box)) return compactHeadHeight + (chipLines?.length ?? 0) * chipHeight + 3;
   const lines =
     kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + contentLinesOf(box, width, wording).length;
   const { length } = containersOf(box);
   const notes = [box.near, elsewhereText(box, frame), typeRowOf(box, width, wording)].filter(Boolean).length;
   const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
-  const chips = (containerRows + portRowsOf(box, width).length) * chipHeight;
+  const chips =
+    (containerRows +
+      portRowsOf(box, width).length +
+      (chipLines?.length ?? 0) -
+      Number(takesDetailRow(box, chipLines))) *
+    chipHeight;
   const more = length > containersMax ? 1 : 0;
   return (
     heightMin + (lines + notes + more) * lineHeight + chips + (box.counts === undefined ? 0 : tallyHeight + lineHeight)
@@ -104,6 +123,8 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const isTrouble = tone === 'error' || tone === 'warning';
   const reason = box.isGone ? undefined : wording.reasonOf(box);
   const asksWhy = box.form === 'missing' || (isTrouble && reason !== undefined && reason.isFollowUp !== true);
+  const chipLines = chipLinesOf(box, room, wording);
+  if (isCompact(box)) return compactFaceOf(box, width, chipLines ?? [], { state, tone, asksWhy });
   const cornerRoom = cornerRoomOf(box, width);
   const fitsCorner = (text: string): boolean => textWidth(text, 'note') <= cornerRoom;
   // `2/3 ready` becomes `2/3` before it takes the row of the image.
@@ -126,7 +147,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
     for (const text of item?.ports ?? []) add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shownDetailOf(box, wording));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
-  const hasStateRow = !isInCorner && state !== '';
+  const hasStateRow = !isInCorner && state !== '' && !takesDetailRow(box, chipLines);
   if (!hasStateRow && containers.length > 1) addText(translate('{0} containers', containers.length), false, chipHeight);
   else if (!hasStateRow) addText(detail);
   else if (isTrouble || detail === '')
@@ -138,6 +159,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   for (const container of isDisplaced ? [] : containers.slice(0, containersMax))
     add({ type: 'container', y, container }, chipHeight);
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
+  for (const chips of chipLines ?? []) add({ type: 'chips', y, chips }, chipHeight);
   for (const line of contentLinesOf(box, width, wording)) addText(line);
   addText(typeRowOf(box, width, wording));
   addText(nearText(box));
@@ -145,4 +167,23 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const whyText = [translate('Why?'), '?'].find(fitsCorner);
   const why = asksWhy ? { text: whyText ?? '?', y: whyText === undefined ? -8 : 5 } : undefined;
   return { kindLines, nameLines, corner: isInCorner ? corner : undefined, rows, tone, why };
+}
+
+/** The state is only a sign, unless the pod is not ready and its name leaves room. */
+function compactFaceOf(
+  { name }: Box,
+  width: number,
+  chipLines: ChipLines,
+  { state, tone, asksWhy }: { readonly state: string; readonly tone: Tone; readonly asksWhy: boolean },
+): Face {
+  const room = width - kindX - padding - 14;
+  const tellsState = tone !== 'ok' && textWidth(name, 'title') + textWidth(state, 'note') <= room;
+  return {
+    kindLines: [],
+    nameLines: [cutMiddle(name, 'title', room)],
+    corner: tellsState ? state : '',
+    rows: chipLines.map((chips, at) => ({ type: 'chips', y: compactHeadHeight + at * chipHeight, chips })),
+    tone,
+    why: asksWhy ? { text: '?', y: -8 } : undefined,
+  };
 }

@@ -12,6 +12,7 @@ import { translate } from '../../shared/translate.ts';
 import { type Face, kindX, lineHeight, padding, type Row } from './box-face.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd } from '../../shared/fit-text.ts';
+import { chipPadding, type PlacedChip, tickWidth } from './chips.ts';
 import { podTones, type Tone } from './words.ts';
 
 /** A box, and how it stands out. */
@@ -45,11 +46,14 @@ export function BoxShape({
 }: BoxProps): JSX.Element {
   const { box, x, y, width, height } = placed;
   const { kindLines, nameLines, corner, tone } = face;
+  const hasKind = kindLines.length > 0;
   const isEmptied = box.kind === 'ReplicaSet' && box.items[0]?.wanted === 0;
   const looks = [
     `ob-box ob-${familyOf(box)} ob-${box.form} ob-${tone}`,
     box.isGone && 'ob-gone',
     isEmptied && 'ob-emptied',
+    !hasKind && 'ob-compact',
+    box.isSelected && 'ob-selected',
   ];
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button
@@ -88,7 +92,12 @@ export function BoxShape({
         </>
       )}
       {nameLines.map((line, at) => (
-        <text key={at} class="ob-name" x={padding} y={17.5 + (kindLines.length + at) * lineHeight}>
+        <text
+          key={at}
+          class="ob-name"
+          x={hasKind ? padding : kindX}
+          y={hasKind ? 17.5 + (kindLines.length + at) * lineHeight : 16}
+        >
           {line}
         </text>
       ))}
@@ -96,6 +105,14 @@ export function BoxShape({
         <BoxRow key={row.y} row={row} box={box} room={width - 2 * padding} wanted={wanted} />
       ))}
       {face.why !== undefined && <Why text={face.why.text} right={width - 5} top={face.why.y} />}
+      {box.isSelected && (
+        <g class="ob-flag" transform={`translate(${width - 21} ${height - 9})`}>
+          <rect width={24} height={15} rx={4} />
+          <text x={12} y={11.5} text-anchor="middle">
+            -l
+          </text>
+        </g>
+      )}
       {number !== undefined && (
         <g class="ob-number" transform="translate(-1 -1)">
           <circle r={8} />
@@ -141,11 +158,40 @@ interface RowProps {
 function BoxRow({ row, box, room, wanted }: RowProps): JSX.Element {
   if (row.type === 'container') return <Container container={row.container} y={row.y} room={room} />;
   if (row.type === 'port') return <Port {...row} room={room} />;
+  if (row.type === 'chips')
+    return (
+      <g transform={`translate(${padding} ${row.y + 1})`}>
+        {row.chips.map((chip) => (
+          <ChipShape key={chip.x} chip={chip} />
+        ))}
+      </g>
+    );
   if (row.type === 'tally') return <Tally row={row} box={box} room={room} wanted={wanted} />;
   return (
     <text class={row.isState ? 'ob-state' : 'ob-note'} x={padding} y={row.y + 11.5}>
       {row.text}
     </text>
+  );
+}
+
+/** A matched chip has a tick, and one that `-l` has selected is inverted. So neither depends on a colour. */
+export function ChipShape({ chip }: { readonly chip: PlacedChip }): JSX.Element {
+  const { text, x, width, isPlain, isMatched, isSelected } = chip;
+  if (isPlain)
+    return (
+      <text class="ob-note" x={x} y={11.5}>
+        {text}
+      </text>
+    );
+  const looks = ['ob-chip', isMatched && 'ob-chip-matched', isSelected && 'ob-chip-selected'];
+  return (
+    <g class={looks.filter(Boolean).join(' ')} transform={`translate(${x} 0)`}>
+      <rect width={width} height={15} rx={7.5} />
+      {isMatched && <path d="M5.5 8l2.5 2.5 4.5-6" />}
+      <text x={chipPadding + (isMatched ? tickWidth : 0)} y={11.5}>
+        {text}
+      </text>
+    </g>
   );
 }
 

@@ -10,6 +10,7 @@ import {
   contentsOf,
   nearText,
   proofOf,
+  ruleTextsOf,
   sentenceOf,
   shownDetailOf,
   stateOfBox,
@@ -102,7 +103,7 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
   ];
   const showsLabels = isPod && !isFactHidden('labels', box.namespace, source.hiddenFacts, source.quiet);
   const labels = Object.entries((showsLabels && item?.pod?.labels) || {}).filter(
-    ([key]) => !/(hash|controller-uid)$/.test(key),
+    ([key]) => box.labels !== undefined || !/(hash|controller-uid)$/.test(key),
   );
   return {
     tone: 'calm',
@@ -113,6 +114,8 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
       ...code(translate('Ports'), item?.ports?.join(', ') ?? ''),
       ...code(translate('Labels'), labels.map((label) => label.join('=')).join('  ')),
       ...code(translate('Containers'), containerTextsOf(box, source).join('  ')),
+      ...code('selector', isPod ? '' : (box.labels ?? []).map(({ text }) => text).join(',')),
+      ...code('rules', ruleTextsOf(box, source).join('\n')),
       ...code('data', item?.values ? contentsOf(box, source).join('\n') : ''),
     ],
   };

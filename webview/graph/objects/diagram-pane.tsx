@@ -6,6 +6,7 @@ import {
   type Layout,
   layOut,
   type PlacedBox,
+  scrollTopForSubject,
 } from '../../../src/editor/graph/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { textWidth } from '../../shared/text-width.ts';
@@ -14,7 +15,7 @@ import { type LegendEntry, legendOf } from './legend.tsx';
 import { nextBox } from './next-box.ts';
 import { PanePage, type Tip } from './pane-page.tsx';
 import { diagramToSvg } from './save-diagram.tsx';
-import { type DiagramSource, withoutQuietHiddenCauses } from './source.ts';
+import { type DiagramSource, withoutQuietHiddenCauses, withShownLabels } from './source.ts';
 import { diagramStyles } from './styles.ts';
 
 /** So much above and below the screen is drawn too. Scrolling by less than this draws nothing. */
@@ -43,6 +44,8 @@ export class DiagramPane {
   private tip: Tip | undefined;
   /** The key of the object that is kept in sight, until the user scrolls or clicks. */
   private followed: string | undefined;
+  /** A lesson has named that object, and not the user. */
+  private followsStep = false;
   private followedAt = '';
 
   constructor(root: HTMLElement) {
@@ -73,7 +76,8 @@ export class DiagramPane {
   show(source: DiagramSource | undefined): void {
     const before = this.source?.point;
     const isNewStep = source?.point.step !== before?.step;
-    if (source !== undefined && (isNewStep || source.point.about !== before?.about)) this.follow(source.point.about);
+    if (source !== undefined && (isNewStep || source.point.about !== before?.about))
+      this.follow(source.point.about, source.point.step !== undefined);
     if (source === undefined && this.source !== undefined) {
       render(null, this.root);
       this.view = { ...this.view, step: 0 };
@@ -104,7 +108,8 @@ export class DiagramPane {
     return opened !== undefined;
   }
 
-  private follow(key: string | undefined): void {
+  private follow(key: string | undefined, followsStep = false): void {
+    this.followsStep = followsStep;
     this.followed = key;
     this.followedAt = '';
   }
@@ -131,7 +136,7 @@ export class DiagramPane {
     const startMs = performance.now();
     const { namespace: first, namespaces: wanted, pinned } = source.point;
     const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.choices.unfolded }, { first, wanted });
-    const frames = whole.map((frame) => withoutQuietHiddenCauses(frame, source));
+    const frames = whole.map((frame) => withShownLabels(withoutQuietHiddenCauses(frame, source), source));
     const isFolded = (name: string): boolean =>
       this.choices.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
     const measures = {
@@ -180,8 +185,19 @@ export class DiagramPane {
       />,
       this.root,
     );
-    if (this.followed !== undefined)
-      this.keepInSight(this.find({ key: this.followed }) ?? this.frameHead(this.followed));
+    if (this.followed === undefined) return;
+    const followed = this.find({ key: this.followed });
+    if (followed !== undefined && this.followsStep) this.showSubject(layout, followed, [...source.point.marks.keys()]);
+    else this.keepInSight(followed ?? this.frameHead(this.followed));
+  }
+
+  private showSubject(layout: Layout, subject: PlacedBox, numberedKeys: readonly string[]): void {
+    const scroller = this.root.querySelector('.ob-scroller');
+    if (scroller === null || this.isText) return;
+    const numbered = numberedKeys.flatMap((key) => this.find({ key }) ?? []);
+    const top = scrollTopForSubject(layout, subject, numbered, scroller.clientHeight);
+    if (String(top) !== this.followedAt) scroller.scrollTop = top;
+    this.followedAt = String(top);
   }
 
   /** The label of a Namespace's frame. */

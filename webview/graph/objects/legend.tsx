@@ -2,12 +2,13 @@ import type { JSX } from 'preact';
 import { type Layout, type Line, type LineStyle, lineStyles } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { textWidth } from '../../shared/text-width.ts';
+import { ChipShape } from './box-shape.tsx';
 
 /** A look of lines, and what it means. */
 export interface LegendEntry {
   readonly style: LineStyle;
-  /** planned: it is about boxes, not lines. */
-  readonly state: Line['state'] | 'planned';
+  /** planned, matched: it is about boxes, not lines. */
+  readonly state: Line['state'] | 'planned' | 'matched';
   readonly text: string;
   readonly width: number;
 }
@@ -25,6 +26,7 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   );
   if (hasIdleRoute) used.add('idle');
   if (boxes.some(({ box }) => box.form === 'planned')) used.add('planned');
+  if (boxes.some(({ box }) => box.labels?.some(({ isMatched }) => isMatched))) used.add('matched');
   const hasMissingPort = lines.some(({ line }) => line.relation === 'calls' && line.value !== '');
   const all = [
     ['owns', 'fine', translate('creates and owns')],
@@ -37,6 +39,7 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
     ['controls', 'fine', translate('applies to')],
     ['uses', 'broken', translate('has no target')],
     ['owns', 'planned', translate('not created yet')],
+    ['owns', 'matched', translate('selector and label match')],
   ] as const;
   return all
     .filter(([style, state]) => used.has(style === 'calls' ? `calls ${state}` : state === 'fine' ? style : state))
@@ -49,6 +52,8 @@ export function LegendShape({ entry: { style, state, text } }: { readonly entry:
     <g class={`ob-line ob-${style} ob-${state}`}>
       {state === 'planned' ? (
         <rect class="ob-card ob-workload" x={1} y={2} width={22} height={12} rx={3} />
+      ) : state === 'matched' ? (
+        <ChipShape chip={{ text: '', x: 5, width: 19, isMatched: true }} />
       ) : (
         <path class="ob-stroke" d="M0,8H20" />
       )}

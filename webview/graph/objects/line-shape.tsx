@@ -87,7 +87,7 @@ function towards([x, y]: Point, [toX, toY]: Point, distance: number): Point {
 }
 
 /** Paths with the same number of points have the same commands, so the browser can move one into the other. */
-function pathOf(points: readonly Point[]): string {
+export function pathOf(points: readonly Point[]): string {
   const steps = points.map((point, index) => {
     const [before, after] = [points[index - 1], points[index + 1]];
     if (before === undefined || after === undefined) return `${before === undefined ? 'M' : 'L'}${point}`;

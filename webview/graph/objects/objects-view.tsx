@@ -15,6 +15,7 @@ import type {
   GraphPoint,
   GraphReason,
   ObjectRef,
+  TypedSelector,
 } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { ofReason } from '../box/box-content.ts';
@@ -45,6 +46,10 @@ class ObjectsView implements ViewPart {
   private reasonsByKey: ReadonlyMap<string, GraphReason> | undefined;
   private point: GraphPoint | undefined;
   private selected: ObjectRef | undefined;
+  private typedSelector: TypedSelector | undefined;
+  /** The id of the last selector of an earlier step. The extension sends it again when the tab opens. */
+  private oldSelectorId: string | undefined;
+  private watchesSelector = false;
   private pointing = pointingNowhere;
   private sweeper: ReturnType<typeof setTimeout> | undefined;
 
@@ -71,6 +76,7 @@ class ObjectsView implements ViewPart {
 
   leaveStep(): void {
     this.selected = undefined;
+    this.oldSelectorId = this.typedSelector?.id;
     this.pane.forgetChoices();
   }
 
@@ -98,6 +104,9 @@ class ObjectsView implements ViewPart {
       case 'diagramLimits':
         this.limits = message;
         this.observeCalls();
+        break;
+      case 'typedSelector':
+        this.typedSelector = message;
         break;
       case 'reasons':
         [this.reasons, this.reasonsByKey] = [message.reasons, undefined];
@@ -144,8 +153,15 @@ class ObjectsView implements ViewPart {
     return this.callLog.observe(context.census().all('TrafficFlow'), set, this.limits?.quiet, new Set(miscalled));
   }
 
+  private watchSelector(): void {
+    const isOn = this.isOpen && this.point?.showsLabels === true;
+    if (isOn !== this.watchesSelector) this.context.post({ type: 'watchSelector', isOn });
+    this.watchesSelector = isOn;
+  }
+
   private show(): void {
     const { set, isOpen } = this;
+    this.watchSelector();
     if (isOpen && set?.sweep(Date.now(), new Set(this.pointing.marks.keys())))
       this.sweeper ??= setTimeout(() => {
         this.sweeper = undefined;
@@ -176,6 +192,8 @@ class ObjectsView implements ViewPart {
       isCauseHidden: (namespace) => limits?.hiddenCauses.includes(namespace) === true,
       quiet: limits?.quiet,
       hiddenFacts: this.point?.hiddenFacts,
+      showsLabels: this.point?.showsLabels,
+      typedSelector: this.typedSelector?.id === this.oldSelectorId ? undefined : this.typedSelector,
       reasonOf,
       whyOf: (box) => {
         const reason = reasonOf(box);

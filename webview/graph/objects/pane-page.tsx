@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import type { Line, PlacedBox } from '../../../src/editor/graph/index.ts';
+import { type Line, type PlacedBox, selectedPodsOf } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { Details } from './details.tsx';
 import { type LegendEntry, LegendShape } from './legend.tsx';
@@ -38,6 +38,7 @@ export function PanePage({ picture, legend, isText, opened, tip, ...actions }: P
         {source.notices.map((text) => (
           <p key={text}>{text}</p>
         ))}
+        <SelectorNotice {...picture} />
       </div>
       <div class="ob-scroller">
         {isText ? (
@@ -78,6 +79,21 @@ export function PanePage({ picture, legend, isText, opened, tip, ...actions }: P
       </footer>
       {tip && <LineTip {...tip} />}
     </>
+  );
+}
+
+/** The user's latest `-l`, and how many pods it finds. */
+function SelectorNotice({ layout, source: { typedSelector } }: PictureProps): JSX.Element | null {
+  const labelled = layout.boxes.filter(({ box, frame }) => box.labels && frame === (typedSelector?.namespace ?? frame));
+  if (typedSelector === undefined || labelled.length === 0) return null;
+  const { text, requirements } = typedSelector;
+  const all = labelled.flatMap(({ box }) => selectedPodsOf(box, []));
+  const selected = labelled.flatMap(({ box }) => selectedPodsOf(box, requirements));
+  return (
+    <p>
+      <code>-l {text.includes(' ') ? `"${text}"` : text}</code>{' '}
+      {translate('Matching pods in this picture: {0} of {1}', selected.length, all.length)}
+    </p>
   );
 }
 

@@ -8,6 +8,7 @@ import {
   type ObjectSet,
   type PlacedBox,
   type PlacedFrame,
+  type Point,
 } from '../../../src/editor/graph/index.ts';
 import { Memo } from '../../shared/memo.tsx';
 import { translate } from '../../shared/translate.ts';
@@ -15,7 +16,7 @@ import { numberText } from '../state-words.ts';
 import { faceOf } from './box-face.ts';
 import { type BoxProps, BoxShape } from './box-shape.tsx';
 import { cutEnd } from '../../shared/fit-text.ts';
-import { isDashed, LineShape, LineText } from './line-shape.tsx';
+import { isDashed, LineShape, LineText, pathOf } from './line-shape.tsx';
 import type { DiagramSource } from './source.ts';
 import { frameTitle, stateOfBox, summaryOf } from './words.ts';
 
@@ -79,7 +80,8 @@ export function Picture({ layout, source, range: [top, bottom], chosen, pointed,
           number: marks.get(box.key),
           wanted: box.counts === undefined ? 0 : wantedOf(box, source.set),
         };
-        const content = box.form === 'object' ? [box.items[0], box.isGone] : [box];
+        const content =
+          box.form === 'object' ? [box.items[0], box.isGone, box.isSelected, JSON.stringify(box.labels)] : [box];
         const place = [placed.x, placed.y, placed.width, placed.height, placed.vacantSide];
         return (
           <Memo
@@ -112,16 +114,16 @@ function drawBox(
   source: DiagramSource,
 ): JSX.Element {
   const { box, x, y, width, frame, vacantSide } = placed;
-  const [asideX, anchor] = vacantSide === 'left' ? [x - 10, 'end'] : [x + width + 10, 'start'];
+  const asides = { left: [x - 10, y + 24], right: [x + width + 10, y + 24], above: [x + 12, y - 7] };
   return (
     <g>
       {vacantSide && (
         <text
           class="ob-note ob-aside"
-          style={{ transform: `translate(${asideX}px, ${y + 24}px)` }}
-          text-anchor={anchor}
+          style={{ transform: `translate(${asides[vacantSide].join('px, ')}px)` }}
+          text-anchor={vacantSide === 'left' ? 'end' : 'start'}
         >
-          {translate('has no owner')}
+          {vacantSide === 'above' ? translate('Pods without an owner') : translate('has no owner')}
         </text>
       )}
       <BoxShape {...looks} placed={placed} face={faceOf(box, width, frame, source)} label={summaryOf(box, source)} />
@@ -151,7 +153,9 @@ function FrameShape({
   width: number;
   source: DiagramSource;
 }): JSX.Element {
-  const { frame, y, height, isFolded } = placed;
+  const { frame, y, outline, isFolded } = placed;
+  const start: Point = [width / 2, 0];
+  const corners = outline.map((corner): Point => [corner[0] - frameMargin, corner[1] - y]);
   const inner = width - 2 * frameMargin;
   const count = isFolded
     ? frame.boxes.reduce((sum, { form, items }) => sum + (form === 'planned' ? 0 : items.length), 0)
@@ -163,7 +167,10 @@ function FrameShape({
   const isLit = source.point.lit.has(key);
   return (
     <g class={isLit ? 'ob-frame ob-on' : 'ob-frame'} style={{ transform: `translate(${frameMargin}px, ${y}px)` }}>
-      <rect class="ob-outline" width={inner} height={height} rx={8} />
+      <path
+        class={corners.length > 4 ? 'ob-outline ob-notched' : 'ob-outline'}
+        d={pathOf([start, ...corners, start])}
+      />
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no button */}
       <g class="ob-label" role="button" tabindex={0} aria-expanded={!isFolded} data-frame={frame.namespace}>
         <rect width={inner} height={frameHeadHeight} rx={8} data-subject={source.point.subject === key || undefined} />

@@ -8,7 +8,7 @@ export function pointingOf(point: GraphPoint | undefined, selected: ObjectRef | 
   const present = (refs: readonly (ObjectRef | undefined)[]): readonly ObjectRef[] =>
     refs.filter((ref) => ref !== undefined);
   const named = present([about, selected, ...marks.map(({ ref }) => ref)]);
-  const inSight = about ?? checked[0];
+  const inSight = about ?? marks[0]?.ref ?? checked[0];
   return {
     namespace,
     namespaces: present([...named, ...checked])

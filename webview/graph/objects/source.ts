@@ -1,4 +1,12 @@
-import type { Box, DiagramOptions, Frame, ObjectSet } from '../../../src/editor/graph/index.ts';
+import {
+  type Box,
+  type DiagramOptions,
+  type Frame,
+  isFactHidden,
+  type ObjectSet,
+  withLabels,
+} from '../../../src/editor/graph/index.ts';
+import type { TypedSelector } from '../../../src/editor/protocol/index.ts';
 import type { BoxContent } from '../box/box-content.ts';
 import type { Wording } from './words.ts';
 
@@ -31,6 +39,9 @@ export interface DiagramSource
   readonly point: Pointing;
   /** In these namespaces, a reference that leads nowhere is not drawn. */
   readonly quiet?: readonly string[] | undefined;
+  /** The picture is about labels. */
+  readonly showsLabels?: boolean | undefined;
+  readonly typedSelector?: TypedSelector | undefined;
   /** Sentences above the picture, about what it lacks. */
   readonly notices: readonly string[];
   /** Shown while there is no box. */
@@ -53,4 +64,14 @@ export function withoutQuietHiddenCauses(frame: Frame, { quiet }: DiagramSource)
   if (quiet?.includes(frame.namespace) !== true) return frame;
   const boxes = frame.boxes.filter(({ form }) => form !== 'hidden-cause');
   return { ...frame, boxes, lines: frame.lines.filter(({ state }) => state !== 'broken') };
+}
+
+/** Adds labels and selectors to a picture that is about them, unless a lesson hides them. */
+export function withShownLabels(
+  frame: Frame,
+  { showsLabels, typedSelector, hiddenFacts, quiet }: DiagramSource,
+): Frame {
+  if (!showsLabels || isFactHidden('labels', frame.namespace, hiddenFacts, quiet)) return frame;
+  const isSearched = (typedSelector?.namespace ?? frame.namespace) === frame.namespace;
+  return withLabels(frame, isSearched ? typedSelector?.requirements : undefined);
 }

@@ -19,6 +19,7 @@ export const diagramStyles = `
 .ob-trouble { fill: var(--red); }
 
 .ob-outline { fill: none; stroke: var(--line); }
+.ob-outline.ob-notched { fill: color-mix(in srgb, var(--muted) calc(var(--tint) * .7), var(--page)); stroke: color-mix(in srgb, var(--muted) var(--edge), var(--page)); }
 .ob-frame.ob-on .ob-outline { stroke: var(--vscode-focusBorder); stroke-width: 2; }
 .ob-label { cursor: pointer; }
 .ob-label rect { fill: transparent; }
@@ -57,6 +58,15 @@ export const diagramStyles = `
 .ob-container rect { fill: var(--page); stroke: color-mix(in srgb, var(--hue) calc(var(--edge) * .6), var(--page)); }
 .ob-container .ob-glyph { stroke-width: 1; }
 .ob-port rect { fill: var(--page); stroke: color-mix(in srgb, var(--hue) calc(var(--edge) * .6), var(--page)); }
+.ob-chip rect { fill: var(--page); stroke: color-mix(in srgb, var(--muted) var(--edge), var(--page)); }
+.ob-chip path { fill: none; stroke: var(--ink); stroke-width: 1.5; stroke-linecap: round; stroke-linejoin: round; }
+.ob-chip-matched rect { fill: color-mix(in srgb, var(--vscode-charts-blue) calc(var(--tint) * 3), var(--page)); stroke: var(--vscode-charts-blue); }
+.ob-chip-selected rect, .ob-flag rect { fill: var(--ink); stroke: var(--ink); }
+.ob-chip-selected text, .ob-flag text { fill: var(--page); }
+.ob-chip-selected path { stroke: var(--page); }
+.ob-flag text { font-family: var(--vscode-editor-font-family); font-weight: 700; }
+.ob-selected .ob-front { stroke: var(--ink); stroke-width: 1.5; }
+.ob-notices code { margin-right: 4px; padding: 1px 6px; border-radius: 4px; font: 700 11px var(--vscode-editor-font-family); color: var(--page); background: var(--vscode-foreground); }
 .ob-why rect { fill: var(--page); stroke: var(--tone); }
 .ob-why text { fill: var(--vscode-textLink-foreground); }
 .ob-number text { fill: var(--page); font-weight: 700; }

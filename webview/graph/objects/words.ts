@@ -5,6 +5,7 @@ import {
   type Frame,
   isFactHidden,
   type Line,
+  type ObjectItem,
   type PodState,
   routeRuleText,
 } from '../../../src/editor/graph/index.ts';
@@ -64,6 +65,7 @@ export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readon
 
 function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<typeof stateOfBox> {
   if (form === 'hidden-cause') return { text: translate('something is wrong'), tone: 'error' };
+  if (form === 'person') return { text: translate('a name, not an object'), tone: 'none' };
   const tone = form === 'missing' ? 'error' : 'none';
   if (isPreview) return { text: translate('not in this file'), tone };
   if (form === 'unknown') return { text: translate('not listed here'), tone };
@@ -88,7 +90,7 @@ export function nearText({ near, isSelector }: Box): string | undefined {
 
 /** For a box that stands in a frame but is not of its namespace. */
 export function elsewhereText({ namespace, form }: Box, frame: string): string | undefined {
-  if ((namespace ?? '') === frame || form === 'hidden-cause') return undefined;
+  if ((namespace ?? '') === frame || form === 'hidden-cause' || form === 'person') return undefined;
   return namespace === undefined ? translate('cluster-scoped') : translate('in namespace {0}', namespace);
 }
 
@@ -179,10 +181,36 @@ export function containerTextsOf({ kind, namespace, items }: Box, { hiddenFacts,
   return containers.map(({ name, image }) => (hidesImage ? name : `${name} (${image})`));
 }
 
-/** The fact below a box's name, unless a lesson hides it. */
-export function shownDetailOf({ namespace, items: [item] }: Box, { hiddenFacts, quiet }: Wording): string {
+/** The fact below a box's name, unless a lesson hides it or labels take its place. */
+export function shownDetailOf({ namespace, labels, items: [item] }: Box, { hiddenFacts, quiet }: Wording): string {
   const isHidden = item?.detailFact !== undefined && isFactHidden(item.detailFact, namespace, hiddenFacts, quiet);
-  return isHidden ? '' : (item?.detail ?? '');
+  return isHidden || labels !== undefined ? '' : (item?.detail ?? '');
+}
+
+/** The rules of a role, unless they could show the mistake of an exercise. */
+export const shownPermissionsOf = (
+  { namespace = '', items: [item] }: Box,
+  { quiet }: Wording,
+): ObjectItem['permissions'] => (quiet?.includes(namespace) ? undefined : item?.permissions);
+
+/** `pods: get, list` for each rule of a role. */
+export function ruleTextsOf(box: Box, wording: Wording): readonly string[] {
+  const { rules = [], count = 0 } = shownPermissionsOf(box, wording) ?? {};
+  const texts = rules.map(({ resources, verbs }) => `${resources}: ${verbs.join(', ')}`);
+  return count > rules.length ? [...texts, translate('{0} rules in all', count)] : texts;
+}
+
+function labelTextsOf({ kind, labels, isSelected }: Box): readonly string[] {
+  if (labels === undefined) return [];
+  const texts = labels.map(({ text, isMatched }) => {
+    if (kind === 'Pod')
+      return isMatched ? translate('label {0} matches a selector', text) : translate('label {0}', text);
+    return isMatched ? translate('selector {0} matches pods', text) : translate('selector {0}', text);
+  });
+  return [
+    ...(isSelected ? [translate('selected by -l')] : []),
+    ...(texts.length === 0 ? [translate('no labels')] : texts),
+  ];
 }
 
 /** A box in one line, for those who don't see it. */
@@ -194,6 +222,8 @@ export function summaryOf(box: Box, wording: Wording): string {
     containers.length === 0 && shownDetailOf(box, wording),
     ...(item?.ports ?? []).map((port) => translate('port {0}', port)),
     nearText(box),
+    ...labelTextsOf(box),
+    ...ruleTextsOf(box, wording),
     ...containers.map((text) => `${translate('container')} ${text}`),
     ...contentsOf(box, wording),
   ];

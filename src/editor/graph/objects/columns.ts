@@ -13,6 +13,10 @@ export interface ColumnNeeds {
   readonly loose: number;
   /** Of the sides: 1 for Ingresses or routes, 2 with their Gateways. */
   readonly routers: number;
+  /** 3 for the rows of RBAC, which get them at any width. Otherwise 0. */
+  readonly access: number;
+  /** Lines from claims to their volumes run down behind the claims. */
+  readonly hasClaims: boolean;
 }
 
 /** The columns of a frame: owners, pods, and then everything else. */
@@ -47,15 +51,17 @@ export function columnsFor(width: number, needs: ColumnNeeds): Columns {
   let count = take(Math.min(1, needs.owners) + needs.pods + Math.min(1, needs.sides));
   const routers = take(needs.routers);
   const middle = take(needs.owners - 1);
+  const fillers = take(needs.access - count - routers - middle);
   const labelWidth = take(Math.min(1, routers)) * routeLabelWidth;
   const pods = Math.min(1, needs.owners) + middle;
   const sides = pods + needs.pods;
-  count += routers + middle + take(needs.sides - 1 - routers);
+  count += routers + middle + fillers + take(needs.sides - 1 - routers - fillers);
   if (needs.routers === 0) count += take(needs.loose - count);
 
   const edge = isWide ? 10 : 7;
   const gutterBefore = (index: number): number => {
     if (index === 0) return edge;
+    if (index === count && needs.hasClaims) return edge + 22;
     // Routes or calls run along the frame's edge.
     if (index === count) return count <= sides + needs.routers ? edge + 15 : edge;
     if (index === sides) return width >= 1020 ? 70 : isWide ? 56 : 38; // most lines meet here

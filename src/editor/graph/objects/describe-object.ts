@@ -2,7 +2,7 @@ import { type Message, message, shortText } from '../../../base/index.ts';
 import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { stateOf } from '../../../kubernetes/health/index.ts';
 import { isDrawnKind, isMistypedKind } from './kinds.ts';
-import type { ObjectItem, ObjectName } from './object-item.ts';
+import type { ObjectItem, ObjectName, Permission } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from './read-fields.ts';
 
 type State = Pick<ObjectItem, 'health' | 'state'>;
@@ -88,6 +88,31 @@ export function configValuesOf(configMap: unknown): ObjectItem['values'] {
   ]);
 }
 
+const rulesMax = 3;
+const verbsMax = 12;
+
+/** What a Role or ClusterRole allows. */
+export function permissionsOf(role: unknown): ObjectItem['permissions'] {
+  const rules = listAt(role, 'rules');
+  return { rules: rules.slice(0, rulesMax).map(toPermission), count: rules.length };
+}
+
+function toPermission(rule: unknown): Permission {
+  const textsAt = (field: string): readonly string[] => listAt(rule, field).map(scalarText);
+  const groups = textsAt('apiGroups');
+  const resources = textsAt('resources').flatMap((text) => {
+    const [resource, ...subresource] = text.split('/');
+    return (groups.length === 0 ? [''] : groups).map((group) =>
+      [group === '' ? resource : `${resource}.${group}`, ...subresource].join('/'),
+    );
+  });
+  const names = joined(textsAt('resourceNames'));
+  return {
+    resources: joined([...resources, ...textsAt('nonResourceURLs')]) + (names && ` (${names})`),
+    verbs: textsAt('verbs').slice(0, verbsMax),
+  };
+}
+
 /** One fact that tells an object from others of its kind, or ''. */
 export function detailOf(object: unknown, kind: string): string {
   switch (kind) {
@@ -110,19 +135,6 @@ export function detailOf(object: unknown, kind: string): string {
       return stringAt(object, 'spec.capacity.storage');
     case 'StorageClass':
       return stringAt(object, 'provisioner');
-    case 'RoleBinding':
-    case 'ClusterRoleBinding':
-      return joined(
-        listAt(object, 'subjects')
-          .filter((each) => stringAt(each, 'kind') !== 'ServiceAccount')
-          .map((each) => `${stringAt(each, 'kind')} ${stringAt(each, 'name')}`),
-      );
-    case 'Role':
-    case 'ClusterRole': {
-      const [rule, ...others] = listAt(object, 'rules');
-      const [verbs, resources] = ['verbs', 'resources'].map((field) => joined(listAt(rule, field).map(scalarText)));
-      return rule === undefined ? '' : `${resources}: ${verbs}${others.length > 0 ? ' …' : ''}`;
-    }
     case 'ResourceQuota':
       return joined(Object.entries(labelsAt(object, 'spec.hard')).map((entry) => entry.join(' ')));
     default:

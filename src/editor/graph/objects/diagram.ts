@@ -7,9 +7,9 @@ export interface Box extends ObjectName {
   /**
    * object: one that exists. stack: several equal ones. planned: what a workload would make. The others stand at the
    * end of a reference. missing: it does not exist. optional: the same, but it need not. unknown: nobody has listed it.
-   * hidden-cause: a lesson asks what is wrong.
+   * hidden-cause: a lesson asks what is wrong. person: a User or a Group, which is only a name.
    */
-  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'hidden-cause';
+  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'hidden-cause' | 'person';
   /** The first one speaks for a stack. Empty at the end of a reference that leads to nothing. */
   readonly items: readonly ObjectItem[];
   /** Boxes with a lower number are older, and stand higher. */
@@ -20,10 +20,25 @@ export interface Box extends ObjectName {
   readonly counts?: ReadonlyMap<PodState, number> | undefined;
   /** For a stack, and for the boxes of a stack that was unfolded: the key to give in `unfolded`. */
   readonly stackKey?: string | undefined;
+  /** In a picture about labels: a pod's labels, or the conditions of a selector. See `withLabels`. */
+  readonly labels?: readonly DrawnLabel[] | undefined;
+  /** The user's latest `-l` selects this pod. */
+  readonly isSelected?: boolean | undefined;
   /** The box stands for the pods of a selector that finds none. Its name is the selector. */
   readonly isSelector?: boolean | undefined;
   /** For a box without items: the name or label that exists in its place, and the key of the box that has it. */
   readonly near?: { readonly text: string; readonly key: string } | undefined;
+}
+
+/** A label of a pod, or a condition of a selector. */
+export interface DrawnLabel {
+  readonly text: string;
+  /** It is one half of a pair: a selector of the picture finds a pod by it. */
+  readonly isMatched: boolean;
+  /** The user's latest `-l` finds the pod by it. */
+  readonly isSelected: boolean;
+  /** A controller has added it, such as `pod-template-hash`. */
+  readonly isGenerated: boolean;
 }
 
 /** An arrow between two boxes. */

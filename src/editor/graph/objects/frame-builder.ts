@@ -9,7 +9,7 @@ import {
   stackOf,
 } from './diagram.ts';
 import { singlesMax } from './fold-pods.ts';
-import { nameObject } from './kinds.ts';
+import { isUserOrGroup, nameObject } from './kinds.ts';
 import type { ObjectItem, ObjectName, PodSelector, Reference } from './object-item.ts';
 import type { ObjectSet } from './object-set.ts';
 import { PodIndex } from './select-pods.ts';
@@ -114,6 +114,7 @@ export class FrameBuilder {
   private absent(holder: Box, to: ObjectName, need: Reference['need']): Box {
     const { isPreview, isListed, isCauseHidden } = this.options;
     const box = { ...to, items: [], order: holder.order };
+    if (isUserOrGroup(to)) return { ...box, form: 'person' };
     if (need === 'optional') return { ...box, form: isListed(to) ? 'optional' : 'unknown' };
     if (isCauseHidden(this.namespace)) return isListed(to) ? { ...box, ...hiddenCause } : { ...box, form: 'unknown' };
     const others = [...(this.set.spaces.get(to.namespace ?? '')?.objects.values() ?? [])]

@@ -1,5 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
-import { isDrawnKind } from './kinds.ts';
+import { isDrawnKind, isUserOrGroup } from './kinds.ts';
 import type { ObjectName } from './object-item.ts';
 
 const cube = 'M7 1 12.2 4v6L7 13 1.8 10V4zM1.8 4 7 7l5.2-3M7 7v6';
@@ -50,4 +50,5 @@ export const containerGlyph = 'M.5 2.5h10v7H.5zM3.5 4.5v3M5.5 4.5v3M7.5 4.5v3';
 /** The icon of a box's kind. All custom kinds share one. */
 export const glyphOf = (box: Pick<ObjectName, 'apiVersion' | 'kind'>): string =>
   (isDrawnKind(box) ? ownValue(glyphs, box.kind) : undefined) ??
+  (isUserOrGroup(box) ? glyphs['ServiceAccount'] : undefined) ??
   (box.kind === '' ? ring : 'M7 1l6 6-6 6-6-6zM7 5l2 2-2 2-2-2z');

@@ -1,5 +1,6 @@
 import { addTo } from '../../../base/index.ts';
 import { UnionFind } from '../union-find.ts';
+import type { AccessRow } from './access-rows.ts';
 import type { Box, Frame } from './diagram.ts';
 import { drawnKinds, familyOf } from './kinds.ts';
 import { orderTiers } from './order-tiers.ts';
@@ -8,6 +9,8 @@ import { orderTiers } from './order-tiers.ts';
 export interface Tree {
   readonly box: Box;
   readonly children: Tree[];
+  /** For a pod of a StatefulSet: its own claims. For the StatefulSet: those whose pods are gone. */
+  readonly claims: Tree[];
 }
 
 /** An app: owners with their pods, and beside them what selects the pods or is used by them. */
@@ -16,6 +19,8 @@ export interface Band {
   readonly sides: Tree[];
   /** The Ingresses and routes that lead here and to no app above. */
   readonly routers: Tree[];
+  /** In a picture about labels: pods without any line. They stand side by side, so that all are in view. */
+  readonly tiles?: readonly Box[];
 }
 
 /** The boxes of a frame, each in exactly one tree. */
@@ -23,6 +28,8 @@ export interface Grouping {
   readonly bands: readonly Band[];
   /** What has no way to any pod or owner. */
   readonly loose: readonly Tree[];
+  /** What stands in the rows of RBAC is in no tree. */
+  readonly access: readonly (readonly AccessRow[])[];
 }
 
 const ranks: ReadonlyMap<string, number> = new Map(Object.keys(drawnKinds).map((kind, index) => [kind, index]));
@@ -32,8 +39,8 @@ const rankOf = ({ kind }: Box): number => ranks.get(kind) ?? ranks.size;
 export const isPodBox = (box: Box): boolean => box.isSelector === true || familyOf(box) === 'pod';
 
 /** Sorts a frame's boxes into trees. A box that several apps share stands beside the first of them. */
-export function groupBoxes({ boxes, lines }: Frame): Grouping {
-  const trees = new Map(boxes.map((box): [Box, Tree] => [box, { box, children: [] }]));
+export function groupBoxes({ boxes, lines }: Frame): Omit<Grouping, 'access'> {
+  const trees = new Map(boxes.map((box): [Box, Tree] => [box, { box, children: [], claims: [] }]));
   const treeOf = (box: Box): Tree => trees.get(box) as Tree;
   const neighbours = new Map<Box, Box[]>();
   const owners = new Set<Box>();
@@ -89,6 +96,13 @@ export function groupBoxes({ boxes, lines }: Frame): Grouping {
   for (const box of targets) if (!placed.has(box) && placed.add(box)) bandOf(box).sides.push(treeOf(box));
   for (const { from, to } of routes.sort((a, b) => tierOf(a.to) - tierOf(b.to)))
     if (!placed.has(from) && placed.add(from)) bandOf(to).routers.push(treeOf(from));
+  const freeClaims = indexClaims(boxes.filter((box) => !placed.has(box)));
+  for (const set of main.filter(({ kind }) => kind === 'StatefulSet').map(treeOf))
+    for (const own of claimPrefixesOf(set.box).flatMap((prefix) => freeClaims.get(prefix)?.splice(0) ?? [])) {
+      const pod = neighbours.get(own)?.find((box) => isPodBox(box) && box.items[0]?.owner?.key === set.box.key);
+      (pod === undefined ? set : treeOf(pod)).claims.push(treeOf(own));
+      placed.add(own);
+    }
   for (const box of main.sort((a, b) => tierOf(a) - tierOf(b))) bandOf(box).sides.push(...claim(box));
   grow([...bands.values()].flatMap(({ sides, routers }) => [...routers, ...sides]));
   const loose: Tree[] = [];
@@ -101,6 +115,36 @@ export function groupBoxes({ boxes, lines }: Frame): Grouping {
   for (const tree of trees.values()) tree.children.sort(byAge);
   for (const { sides } of bands.values()) sides.sort((a, b) => rankOf(a.box) - rankOf(b.box) || byAge(a, b));
   return { bands: [...bands.values()], loose: loose.sort(byAge) };
+}
+
+/** `data-db-` for `data-db-0`, and for the stack `data-db-*`. */
+const withoutOrdinal = (name: string): string => name.replace(/(?:\d+|\*)$/, '');
+
+function indexClaims(boxes: readonly Box[]): ReadonlyMap<string, Box[]> {
+  const byPrefix = new Map<string, Box[]>();
+  for (const box of boxes) if (box.kind === 'PersistentVolumeClaim') addTo(byPrefix, withoutOrdinal(box.name), box);
+  return byPrefix;
+}
+
+const claimPrefixesOf = ({ items: [set] }: Box): readonly string[] =>
+  (set?.pod?.references ?? [])
+    .filter(({ field }) => field.startsWith('spec.volumeClaimTemplates'))
+    .map(({ to }) => withoutOrdinal(to.name));
+
+/** Joins the bands of labelled pods that have no line into one, at the place of the last. */
+export function withTiles(bands: readonly Band[], { lines }: Frame): readonly Band[] {
+  const lone = new Map<Box, Band>();
+  for (const band of bands) {
+    const box = band.owners.length === 1 ? band.owners[0]?.box : undefined;
+    if (box?.labels !== undefined && box.kind === 'Pod' && band.sides.length === 0) lone.set(box, band);
+  }
+  if (lone.size === 0) return bands;
+  for (const { from, to } of lines) for (const end of [from, to]) lone.delete(end);
+
+  const joined = new Set(lone.values());
+  const last = [...joined].at(-1);
+  const tiled: Band = { owners: [], sides: [], routers: [], tiles: [...lone.keys()] };
+  return bands.flatMap((band) => (band === last ? tiled : joined.has(band) ? [] : band));
 }
 
 /** The pods of a StatefulSet stand by their numbers. */

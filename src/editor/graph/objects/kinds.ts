@@ -5,7 +5,8 @@ import type { ObjectName } from './object-item.ts';
 /** What a kind is for. It decides the place and the colour of a box. */
 export type KindFamily = 'pod' | 'workload' | 'network' | 'config' | 'storage' | 'access' | 'policy' | 'custom';
 
-const rbac = 'rbac.authorization.k8s.io/v1';
+/** The API version of roles and bindings. */
+export const rbacVersion = 'rbac.authorization.k8s.io/v1';
 const gateway = 'gateway.networking.k8s.io/v1';
 
 /** The kinds that the view knows. Boxes beside the pods stand in this order, and so do the links of a chain. */
@@ -32,10 +33,10 @@ export const drawnKinds: Readonly<
   ConfigMap: ['v1', 'config'],
   Secret: ['v1', 'config'],
   ServiceAccount: ['v1', 'access'],
-  RoleBinding: [rbac, 'access'],
-  ClusterRoleBinding: [rbac, 'access', 'cluster'],
-  Role: [rbac, 'access'],
-  ClusterRole: [rbac, 'access', 'cluster'],
+  RoleBinding: [rbacVersion, 'access'],
+  ClusterRoleBinding: [rbacVersion, 'access', 'cluster'],
+  Role: [rbacVersion, 'access'],
+  ClusterRole: [rbacVersion, 'access', 'cluster'],
   HorizontalPodAutoscaler: ['autoscaling/v2', 'policy'],
   NetworkPolicy: ['networking.k8s.io/v1', 'policy'],
   PodDisruptionBudget: ['policy/v1', 'policy'],
@@ -58,9 +59,19 @@ export function isMistypedKind(object: Typed): boolean {
   return Object.keys(drawnKinds).some((kind) => kind.toLowerCase() === object.kind.toLowerCase());
 }
 
+/** True for a User or a Group. A binding names them, but they are no objects. */
+export const isUserOrGroup = ({ apiVersion, kind }: Typed): boolean =>
+  apiVersion === rbacVersion && (kind === 'User' || kind === 'Group');
+
+/** True for a Role or a ClusterRole. */
+export const isRole = (object: Typed): boolean => object.kind.endsWith('Role') && isDrawnKind(object);
+
+/** True for a RoleBinding or a ClusterRoleBinding. */
+export const isBinding = (object: Typed): boolean => object.kind.endsWith('RoleBinding') && isDrawnKind(object);
+
 /** What a kind is for. */
 export const familyOf = (object: Typed): KindFamily =>
-  (isDrawnKind(object) ? drawnKinds[object.kind]?.[1] : undefined) ?? 'custom';
+  (isDrawnKind(object) ? drawnKinds[object.kind]?.[1] : undefined) ?? (isUserOrGroup(object) ? 'access' : 'custom');
 
 /** Names a kind in a string: `Pod`, or `Backup.example.com` for a custom one. */
 export const keyOfKind = (object: Typed): string =>
@@ -77,5 +88,7 @@ export function nameObject(kind: string, namespace: string | undefined, name: st
 }
 
 const namespaceOf = (object: Omit<ObjectName, 'key'>): string | undefined =>
-  isDrawnKind(object) && drawnKinds[object.kind]?.[2] === 'cluster' ? undefined : object.namespace;
+  isUserOrGroup(object) || (isDrawnKind(object) && drawnKinds[object.kind]?.[2] === 'cluster')
+    ? undefined
+    : object.namespace;
 const groupOf = (apiVersion: string): string => splitApiVersion(apiVersion).group;

@@ -1,8 +1,10 @@
+import { groupAccessRows } from './access-rows.ts';
 import { type Column, type Columns, columnsFor, frameMargin, pictureWidthMin } from './columns.ts';
 import type { Box, Frame } from './diagram.ts';
-import { groupBoxes } from './group-boxes.ts';
+import { outlineOf } from './frame-outline.ts';
+import { groupBoxes, withTiles } from './group-boxes.ts';
 import { columnNeedsOf, type Measures, type PlacedBox, type Placement, placeBoxes } from './place-boxes.ts';
-import { type RoutedLine, routeLines } from './route-lines.ts';
+import { type Point, type RoutedLine, routeLines } from './route-lines.ts';
 
 /** A frame and its place, in pixels. A folded one has no boxes. */
 export interface PlacedFrame {
@@ -10,6 +12,8 @@ export interface PlacedFrame {
   readonly y: number;
   readonly height: number;
   readonly isFolded: boolean;
+  /** The corners of its outline. */
+  readonly outline: readonly Point[];
 }
 
 /** Where everything stands. */
@@ -44,7 +48,8 @@ export function layOut(
       outsideBottom = 0,
     } = isEmpty ? {} : layOutFrame(frame, width, y + frameHeadHeight + 2, measures);
     const height = isEmpty ? frameHeadHeight : bottom + framePadding - y;
-    const placed = { frame, y, height, isFolded: isFolded(frame.namespace) };
+    const outline = outlineOf({ left: frameMargin, right: width - frameMargin, top: y, bottom: y + height }, boxes);
+    const placed = { frame, y, height, outline, isFolded: isFolded(frame.namespace) };
     y = Math.max(y + height, outsideBottom) + frameMargin;
     return { placed, boxes, lines };
   });
@@ -65,7 +70,11 @@ function layOutFrame(
   top: number,
   measures: Measures,
 ): Drawing & Pick<Placement, 'bottom' | 'outsideBottom'> {
-  const grouping = groupBoxes(withoutClusterScoped(frame));
+  const access = groupAccessRows(frame);
+  const { bands, loose } = groupBoxes(partInTrees(frame, new Set(access.flat(2))));
+  // Tiles fill the gutters too, so no line may have to pass them.
+  const hasLongLines = frame.lines.some(({ relation }) => relation !== 'owns' && relation !== 'selects');
+  const grouping = { bands: hasLongLines ? bands : withTiles(bands, frame), loose, access };
   const needs = columnNeedsOf(grouping);
   const columns = columnsFor(width, { ...needs, loose: Math.max(1, needs.loose) });
   const placement = placeBoxes(frame, grouping, columns, top, measures);
@@ -73,10 +82,10 @@ function layOutFrame(
   return { ...placement, ...(needs.routers > 0 ? mirror(drawing, columns) : drawing) };
 }
 
-/** What stands within a frame's outline. A hidden cause does, because its place would give its kind away. */
-function withoutClusterScoped(frame: Frame): Frame {
-  if (frame.namespace === '') return frame;
-  const isInside = ({ namespace, form }: Box): boolean => namespace !== undefined || form === 'hidden-cause';
+/** Leaves out RBAC's rows and what is cluster-scoped. A hidden cause stays, because its place would give its kind away. */
+function partInTrees(frame: Frame, inRows: ReadonlySet<Box | undefined>): Frame {
+  const isInside = (box: Box): boolean =>
+    !inRows.has(box) && (frame.namespace === '' || box.namespace !== undefined || box.form === 'hidden-cause');
   const lines = frame.lines.filter(({ from, to }) => isInside(from) && isInside(to));
   return { ...frame, boxes: frame.boxes.filter(isInside), lines };
 }
@@ -90,7 +99,7 @@ function mirror({ boxes, lines }: Drawing, { all, gutters }: Columns): Drawing {
       ...placed,
       x: flip(placed.x + placed.width),
       column: all.length - 1 - placed.column,
-      vacantSide: placed.vacantSide && 'right',
+      vacantSide: placed.vacantSide === 'left' ? 'right' : placed.vacantSide,
     })),
     lines: lines.map(({ points, label, ...rest }) => ({
       ...rest,

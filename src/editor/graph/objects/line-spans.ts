@@ -48,7 +48,8 @@ export function spansOf(lines: readonly Line[], { boxes, inlets }: Placement, co
     const from = ((isCall && pods.get(line.from)?.at(-1)) || places.get(line.from)) as PlacedBox;
     const to = ((isCall && pods.get(line.to)?.[0]) || places.get(line.to)) as PlacedBox;
     const [left, right] = from.x < to.x ? [from, to] : [to, from];
-    const isOutside = left.column === right.column && (isCall || line.relation === 'routes');
+    const isToVolume = line.to.kind === 'PersistentVolume' && from.isOwnClaim;
+    const isOutside = left.column === right.column && (isCall || isToVolume || line.relation === 'routes');
     const gutter = inlets.has(line) ? columns.sides + 1 : right.column + Number(isOutside);
     return { line, from, to, left, right, gutter };
   });

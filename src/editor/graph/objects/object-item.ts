@@ -27,6 +27,10 @@ export interface ObjectItem extends ObjectName {
   readonly detailFact?: 'labels' | 'image' | undefined;
   readonly references: readonly Reference[];
   readonly selector?: PodSelector | undefined;
+  /** For a workload: the selector by which it finds its own pods. It makes no line. */
+  readonly ownSelector?: readonly LabelRequirement[] | undefined;
+  /** For a role: its first rules, and how many it has. */
+  readonly permissions?: { readonly rules: readonly Permission[]; readonly count: number } | undefined;
   /** For a Service: `80 → 8080`. */
   readonly ports?: readonly string[] | undefined;
   /** For a ConfigMap: its first keys, each with the start of its value. */
@@ -44,6 +48,13 @@ export interface ObjectItem extends ObjectName {
   readonly isBuiltIn?: boolean | undefined;
   /** For an object that does not exist: the key of the workload whose template has it. */
   readonly plannedBy?: string | undefined;
+}
+
+/** A rule of a role. */
+export interface Permission {
+  /** As kubectl takes them: `pods, jobs.batch`. */
+  readonly resources: string;
+  readonly verbs: readonly string[];
 }
 
 /** What a line says about its two ends. */

@@ -1,6 +1,6 @@
 import { ownValue } from '../../../base/index.ts';
 import { compileSelector, type LabelRequirement } from '../../../kubernetes/api/index.ts';
-import { drawnKinds, nameObject } from './kinds.ts';
+import { drawnKinds, isUserOrGroup, nameObject, rbacVersion } from './kinds.ts';
 import type { PodSelector, Reference, Relation } from './object-item.ts';
 import { findAll, labelsAt, listAt, scalarText, stringAt, valueAt } from './read-fields.ts';
 import { routeRulesAt, routeRulesMax } from './read-routes.ts';
@@ -83,8 +83,9 @@ function readRules(object: unknown, all: readonly Rule[], namespace: string | un
   for (const [pattern, usualKind, relation = 'uses', more] of all)
     for (const { field, text, parent } of findAll(object, pattern)) {
       const kind = stringAt(parent, 'kind') || usualKind;
-      const apiVersion = stringAt(parent, 'apiVersion');
-      if (apiVersion === '' && !Object.hasOwn(drawnKinds, kind)) continue; // e.g. a User, which is no object
+      const isPerson = relation === 'binds' && isUserOrGroup({ apiVersion: rbacVersion, kind });
+      const apiVersion = isPerson ? rbacVersion : stringAt(parent, 'apiVersion');
+      if (apiVersion === '' && !Object.hasOwn(drawnKinds, kind)) continue;
       const to = nameObject(kind, stringAt(parent, 'namespace') || namespace, text, apiVersion);
       const need = valueAt(parent, 'optional') === true ? 'optional' : more?.need;
       const before = found.get(to.key);
@@ -121,11 +122,19 @@ export function podSelectorOf(object: unknown, kind: string): PodSelector | unde
   }
   const field = kind === 'NetworkPolicy' ? 'spec.podSelector' : 'spec.selector';
   if (kind !== 'NetworkPolicy' && (kind !== 'PodDisruptionBudget' || !valueAt(object, field))) return undefined;
+  return selector(field, 'covers', requirementsAt(object, field));
+}
+
+/** The selector by which a workload finds its own pods. */
+export const ownSelectorOf = (workload: unknown, kind: string): readonly LabelRequirement[] =>
+  (kind === 'ReplicationController' ? equalTo : requirementsAt)(workload, 'spec.selector');
+
+function requirementsAt(object: unknown, field: string): readonly LabelRequirement[] {
   const expressions = listAt(object, `${field}.matchExpressions`).flatMap((each): readonly LabelRequirement[] => {
     const operator = ownValue(operators, stringAt(each, 'operator'));
     return operator ? [{ key: stringAt(each, 'key'), operator, values: listAt(each, 'values').map(scalarText) }] : [];
   });
-  return selector(field, 'covers', [...equalTo(object, `${field}.matchLabels`), ...expressions]);
+  return [...equalTo(object, `${field}.matchLabels`), ...expressions];
 }
 
 const equalTo = (object: unknown, path: string): readonly LabelRequirement[] =>

@@ -134,7 +134,9 @@ class LineRouter {
   private plan(span: Span, bundle: Bundle): PendingLine {
     const { line, from, to, left, right, gutter } = span;
     const { trunk } = bundle;
-    const port = ports[lineStyles[line.relation]];
+    // A Service on the owners' side keeps its arrows apart from theirs.
+    const isBesideOwners = line.relation === 'selects' && from.column < to.column;
+    const port = isBesideOwners ? ports.controls : ports[lineStyles[line.relation]];
     const join = (start: Point, end: Point): Point[] => [start, [trunk.x, start[1]], [trunk.x, end[1]], end];
     const inlet = this.inlets.get(line);
     if (inlet !== undefined) {
@@ -145,6 +147,7 @@ class LineRouter {
       const drop: readonly Point[] = isAbove ? [[x, to.y]] : [];
       return () => routed(span, [...join(start, [x, inlet.y]), ...drop], inlet.label);
     }
+    if (this.entersRow(span)) return this.dropOnAccount(span, bundle, port);
     if (this.isBlocked(span)) return this.detour(span, bundle, port);
     const start = this.attach(left, gutter, bundle, left.y + port);
     const end = this.attach(right, gutter, bundle, left.y === right.y ? start[1] : right.y + port);
@@ -156,6 +159,25 @@ class LineRouter {
         hasRoom && gutter <= this.columns.sides ? { x, y: end[1] - 18, width, height: labelRowHeight } : undefined;
       return routed(span, fromLeft(span, join(start, end)), label);
     };
+  }
+
+  /** True for the line from a pod down to the account with which a band of RBAC begins. */
+  private entersRow({ from, to }: Span): boolean {
+    const isBelowLeft = to.bandTop > from.bandTop && to.column < from.column;
+    return to.box.kind === 'ServiceAccount' && to.y === to.bandTop && isBelowLeft;
+  }
+
+  /** The line arrives from above, because the account's line to its binding leaves at the side. */
+  private dropOnAccount(span: Span, bundle: Bundle, port: number): PendingLine {
+    const { from, to, gutter } = span;
+    const { trunk } = bundle;
+    const start = this.attach(from, gutter, bundle, from.y + port);
+    const crossed = this.gutters.slice(to.column + 1, gutter + 1);
+    const y = Gutter.freeHeight(crossed, trunk, to.y - 17, to.y - bandGap + 4, to.y - 8);
+    for (const each of crossed) each.occupy(trunk, y);
+    crossed.at(-1)?.branch(trunk, y);
+    const x = to.x + Math.round(to.width / 2);
+    return () => routed(span, [start, [trunk.x, start[1]], [trunk.x, y], [x, y], [x, to.y]]);
   }
 
   /** A blocked line goes round through the gap above the band of its left end. */

@@ -6,12 +6,12 @@ import {
   labDriverAccount,
 } from '../../../kubernetes/api/index.ts';
 import { podState } from '../pod-state.ts';
-import { configValuesOf, declaredState, detailOf, liveState } from './describe-object.ts';
-import { familyOf, isDrawnKind, nameObject } from './kinds.ts';
+import { configValuesOf, declaredState, detailOf, liveState, permissionsOf } from './describe-object.ts';
+import { familyOf, isDrawnKind, isRole, nameObject } from './kinds.ts';
 import type { ContainerItem, ObjectItem, ObjectName, PodParts, Reference } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, stringAt, valueAt } from './read-fields.ts';
 import { servicePortsOf } from './read-routes.ts';
-import { podSelectorOf, referencesOf, referencesOfPod } from './references.ts';
+import { ownSelectorOf, podSelectorOf, referencesOf, referencesOfPod } from './references.ts';
 
 /** Takes from an object of a cluster what is drawn. Returns undefined for the lab's own helper pods. */
 export function toObjectItem(object: KubernetesObject, apiVersion: string, kind: string): ObjectItem | undefined {
@@ -57,6 +57,8 @@ function declaredParts(object: unknown, named: ObjectName): Omit<ObjectItem, 'ui
     ...named,
     references: referencesOf(object, kind, named.namespace),
     selector,
+    ownSelector: familyOf(named) === 'workload' ? ownSelectorOf(object, kind) : undefined,
+    permissions: isRole(named) ? permissionsOf(object) : undefined,
     ports: kind === 'Service' ? servicePortsOf(object) : undefined,
     clusterIp: kind === 'Service' ? stringAt(object, 'spec.clusterIP') : undefined,
     values: kind === 'ConfigMap' ? configValuesOf(object) : undefined,

@@ -8,12 +8,15 @@ import {
   drawnKinds,
   type Frame,
   layOut,
+  manifestToObjectItem,
   nameObject,
   type ObjectItem,
   ObjectSet,
   quietMs,
+  withLabels,
 } from '../../../../src/editor/graph/index.ts';
-import { flawsOf, measures, usual } from './layout-checks.ts';
+import { parseLabelSelector } from '../../../../src/kubernetes/api/index.ts';
+import { flawsOf, isWithin, measures, usual } from './layout-checks.ts';
 import { rolloutItems, shopItems, startScene, webApp } from './scenes.ts';
 
 const shop = await shopItems();
@@ -31,7 +34,7 @@ const linesOf = (frames: readonly Frame[]) =>
       ),
     ),
   ].sort();
-const brokenOf = (frames: readonly Frame[]) => linesOf(frames).filter((line) => line.includes(' ('));
+const brokenOf = (frames: readonly Frame[]) => linesOf(frames).filter((line) => / \((?!person)/.test(line));
 
 describe('the lines', () => {
   it('say who owns, selects and uses what, each with its field', () => {
@@ -63,6 +66,7 @@ describe('the lines', () => {
         "ServiceAccount web binds RoleBinding web-reads: subjects[0].name",
         "StatefulSet db owns Pod db-0: metadata.ownerReferences",
         "StatefulSet db owns Pod db-1: metadata.ownerReferences",
+        "User mina (person) binds RoleBinding web-reads: subjects[1].name",
       ]
     `);
   });
@@ -220,6 +224,57 @@ describe('the layout', () => {
     expect(flawsOf(layoutOf(framesOf(shop), width))).toEqual([]);
   });
 
+  /** The boxes that are level with one, from left to right. Those outside of its frame's outline are in brackets. */
+  function rowOf(items: readonly ObjectItem[], name: string, width: number): readonly string[] {
+    const layout = layoutOf(framesOf(items), width);
+    const own = layout.boxes.find(({ box }) => box.name === name);
+    const outline = layout.frames.find(({ frame }) => frame.namespace === own?.frame)?.outline ?? [];
+    expect(flawsOf(layout)).toEqual([]);
+    return layout.boxes
+      .filter(({ y }) => y === own?.y)
+      .sort((a, b) => a.x - b.x)
+      .map((placed) => (isWithin(outline, placed) ? nameOf(placed.box) : `[${nameOf(placed.box)}]`));
+  }
+  const withoutIngress = shop.filter(({ kind }) => kind !== 'Ingress');
+
+  it.each([510, 790, 1910])('has each pod of a StatefulSet beside its own claim at %i px', (width) => {
+    for (const items of [shop, withoutIngress])
+      for (const pod of ['db-0', 'db-1'])
+        expect(rowOf(items, pod, width)).toContain(`PersistentVolumeClaim data-${pod}`);
+  });
+
+  it('leaves a claim in its place when its pod is gone', () => {
+    const [before, after] = [withoutIngress, withoutIngress.filter(({ name }) => name !== 'db-1')].map((items) =>
+      layOut(framesOf(items), 790, { ...measures, boxHeight: () => 56 }, () => false)
+        .boxes.filter(({ box }) => box.kind === 'PersistentVolumeClaim')
+        .map(({ x, y }) => [x, y]),
+    );
+    expect(before).toHaveLength(2);
+    expect(after).toEqual(before);
+  });
+
+  it.each([510, 790, 1910])(
+    'has subject, binding and role in one line, and none in a foreign namespace, at %i px',
+    (width) => {
+      for (const items of [shop, withoutIngress])
+        expect(rowOf(items, 'web-reads', width)).toEqual([
+          'ServiceAccount web',
+          'RoleBinding web-reads',
+          '[ClusterRole view]',
+        ]);
+
+      const binding = {
+        subjects: [{ kind: 'ServiceAccount', name: 'web', namespace: 'shop' }],
+        roleRef: { kind: 'Role', name: 'reader' },
+      };
+      const rules = [{ apiGroups: ['apps'], resources: ['deployments/scale'], resourceNames: ['web'], verbs: ['get'] }];
+      const role = manifestToObjectItem({ rules }, nameObject('Role', 'other', 'reader'));
+      const items = [...shop, role, manifestToObjectItem(binding, nameObject('RoleBinding', 'other', 'guest'))];
+      expect(rowOf(items, 'guest', width)).toEqual(['[ServiceAccount web]', 'RoleBinding guest', 'Role reader']);
+      expect(role.permissions?.rules).toEqual([{ resources: 'deployments.apps/scale (web)', verbs: ['get'] }]);
+    },
+  );
+
   it('places each box once and lets no line cross one, whatever owns or names whatever', () => {
     const kinds = [...Object.keys(drawnKinds).slice(1), 'Pod', 'Pod', 'Pod', 'Backup', 'Backup', 'Backup'];
     const spec = fc.record({ kind: fc.constantFrom(...kinds), owner: fc.nat(25), target: fc.nat(25) });
@@ -253,6 +308,34 @@ describe('the layout', () => {
     );
     fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
   });
+});
+
+it('marks both halves of each pair of selector and label, and the pods that -l selects', () => {
+  const frame = withLabels(framesOf(shop)[0] as Frame, parseLabelSelector('app notin (web),!job-name').requirements);
+  const described = frame.boxes.flatMap((box) => {
+    const labels = box.labels
+      ?.filter(({ isGenerated }) => !isGenerated)
+      .map(({ text, isMatched, isSelected }) => `${isMatched ? '✓' : ''}${isSelected ? `[${text}]` : text}`);
+    return labels === undefined || box.name.startsWith('report')
+      ? []
+      : `${nameOf(box)}${box.isSelected ? ' -l' : ''}: ${labels}`;
+  });
+  expect([...new Set(described)].sort()).toMatchInlineSnapshot(`
+    [
+      "Deployment web: ✓app=web",
+      "NetworkPolicy only-web-may-call-the-database: ✓app=db",
+      "Pod alone -l: ",
+      "Pod db-0 -l: ✓[app=db]",
+      "Pod db-1 -l: ✓[app=db]",
+      "Pod web-…: ✓app=web",
+      "ReplicaSet web-…: ✓app=web",
+      "Service db: ✓app=db",
+      "Service typo: app=wbe",
+      "Service web: ✓app=web",
+      "StatefulSet db: ✓app=db",
+    ]
+  `);
+  expect(flawsOf(layoutOf([frame]))).toEqual([]);
 });
 
 it('leaves out the objects of earlier work beside a lesson, with their volumes and their namespace', () => {

@@ -4,6 +4,7 @@ import {
   type Layout,
   type Line,
   lineStyles,
+  type Point,
 } from '../../../../src/editor/graph/index.ts';
 
 export const usual: DiagramOptions = {
@@ -23,6 +24,15 @@ type Area = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
 const meet = (a: Area, b: Area): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+/** True if the middle of an area is within an outline: a ray to the right then crosses an odd number of its edges. */
+export function isWithin(outline: readonly Point[], area: Area): boolean {
+  const middle = area.y + area.height / 2;
+  const crossed = outline.filter(
+    ([x, y], at) => x > area.x + area.width / 2 && y > middle !== (outline.at(at - 1)?.[1] ?? y) > middle,
+  );
+  return crossed.length % 2 === 1;
+}
 
 const segmentsOf = ({ lines }: Layout): readonly (Area & { line: Line })[] =>
   lines.flatMap(({ line, points }) =>
@@ -48,10 +58,13 @@ export function flawsOf(layout: Layout): readonly string[] {
     if (!(area.x >= 0 && area.x + area.width <= layout.width)) flaws.push(`${area.name} sticks out`);
     for (const other of areas) if (other !== area && meet(area, other)) flaws.push(`${area.name} covers ${other.name}`);
   }
-  for (const { frame, y, height } of layout.frames)
+  for (const { frame, outline } of layout.frames)
     for (const placed of layout.boxes) {
-      const isInside = frame.namespace !== '' && meet(placed, { x: 0, y, width: layout.width, height });
-      if (isInside && placed.box.namespace === undefined) flaws.push(`${placed.box.key} is in ${frame.namespace}`);
+      const { key, namespace, form } = placed.box;
+      if (frame.namespace === '' || form === 'hidden-cause') continue;
+      const isInside = isWithin(outline, placed);
+      if (isInside && namespace === undefined) flaws.push(`${key} is in ${frame.namespace}`);
+      if (!isInside && namespace === frame.namespace && placed.frame === namespace) flaws.push(`${key} is outside`);
     }
   for (const segment of segmentsOf(layout)) {
     if (segment.width !== 0 && segment.height !== 0) flaws.push(`${segment.line.key} is aslant`);

@@ -1,7 +1,8 @@
 import type * as vscode from 'vscode';
 import { parseTime, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { isBrokenCluster, type Lesson, type LessonState } from '../../../lessons/index.ts';
-import type { LessonStepView } from '../../../protocol/index.ts';
+import type { GraphPoint, LessonStepView } from '../../../protocol/index.ts';
+import type { Discovery } from '../../cluster/connection/discovery.ts';
 import { isLessonLab, isMachinesLab } from '../../cluster/lab/lab-ids.ts';
 import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from '../scene/lesson-pointer.ts';
 import { lessonNamespaces, namesInDefault } from '../scene/lesson-namespaces.ts';
@@ -17,29 +18,39 @@ export function pointGraph(
   step: LessonStepView,
   pointed: string | undefined,
 ): void {
-  const { session } = cluster;
+  if (state.progress.isCleanedUp) return graph.point(pointNowhere);
+  const hasOwnLab = isLessonLab(cluster.exerciseId) || isMachinesLab(cluster.exerciseId);
+  graph.point({ ...toGraphPoint(state, step, pointed, cluster.session?.discovery), hasOwnLab });
+}
+
+/** What a step asks of the graph. */
+export function toGraphPoint(
+  state: LessonState,
+  step: LessonStepView,
+  pointed: string | undefined,
+  discovery: Discovery | undefined,
+): GraphPoint {
   const { lesson, progress } = state;
-  if (progress.isCleanedUp) return graph.point(pointNowhere);
-  const refOf = (id: string) => refOfFound(progress.found[id], session?.discovery);
+  const refOf = (id: string) => refOfFound(progress.found[id], discovery);
   const hiddenCause = hiddenCauseOf(lesson, step, state.step);
   const hidesFaults = isBrokenCluster(lesson) && hiddenCause !== undefined;
   const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
   const point = pointAt(step, namespace, pointed, refOf);
-  const checked = checkedObjects(state.step.checks, session?.discovery);
-  const staged = stageOf(state, pointed, session?.discovery);
-  graph.point({
+  const checked = checkedObjects(state.step.checks, discovery);
+  const staged = stageOf(state, pointed, discovery);
+  return {
     ...point,
     ...staged,
     moreNamespaces,
-    hasOwnLab: isLessonLab(cluster.exerciseId) || isMachinesLab(cluster.exerciseId),
     namesInDefault: namesInDefault(lesson),
     checked,
     hidesFaults,
     hiddenFacts: hiddenFactsOf(state.step, step.isDone, hiddenCause),
     showsCpu: usesMetrics(lesson),
+    showsLabels: lesson.showsLabels === true,
     lesson: lesson.id,
     step: `${lesson.id}/${step.id}`,
-  });
+  };
 }
 
 /** When the lesson's namespace was created, by the lab's clock. 0 if the lab does not say. */

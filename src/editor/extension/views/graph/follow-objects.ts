@@ -8,6 +8,7 @@ import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.t
 import type { PanelTools } from '../../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { ObjectsFeed } from './objects-feed.ts';
+import { sendTypedSelectors } from './typed-selector.ts';
 
 /** What the view *Objects* has asked for. */
 interface Wish {
@@ -18,6 +19,7 @@ interface Wish {
 /** Keeps a feed running while the view *Objects* is open, its panel is in sight, and the cluster runs. */
 export interface ObjectsFollower extends Disposable {
   want(wish: Wish): void;
+  wantSelectors(isOn: boolean): void;
 }
 
 /** Creates the follower. The view is closed at first. */
@@ -30,10 +32,17 @@ export function followObjects(
   let wish: Wish = { isOpen: false };
   let feed: ObjectsFeed | undefined;
   let fed: ClusterSession | undefined;
+  let wantsSelectors = false;
+  let selectors: Disposable | undefined;
+  const followSelectors = (): void => {
+    selectors?.dispose();
+    selectors = wantsSelectors && fed && !fed.other ? sendTypedSelectors(fed.client, realClock, post) : undefined;
+  };
   const follow = (isNewWish: boolean): void => {
     const session = wish.isOpen && panel.visible ? chosen.session : undefined;
     if (session === fed && !isNewWish) return;
     fed = session;
+    followSelectors();
     feed?.dispose();
     feed =
       session &&
@@ -51,9 +60,15 @@ export function followObjects(
   return {
     want(next) {
       wish = next;
+      wantsSelectors &&= next.isOpen;
       follow(true);
     },
+    wantSelectors(isOn) {
+      wantsSelectors = isOn;
+      followSelectors();
+    },
     dispose() {
+      selectors?.dispose();
       feed?.dispose();
       disposables.dispose();
     },

@@ -282,6 +282,8 @@ export class GraphHost {
         return report(() => savePicture(message.view, message.svg));
       case 'watchObjects':
         return this.objectsView.want(message);
+      case 'watchSelector':
+        return this.objectsView.wantSelectors(message.isOn);
       case 'watchDocker':
         return this.dockerView.setOpen(message.isOpen);
       case 'containerAction':

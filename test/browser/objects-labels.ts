@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import type { Browser } from 'playwright-core';
+import { manifestToObjectItem, nameObject, type ObjectItem } from '../../src/editor/graph/index.ts';
+import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
+import { parseLabelSelector } from '../../src/kubernetes/api/index.ts';
+import { findFlaws, openObjectsPage, settle, showItems } from './objects-page.ts';
+
+const podOf = (name: string, labels: object): ObjectItem => ({
+  ...manifestToObjectItem({ metadata: { labels } }, nameObject('Pod', 'default', name)),
+  run: { state: 'ready', status: 'Running', restarts: 0 },
+});
+const service = manifestToObjectItem({ spec: { selector: { app: 'web' } } }, nameObject('Service', 'default', 'web'));
+const point = { type: 'point', marks: [], apps: [], showsLabels: true, lesson: 'a', step: 'a/one' } as const;
+const text = 'env notin (dev)';
+const typed = { type: 'typedSelector', id: '1', text, requirements: parseLabelSelector(text).requirements } as const;
+
+/** A picture about labels says its marks in words too, hides what a step hides, and forgets the last step's `-l`. */
+export async function checkLabels(browser: Browser): Promise<void> {
+  const panel = await openObjectsPage(browser, { width: 804, height: 350 });
+  const { page } = panel;
+  const textsAfter = async (...messages: readonly GraphHostMessage[]): Promise<readonly string[]> => {
+    for (const message of messages) await panel.post(message);
+    await settle(page);
+    return page.locator('.ob-notices p, .ob-box > title').allTextContents();
+  };
+  await panel.post(point);
+  await panel.post({ type: 'showView', view: 'objects' });
+  await showItems(panel, [podOf('web', { app: 'web', env: 'dev' }), podOf('bare', {}), service]);
+
+  assert.deepEqual(
+    (await panel.sent()).findLast(({ type }) => type === 'watchSelector'),
+    { type: 'watchSelector', isOn: true },
+  );
+  assert.deepEqual(await textsAfter(typed), [
+    '-l "env notin (dev)" Matching pods in this picture: 1 of 2',
+    'Pod web, Running, label app=web matches a selector, label env=dev',
+    'Service web, ClusterIP, selector app=web matches pods',
+    'Pod bare, Running, selected by -l, no labels',
+  ]);
+  assert.deepEqual(await findFlaws(page), []);
+  assert.deepEqual(await textsAfter({ ...point, hiddenFacts: ['labels'] }), [
+    'Pod web, Running',
+    'Service web, ClusterIP',
+    'Pod bare, Running',
+  ]);
+  assert.equal(await page.locator('.ob-chip, .ob-flag').count(), 0);
+  assert.equal((await textsAfter({ ...point, step: 'a/two' }, typed)).at(-1), 'Pod bare, Running, no labels');
+  assert.deepEqual(panel.problems, []);
+  await page.context().close();
+}

@@ -1,0 +1,79 @@
+import type { Box } from '../../../src/editor/graph/index.ts';
+import { cutEnd } from '../../shared/fit-text.ts';
+import { textWidth } from '../../shared/text-width.ts';
+import { translate } from '../../shared/translate.ts';
+import { shownPermissionsOf, type Wording } from './words.ts';
+
+/** A label, a condition of a selector or a verb in a small frame, or the plain words beside them. */
+export interface Chip {
+  readonly text: string;
+  readonly isPlain?: boolean;
+  /** It is not worth a line of its own. */
+  readonly isMinor?: boolean;
+  readonly isMatched?: boolean;
+  readonly isSelected?: boolean;
+}
+
+export interface PlacedChip extends Chip {
+  readonly x: number;
+  readonly width: number;
+}
+
+export type ChipLines = readonly (readonly PlacedChip[])[];
+
+export const chipPadding = 5;
+/** For the tick of a matched chip. */
+export const tickWidth = 11;
+const chipGap = 4;
+const labelsMax = 8;
+
+/** The lines of a box that show its labels, its selector or its verbs. Undefined if it shows none of them. */
+export function chipLinesOf(box: Box, room: number, wording: Wording): ChipLines | undefined {
+  return (box.labels === undefined ? ruleChipsOf(box, wording) : [labelChipsOf(box)])?.flatMap((chips) =>
+    flow(chips, room),
+  );
+}
+
+const plain = (text: string): Chip => ({ text, isPlain: true });
+
+/** What a controller has added is only counted, unless the user has selected by it. */
+function labelChipsOf({ kind, labels = [] }: Box): readonly Chip[] {
+  if (labels.length === 0) return [plain(translate('no labels'))];
+  const shown = labels.filter(({ isGenerated, isSelected }) => isSelected || !isGenerated).slice(0, labelsMax);
+  return [
+    ...(kind === 'Pod' ? [] : [plain(translate('selector'))]),
+    ...shown,
+    ...(shown.length < labels.length
+      ? [{ ...plain(`+${labels.length - shown.length}`), isMinor: shown.length < labelsMax }]
+      : []),
+  ];
+}
+
+function ruleChipsOf(box: Box, wording: Wording): readonly (readonly Chip[])[] | undefined {
+  const { rules = [], count = 0 } = shownPermissionsOf(box, wording) ?? {};
+  if (count === 0) return undefined;
+  return [
+    ...rules.map(({ verbs, resources }) => [...verbs.map((text) => ({ text })), plain(resources)]),
+    ...(count > rules.length ? [[plain(translate('{0} rules in all', count))]] : []),
+  ];
+}
+
+/** Wraps chips. Words that have to be cut anyway stay in their line, if a third of it is left. */
+function flow(chips: readonly Chip[], room: number): ChipLines {
+  const lines: PlacedChip[][] = [];
+  let x = Number.POSITIVE_INFINITY;
+  for (const chip of chips) {
+    const frame = chip.isPlain ? 0 : 2 * chipPadding + (chip.isMatched ? tickWidth : 0);
+    const whole = textWidth(chip.text, 'note') + frame;
+    if (x + (chip.isPlain && whole > room ? room / 3 : whole) > room) {
+      if (chip.isMinor && lines.length > 0) continue;
+      lines.push([]);
+      x = 0;
+    }
+    const text = cutEnd(chip.text, 'note', room - x - frame);
+    const width = Math.ceil(textWidth(text, 'note')) + frame;
+    lines.at(-1)?.push({ ...chip, text, x, width });
+    x += width + chipGap;
+  }
+  return lines;
+}
