@@ -55,7 +55,8 @@ export function isSubjectDrawn(graph: LiveGraph, cluster: LabSession, state: Ste
   return point.about !== undefined && graph.draws(point, point.about);
 }
 
-async function askWhy(cluster: LabSession): Promise<readonly Reason[]> {
+/** All that *Why?* reports, also while etcd has no quorum. */
+export async function askWhy(cluster: LabSession): Promise<readonly Reason[]> {
   const members = cluster.objects.informer(resourceRefs.RaftMember).lister.list();
   const ofEtcd = quorumReason(memberStates(members));
   if (ofEtcd !== undefined && isOutage(ofEtcd)) return [ofEtcd];

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'vitest';
+import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
+import { readLessonAt } from '../../scripts/lesson/course.ts';
+import { it } from '../support/window/fixture.ts';
+import { openLesson } from '../support/window/take-lesson.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { paneHeightsOf, paneWidth } from './graph-in-view.ts';
+
+it('the lesson on labels marks what the learner selects', async ({ walk }) => {
+  const workspace = path.join(walk.scratch, 'work');
+  mkdirSync(workspace);
+  const code = await startVsCode(walk, 'graph-labels', { settings: { 'drydock.language': 'ko' } });
+  const page = await code.open(workspace);
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await webviewWith(page, 'button.start', 3 * waitMsMax);
+  await closeWelcome(page);
+  const lesson = await readLessonAt('labels', 'ko');
+  await openLesson(page, lesson.title);
+  const graph = await webviewWith(page, '.grid .pod');
+  const openTab = (name: string): Promise<void> => graph.locator('.tabs').getByText(name, { exact: true }).click();
+  const terminal = terminalOf(page);
+  const { picture } = partsOf(page);
+  const expectSelected = (names: readonly string[]): Promise<void> =>
+    expect
+      .poll(async () => (await graph.locator('.ob-selected .ob-name').allTextContents()).sort(), { timeout: waitMsMax })
+      .toEqual(names);
+
+  await walk.step('each -l marks its pods, and the selector of a described workload does not', async () => {
+    await terminal.shows(/\$$/);
+    await terminal.enter('kubectl get pods -l env=prod');
+    await openTab('오브젝트');
+    await expectSelected(['shop']);
+    await terminal.enter('kubectl get pods -l "env notin (dev)"');
+    await expectSelected(['forgotten', 'shop', 'shop-test']);
+    await picture('graph-labels-dark');
+    await terminal.enter('kubectl describe rs; kubectl get pods -l "a in"; kubectl label pod forgotten env=dev');
+    await expectSelected(['shop', 'shop-test']);
+  });
+  await walk.step('the pane is no smaller than the walk graph-in-view assumes', async () => {
+    const [width, height] = await graph.evaluate<[number, number]>('[innerWidth, innerHeight]');
+    assert.ok(width >= paneWidth && height >= Number(paneHeightsOf(lesson).get('guess')), `it is ${width} × ${height}`);
+  });
+  await walk.step('the marks stay after a visit to another tab, and in other themes', async () => {
+    for (const name of ['앱', '오브젝트']) await openTab(name);
+    await graph.locator('.ob-box', { hasText: 'ReplicaSet' }).click();
+    for (const [theme, label] of Object.entries({ light: 'Light Modern', 'high-contrast': 'Dark High Contrast' })) {
+      await setTheme(page, label);
+      await graph.locator(`body.vscode-${theme}`).waitFor();
+      await expectSelected(['shop', 'shop-test']);
+      await picture(`graph-labels-${theme}`);
+    }
+  });
+});
