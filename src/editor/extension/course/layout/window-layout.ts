@@ -13,6 +13,7 @@ import {
 import type { Terminals } from '../../views/terminal/terminals.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../../ui/editor-column.ts';
 import type { PanelTools } from '../../ui/panel.ts';
+import { runAll } from '../../ui/run-all.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
 import { ownLayoutKey } from './layout-key.ts';
 import {
@@ -52,8 +53,6 @@ interface OwnLayout {
 const noStep: StepLayout = { pane: 'graph', rows: 0 };
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
-/** Runs commands in the window, one right after the other. Between two calls of `run`, the user may click and type. */
-const runAll = (...commands: readonly string[]) => run('runCommands', { commands });
 const isAlive = (terminal: vscode.Terminal): boolean => terminal.exitStatus === undefined && !hasLostTab(terminal);
 /** A terminal reports its rows a moment after a change, and many times during a drag. */
 const resizeDebounceMs = 300;

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { type Disposable, Emitter, type Listen, toDisposable } from '../../../../base/index.ts';
 import { isTerminalTab, untilTabs } from '../../ui/editor-column.ts';
+import { runAll } from '../../ui/run-all.ts';
 
 /**
  * Makes a group for terminals, and calls `use` with its column. Undefined: they belong in the panel. The layout does not
@@ -109,27 +110,32 @@ export async function dockTerminal(terminal: vscode.Terminal): Promise<void> {
   if (!docked.has(terminal)) await withRoom(async (column) => column && moveToColumn(terminal, column));
 }
 
+/** VS Code moves only a focused terminal. Commands are batched, because each change of focus may take the user's keys. */
 async function moveToColumn(terminal: vscode.Terminal, viewColumn: vscode.ViewColumn): Promise<void> {
+  const countInColumn = (): number => terminalTabs().filter(({ group }) => group.viewColumn === viewColumn).length;
   const count = terminalTabs().length;
+  const countThere = countInColumn();
   await run('workbench.action.focusFirstEditorGroup');
   await activate(terminal);
   if (isTerminalTab(vscode.window.tabGroups.activeTabGroup.activeTab)) return; // the user keeps it among the editors
   docked.add(terminal);
   // The command moves the active terminal to the active group, unless that is locked.
-  await run(focusCommands[viewColumn] ?? 'workbench.action.focusLastEditorGroup');
-  await run('workbench.action.unlockEditorGroup');
-  await run('workbench.action.terminal.moveToEditor');
+  await runAll(
+    focusCommands[viewColumn] ?? 'workbench.action.focusLastEditorGroup',
+    'workbench.action.unlockEditorGroup',
+    'workbench.action.terminal.moveToEditor',
+  );
   if (!(await untilTabs('a terminal to leave the panel', () => terminalTabs().length > count))) {
     docked.delete(terminal); // it stays in sight in the panel, and the next command tries again
     return;
   }
   // A webview takes the focus some time after it was given it. Its group may then have got the terminal.
-  await activate(terminal);
-  const { activeTab, viewColumn: reached } = vscode.window.tabGroups.activeTabGroup;
-  if (isTerminalTab(activeTab) && reached !== viewColumn)
-    await run('moveActiveEditor', { by: 'group', to: 'position', value: viewColumn });
-  await run('workbench.action.closePanel');
-  await run('workbench.action.focusFirstEditorGroup');
+  if (countInColumn() === countThere) {
+    await activate(terminal);
+    if (isTerminalTab(vscode.window.tabGroups.activeTabGroup.activeTab))
+      await run('moveActiveEditor', { by: 'group', to: 'position', value: viewColumn });
+  }
+  await runAll('workbench.action.closePanel', 'workbench.action.focusFirstEditorGroup');
 }
 
 /**
@@ -152,7 +158,7 @@ export async function undockTerminals(focused: vscode.Terminal | undefined): Pro
     const count = terminalTabs().length;
     if (count === 0) break; // the user has moved or closed them
     await activate(terminal);
-    await run('runCommands', { commands: ['workbench.action.terminal.moveToTerminalPanel', ...focusCommand] });
+    await runAll('workbench.action.terminal.moveToTerminalPanel', ...focusCommand);
     await untilTabs('a terminal to move to the panel', () => terminalTabs().length < count);
   }
   return true;
