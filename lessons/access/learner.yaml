@@ -4,7 +4,7 @@ as-another:
   values: { name: intern }
   wrong:
     - { do: [kubectl get pods], meets: refused }
-  sees: ['pods is forbidden: User "intern" cannot list resource "pods" in API group "" in the namespace "access"']
+  sees: ['pods is forbidden: User "{{name}}" cannot list resource "pods" in API group "" in the namespace "access"']
 why:
   wrong:
     - { do: [kubectl auth can-i list pods], meets: asked }

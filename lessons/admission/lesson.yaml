@@ -100,6 +100,7 @@ steps:
       - { run: kubectl rollout restart deployment/team-app -n admission-team, shown: "" }
       - run: kubectl get pods -n admission-team -o "custom-columns=NAME:.metadata.name,REQUEST:.spec.containers[0].resources.requests.memory,LIMIT:.spec.containers[0].resources.limits.memory"
         hasButton: true
+    deletes: [deployments.apps/team-app]
     checks:
       - id: filled
         cel: objects.exists(p, p.status.phase == 'Running' && 'kubernetes.io/limit-ranger' in p.metadata.annotations)

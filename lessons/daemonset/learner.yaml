@@ -9,7 +9,7 @@ tolerate:
   wrong:
     - { do: [kubectl apply -f files/agent.yaml], meets: back }
   first:
-    - { file: files/agent.yaml, replace: "key: other-work", with: "key: gpu" }
+    - { file: files/agent.yaml, replace: "key: other-work", with: "key: {{key}}" }
 write:
   also:
     - do:

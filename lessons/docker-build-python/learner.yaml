@@ -1,6 +1,6 @@
 build:
   values: { greeting: Ahoy }
-  first: [{ file: files/app.py, from: files/app.py, replace: "You've hit", with: Ahoy }]
+  first: [{ file: files/app.py, from: files/app.py, replace: "You've hit", with: "{{greeting}}" }]
   sees: [Step 2/3]
   wrong:
     - do:
@@ -15,12 +15,12 @@ build:
 run:
   instead:
     - docker run --name hello-container -p {{port}}:8080 -d hello
-    - { run: "curl http://localhost:{{port}}", until: Ahoy }
+    - { run: "curl http://localhost:{{port}}", until: "{{greeting}}" }
   wrong:
     - { do: [docker run --name hello-container -d hello], meets: port, undo: [docker rm -f hello-container] }
 change:
-  first: [{ file: files/app.py, replace: Ahoy, with: Ahoy v2 }]
-  sees: [Ahoy]
+  first: [{ file: files/app.py, from: files/app.py, replace: "You've hit", with: "{{greeting}} v2" }]
+  sees: ["{{greeting}}"]
 again:
   wrong:
     - { do: [docker build -t hello files], meets: answers }

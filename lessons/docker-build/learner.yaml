@@ -1,6 +1,6 @@
 build:
   values: { greeting: Ahoy }
-  first: [{ file: files/app.js, from: files/app.js, replace: "You've hit", with: Ahoy }]
+  first: [{ file: files/app.js, from: files/app.js, replace: "You've hit", with: "{{greeting}}" }]
   sees: [Step 2/3]
   wrong:
     - do:
@@ -14,8 +14,8 @@ run:
   wrong:
     - { do: [docker run --name kubia-container -d kubia], meets: port, undo: [docker rm -f kubia-container] }
 change:
-  first: [{ file: files/app.js, replace: Ahoy, with: Ahoy v2 }]
-  sees: [Ahoy]
+  first: [{ file: files/app.js, from: files/app.js, replace: "You've hit", with: "{{greeting}} v2" }]
+  sees: ["{{greeting}}"]
 again:
   wrong:
     - { do: [docker build -t kubia files], meets: answers }

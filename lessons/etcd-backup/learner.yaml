@@ -4,7 +4,7 @@ kill:
     - { do: [kubectl create configmap note --from-literal=word=pineapple], meets: killed, undo: [kubectl delete configmap note] }
   more: [{ kill: true }]
 log:
-  sees: [write-ahead log, /registry/configmaps/etcd-backup/note, '"word":"pineapple"']
+  sees: [write-ahead log, /registry/configmaps/etcd-backup/note, '"word":"{{word}}"']
 save:
   wrong:
     - { do: [drydock restore before.db --dry-run], meets: tried }

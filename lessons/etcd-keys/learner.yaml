@@ -15,9 +15,9 @@ watch:
   instead:
     - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }
     - { passed: watching }
-    - kubectl create configmap menu --from-literal=today=bagel
+    - kubectl create configmap menu --from-literal=today={{bread}}
     - kubectl get configmap menu
-  sees: [PUT, '"today":"bagel"']
+  sees: [PUT, '"today":"{{bread}}"']
 ttl:
   values: { lease: "00000000000000ff" }
   wrong:

@@ -12,7 +12,7 @@ connect:
   sees: [OutOfSync]
 pipeline:
   values: { word: lunch }
-  first: [{ file: files/index.html, replace: NOTHING, with: lunch }]
+  first: [{ file: files/index.html, replace: NOTHING, with: "{{word}}" }]
   sees: [Release]
   wrong:
     - do:
@@ -22,7 +22,7 @@ sync:
   wrong:
     - { do: [kubectl apply -f application.yaml], meets: automated }
   first: [{ file: files/application.yaml, replace: "enabled: false", with: "enabled: true" }]
-  sees: ["Today: lunch"]
+  sees: ["Today: {{word}}"]
 drift:
   wrong:
     # Git says nothing about this label, so it is no drift.

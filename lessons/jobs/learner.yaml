@@ -10,10 +10,10 @@ job:
     - { do: [kubectl run pi --image=perl:5.34.0], meets: bare, undo: [kubectl delete pod pi] }
   instead:
     - kubectl delete deployment forever
-    - kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle "print bpi(30)"
+    - kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle "print bpi({{digits}})"
     - { passed: complete }
     - kubectl logs job/pi
-  sees: ["3.14159265358979323846264338328"]
+  sees: ["3.14159265"]
 parallel:
   wrong:
     - { do: [kubectl apply -f files/render.yaml], meets: early, undo: [kubectl delete job render] }

@@ -25,10 +25,10 @@ stopped:
   instead:
     - kubectl apply -f files/stop-proxy.yaml
     - { passed: stopped }
-    - kubectl expose svc shop --name=second --target-port=8080
+    - kubectl expose svc shop --name={{name}} --target-port=8080
     - { passed: service }
-    - kubectl exec on-two -- curl -sS -m 2 shop second
-    - { run: kubectl exec on-three -- curl -sS -m 2 shop second, until: "You've hit shop-" }
+    - kubectl exec on-two -- curl -sS -m 2 shop {{name}}
+    - { run: "kubectl exec on-three -- curl -sS -m 2 shop {{name}}", until: "You've hit shop-" }
   sees: [timed out, "You've hit shop-"]
 modes:
   wrong:

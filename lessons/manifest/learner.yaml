@@ -5,7 +5,7 @@ four-fields:
   first:
     - { file: files/web.yaml, replace: "apiVersion:", with: "apiVersion: apps/v1" }
     - { file: files/web.yaml, replace: "kind:", with: "kind: Deployment" }
-    - { file: files/web.yaml, replace: "  name:", with: "  name: shop" }
+    - { file: files/web.yaml, replace: "  name:", with: "  name: {{name}}" }
     - { file: files/web.yaml, replace: "replicas:", with: "replicas: 2" }
 twice:
   wrong:

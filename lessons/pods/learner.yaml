@@ -3,7 +3,7 @@ two-in-one:
     - { do: [kubectl run two --image=nonsense], meets: ready, undo: [kubectl delete pod two] }
 shared-files:
   values: { greeting: Hello }
-  sees: [Hello]
+  sees: ["{{greeting}}"]
 restart:
   wrong:
     - { do: [kubectl exec two -c web -- true], meets: restarted }

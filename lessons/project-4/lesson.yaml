@@ -10,5 +10,6 @@ steps:
     solution: [solutions/db.yaml]
     commands:
       - { run: kubectl apply -f db.yaml, shown: "" }
+    deletes: [deployments.apps/db]
     checks:
       - { id: trial, trial: data }

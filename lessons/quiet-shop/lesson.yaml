@@ -9,6 +9,7 @@ steps:
       - { run: kubectl set selector service shop app=shop, shown: "" }
     objects:
       - { id: service, object: services/shop }
+    deletes: [services/shop]
     checks:
       - { id: endpoints, endpoints: shop, ready: 3, port: 80 }
       - { id: answers, http: "http://shop", from: run=client, contains: "You've hit shop-" }

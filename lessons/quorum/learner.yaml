@@ -33,4 +33,4 @@ heal:
     - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml
     - kubectl get configmap order -o yaml
     - { run: kubectl scale deployment/shop --replicas=4, until: scaled }
-  sees: ["item: anchor"]
+  sees: ["item: {{word}}"]

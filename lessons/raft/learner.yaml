@@ -10,7 +10,7 @@ replicate:
       undo: [kubectl delete configmap note]
   sees: [configmaps/note]
 back:
-  sees: ["word: anchor"]
+  sees: ["word: {{word}}"]
 four-properties:
   # A person needs longer to type than the load balancer needs to take the slow API server out.
   instead:

@@ -6,7 +6,7 @@ same-file:
     - do: [kubectl apply -f files/shop.yaml --context=drydock]
       meets: here
       undo: [kubectl delete deployment shop --context=drydock]
-  first: [{ file: files/shop.yaml, replace: "replicas: 1", with: "replicas: 3" }]
+  first: [{ file: files/shop.yaml, replace: "replicas: 1", with: "replicas: {{copies}}" }]
 back:
   wrong:
     - { do: [kubectl apply -f files/shop.yaml], meets: here }

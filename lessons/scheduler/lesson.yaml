@@ -75,6 +75,7 @@ steps:
     type: repair
     commands:
       - { run: kubectl label node node-3 disk=ssd, shown: "" }
+    deletes: [pods/picky]
     checks:
       - { id: runs, condition: Ready, of: pods/picky }
     keeps:

@@ -3,7 +3,7 @@ lost:
   wrong:
     - { do: [kubectl logs deployment/notes], meets: written }
   instead:
-    - kubectl exec deployment/notes -- sh -c "echo anchor > /data/note"
+    - kubectl exec deployment/notes -- sh -c "echo {{word}} > /data/note"
     - kubectl delete pod -l app=notes
     - { run: kubectl logs deployment/notes, until: "found:" }
 claim:
@@ -27,9 +27,9 @@ survive:
   instead:
     - kubectl apply -f files/notes.yaml
     - kubectl rollout status deployment/notes
-    - kubectl exec deployment/notes -- sh -c "echo anchor > /data/note"
+    - kubectl exec deployment/notes -- sh -c "echo {{word}} > /data/note"
     - kubectl delete pod -l app=notes
-    - { run: kubectl logs deployment/notes, until: "found: anchor" }
+    - { run: kubectl logs deployment/notes, until: "found: {{word}}" }
 grow:
   wrong:
     - { do: [kubectl apply -f files/claim.yaml], meets: larger }

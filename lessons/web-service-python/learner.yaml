@@ -11,7 +11,7 @@ database:
 web:
   wrong:
     - { do: [kubectl apply -f files/web.yaml], meets: name, undo: [kubectl delete deployment web --cascade=foreground] }
-  first: [{ file: files/web.yaml, replace: your-name, with: sailor }]
+  first: [{ file: files/web.yaml, replace: your-name, with: "{{user}}" }]
 refused:
   instead:
     - { run: kubectl logs deployment/web -c flask, until: Connection refused }

@@ -39,7 +39,7 @@ export interface LessonWindow extends LessonCopy, Required<WindowOptions> {
 }
 
 /** The default target is the lesson's last step. */
-type ReplayRequest = Partial<Pick<ReplayOptions, 'target' | 'signal' | 'onReport'>>;
+type ReplayRequest = Partial<Pick<ReplayOptions, 'target' | 'ownValues' | 'signal' | 'onReport'>>;
 
 /** The course's lessons that have a replay. The variable LESSONS, such as `pods,rbac`, chooses among them. */
 export async function readReplayableLessons(): Promise<readonly Lesson[]> {
@@ -116,6 +116,7 @@ export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRe
     return await replayLesson({
       ...window,
       target,
+      ownValues: request.ownValues,
       signal,
       scene,
       lab: session,

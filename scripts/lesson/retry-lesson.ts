@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { messageOf } from '../../src/base/index.ts';
@@ -28,16 +28,26 @@ import { createSeededRandom } from '../../src/platform/simulated/index.ts';
 import { secondLabFolder } from '../../src/tools/shared/index.ts';
 import type { Lab } from './lab.ts';
 import { takeStep } from './learner.ts';
-import { openDesk, shellOptionsOf } from './play-lesson.ts';
+import { type OpenDesk, openDesk, shellOptionsOf } from './play-lesson.ts';
 import { type LessonWindow, replayIn, type WindowOptions, withLessonLab, withLessonWindow } from './replay.ts';
+import { findOwnValues, readScriptsWith } from '../../src/editor/extension/course/player/own-values.ts';
+import { expectDamage, wreckAndRestoreFiles, wreckedText, wreckFiles, wreckObjects } from './wreck.ts';
 
 const buttons = ['Retry this step', 'Show me', 'Start here'] as const;
-const wreckedText = 'wrecked: [\n';
 
 /** Which button the learner presses, and at which step. */
 export interface RetryPlan {
   readonly button: (typeof buttons)[number];
   readonly stepId: string;
+  /** Default: the learner deletes everything. */
+  readonly deletion?: Deletion;
+}
+
+/** A command, and what the panel then has to say at the plan's step. inStep: it is typed in this earlier step. */
+interface Deletion {
+  readonly run: string;
+  readonly says: string;
+  readonly inStep?: string | undefined;
 }
 
 /** Draws a step that has checks. Three consecutive seeds press all buttons. */
@@ -54,13 +64,18 @@ export function drawRetryPlan({ id, steps }: Lesson, seed: number): RetryPlan {
  * The scripted learner plays up to a step, wrecks the objects and files, presses a button, and finishes the lesson in a
  * new shell. Before *Start here*, there is no lab, so only files are wrecked. `name` is as for readLessonAt.
  */
-export function retryLesson(name: string, { button, stepId }: RetryPlan, options: WindowOptions): Promise<void> {
+export function retryLesson(
+  name: string,
+  { button, stepId, deletion }: RetryPlan,
+  options: WindowOptions,
+): Promise<void> {
   return withLessonWindow(name, options, async (window) => {
-    const { lesson, source, folder, scripts } = window;
+    const { lesson, source, folder } = window;
+    const chosen = button === 'Start here' ? {} : chooseOtherValues(window);
     const index = lesson.steps.findIndex(({ id }) => id === stepId);
-    const script = scripts[index];
-    assert(script, `${lesson.id} has no step ${stepId}`);
-    const own = button === 'Start here' ? noProgress : await playAndWreckObjects(window, scripts.slice(0, index));
+    assert(index >= 0, `${lesson.id} has no step ${stepId}`);
+    const earlier = readScriptsWith(chosen, lesson, source).slice(0, index);
+    const own = button === 'Start here' ? noProgress : await playAndWreck(window, earlier, deletion);
 
     const wrecked = wreckFiles(folder);
     const backup = await copyLessonFiles(source, folder, true, lesson.repository);
@@ -68,11 +83,15 @@ export function retryLesson(name: string, { button, stepId }: RetryPlan, options
 
     await withLessonLab(window, async (lab) => {
       const target = { stepId, isShown: button === 'Show me' };
-      const progress = withReplay(lesson, own, await replayIn(lab, window, { target }), target);
+      const ownValues = findOwnValues(lesson, source, own, target);
+      const progress = withReplay(lesson, own, await replayIn(lab, window, { target, ownValues }), target);
+      for (const { id } of lesson.steps.slice(0, index).flatMap(({ asks }) => asks))
+        if (id in chosen) assert.equal(progress.values[id], chosen[id], `the replay has replaced the value "${id}"`);
+      const scripts = readScriptsWith(ownValues, lesson, source);
       await withDesk(lab, window, progress, async (desk) => {
         assert.equal(desk.sessions[0].state.step.id, stepId);
         await act(desk, commandsAfterReplay(lesson, progress, target), []);
-        if (target.isShown) await answerShownStep(desk, script);
+        if (target.isShown) await answerShownStep(desk, scripts[index] as StepScript);
         await takeSteps(desk, scripts.slice(target.isShown ? index + 1 : index));
         const due =
           button === 'Start here' ? [...prerequisitesOf(lesson, stepId), ...lesson.steps.slice(index)] : lesson.steps;
@@ -84,33 +103,38 @@ export function retryLesson(name: string, { button, stepId }: RetryPlan, options
   });
 }
 
-function playAndWreckObjects(window: LessonWindow, scripts: readonly StepScript[]): Promise<LessonProgress> {
-  // Some may fail: a lesson may have stopped the API server, or have no containers.
-  const lines = [
-    'kubectl delete all --all --wait=false --request-timeout=3s',
-    `kubectl delete namespace ${window.lesson.namespace} --wait=false --request-timeout=3s`,
-    'docker rm -f $(docker ps -aq)',
-    'kubectl config set-context --current --namespace=wrecked',
-  ];
+/** A value for each `ask` that is not the script's, as a learner would choose one. It can't be chosen if a command prints it. */
+function chooseOtherValues({ lesson, scripts }: LessonWindow): LessonProgress['values'] {
+  const chosen = lesson.steps.flatMap(({ asks }, index) => {
+    const { values, first, instead = [], more } = scripts[index] as StepScript;
+    if ([...first, ...instead, ...more].some((action) => 'run' in action && action.copies?.length)) return [];
+    return asks.map(({ id, fits }) => {
+      const example = values.get(id) ?? '';
+      const others = /^\d+$/.test(example) ? [-1, 1].map((by) => String(Number(example) + by)) : [`own${id}`];
+      return [id, others.find(fits) ?? example] as const;
+    });
+  });
+  return Object.fromEntries(chosen);
+}
+
+function playAndWreck(
+  window: LessonWindow,
+  scripts: readonly StepScript[],
+  deletion: Deletion | undefined,
+): Promise<LessonProgress> {
   return withLessonLab(window, (lab) =>
     withDesk(lab, window, noProgress, async (desk) => {
-      await takeSteps(desk, scripts);
+      const earlier = window.lesson.steps.findIndex(({ id }) => id === deletion?.inStep);
+      const deletesAt = earlier === -1 ? scripts.length : earlier;
+      await takeSteps(desk, scripts.slice(0, deletesAt));
       await waitForStep(desk);
-      for (const run of lines) await desk.terminal.run({ run });
+      if (deletion !== undefined) await act(desk, [{ run: deletion.run }], []);
+      await takeSteps(desk, scripts.slice(deletesAt));
+      await wreckAndRestoreFiles(desk);
+      await (deletion === undefined ? wreckObjects(desk) : expectDamage(desk, deletion.says));
       return desk.sessions[0].state.progress;
     }),
   );
-}
-
-/** Deletes one file, overwrites the others, and adds one. Returns those that were written. */
-function wreckFiles(folder: string): readonly string[] {
-  const [lost, ...others] = globSync('files/**', { cwd: folder }).filter((file) =>
-    statSync(path.join(folder, file)).isFile(),
-  );
-  if (lost !== undefined) rmSync(path.join(folder, lost));
-  const written = [...others, 'my-notes.txt'];
-  for (const file of written) writeFileSync(path.join(folder, file), wreckedText);
-  return written;
 }
 
 /** Without wrong turns, so that no solution can rely on one. */
@@ -131,7 +155,7 @@ async function withDesk<T>(
   lab: Lab,
   window: LessonWindow,
   progress: LessonProgress,
-  use: (desk: Desk) => Promise<T>,
+  use: (desk: OpenDesk) => Promise<T>,
 ): Promise<T> {
   const { program } = window;
   const terminals = new PlayerTerminals(await shellOptionsOf(lab, program));

@@ -19,6 +19,22 @@ for (const name of [...lessons.map(({ id }) => id), path.join(root, 'media', 'my
     retryLesson(name, plan, { program }));
 }
 
+it.each([
+  ['rollout', 'back', 'kubectl delete deploy kubia', 'The Deployment kubia was deleted.', 'revisions'],
+  ['ingress', 'port', 'kubectl delete service api', 'The Service api was deleted.', undefined],
+  ['expose', 'by-name', 'kubectl delete pod client', 'The pod client was deleted.', 'create'],
+  ['manifest', 'twice', 'kubectl delete namespace manifest', 'The namespace manifest was deleted.', undefined],
+  ['docker-push', 'push', 'docker rmi ownuser/postcard', 'The image ownuser/postcard:latest was deleted.', undefined],
+  ['docker-build', 'change', 'docker rm -f kubia-container', 'The container kubia-container was deleted.', undefined],
+])('names the damage in %s at %s after %s', (name, stepId, run, says, inStep) =>
+  retryLesson(name, { button: 'Retry this step', stepId, deletion: { run, says, inStep } }, { program }),
+);
+
+for (const { id, steps } of lessons.filter(({ steps }) => steps.some(({ asks }) => asks.length > 0))) {
+  const stepId = steps.findLast(({ checks }) => checks.length > 0)?.id ?? '';
+  it(`keeps the learner’s values in ${id}`, () => retryLesson(id, { button: 'Retry this step', stepId }, { program }));
+}
+
 it('goes on after Show me, when the replay has killed the cluster', () =>
   retryLesson('etcd-backup', { button: 'Show me', stepId: 'switch' }, { program }));
 

@@ -1,13 +1,33 @@
 import type { JSX } from 'preact';
-import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
 import { Markdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
+import { PostButton } from './post.tsx';
 import { StatusIcon } from './status-icon.tsx';
 
 interface HelpProps {
   readonly step: LessonStepView;
   readonly canRetry: boolean;
 }
+
+/** What was deleted or ruined, each with the way back. */
+export const Damage = ({ damage = [] }: Pick<LessonView, 'damage'>): JSX.Element => (
+  <div role="status">
+    {damage.map(({ text, button, action }) => (
+      <div class={`hint damage ${action.type === 'openBackup' ? '' : 'advice'}`} key={text}>
+        {action.type !== 'openBackup' && <StatusIcon status="warning" />}
+        <p>{text}</p>
+        <PostButton
+          name={`damage-${action.type}`}
+          label={'path' in action ? `${button}: ${action.path}` : button}
+          message={action}
+        >
+          {button}
+        </PostButton>
+      </div>
+    ))}
+  </div>
+);
 
 /** The answers to wrong turns. */
 export const Advice = ({ step, canRetry }: HelpProps): JSX.Element => (

@@ -11,7 +11,7 @@ import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
 import { Buttons, Gaps, isLabWorkOpen, RetryButton, type Toggle } from './footer.tsx';
 import { Header } from './header.tsx';
-import { Advice } from './help.tsx';
+import { Advice, Damage } from './help.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
 import { type Post, PostContext } from './post.tsx';
@@ -129,12 +129,11 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>
-        {obstacle === undefined && (
-          <div class="warnings">
-            {notice}
-            {!showsSummary && <Advice step={step} canRetry={canRetry} />}
-          </div>
-        )}
+        <div class="warnings">
+          <Damage {...lesson} />
+          {obstacle === undefined && notice}
+          {obstacle === undefined && !showsSummary && <Advice step={step} canRetry={canRetry} />}
+        </div>
         {obstacle === undefined && !showsSummary && step.checks.length > 0 && (
           <Checklist checks={step.checks} isHeldUp={isHeldUp} />
         )}

@@ -109,10 +109,13 @@ textarea { height: 60px; resize: vertical; }
 .hint :is(p, pre):last-child { margin: 0; }
 :is(.hint, .exercise) .code-line { width: 100%; white-space: pre-wrap; }
 .warnings { flex: none; max-height: 30vh; overflow: auto; }
-.warnings :is(.advice, .notice) { --gap: 2px; margin: 0; padding: 5px var(--side) 5px calc(var(--side) - 3px); font-size: 13px; line-height: 1.4; }
+.warnings :is(.advice, .damage, .notice) { --gap: 2px; margin: 0; padding: 5px var(--side) 5px calc(var(--side) - 3px); font-size: 13px; line-height: 1.4; }
 .warnings > :not(:empty) { border-top: 1px solid var(--line); }
 .retry-tip { font-size: 12px; }
 .advice { border-color: var(--status); background: var(--tint); }
+.damage { display: flex; align-items: center; }
+.damage > p { flex: 1; margin: 0 8px 0 0; overflow-wrap: anywhere; }
+.damage > :not(p) { flex: none; }
 .warnings .advice:has(+ .advice) { padding-bottom: 0; }
 .advice > .status-icon { float: left; margin-top: 2px; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }

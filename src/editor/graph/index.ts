@@ -53,7 +53,7 @@ export { ObjectSet, quietMs } from './objects/object-set.ts';
 export type { PlacedBox } from './objects/place-boxes.ts';
 export { findAll, labelsAt, listAt, valueAt } from './objects/read-fields.ts';
 export { routeRuleText } from './objects/read-routes.ts';
-export { referencesOfPod } from './objects/references.ts';
+export { podSelectorOf, referencesOf, referencesOfPod } from './objects/references.ts';
 export { labelRowHeight } from './objects/route-labels.ts';
 export * from './objects/route-lines.ts';
 export { scrollTopForSubject } from './objects/subject-scroll.ts';

@@ -46,7 +46,7 @@ function hasFlagAfter(words: readonly string[], subcommands: readonly string[], 
 }
 
 /** The words before `--`. Those after it are for the program in the container. */
-const ownWords = (words: readonly string[]): readonly string[] =>
+export const ownWords = (words: readonly string[]): readonly string[] =>
   words.includes('--') ? words.slice(0, words.indexOf('--')) : words;
 
 /** The commands whose exit code the shell may report: the last one, and those that `&&` joins to it. */

@@ -94,3 +94,7 @@ export { isApiDown, isApiOutage } from './session/api-outage.ts';
 export { checkDiagrams, drawPicture, flawsOfDiagrams, picturesOf } from './pictures.ts';
 export { doneStepsOf, readingsBefore } from './progress/readings.ts';
 export { watchedKinds } from './session/watched-objects.ts';
+export { commonKinds } from './damage/inventory.ts';
+export { describeDamage, isMisleading } from './damage/describe-damage.ts';
+export { filesNeededBy, findFileDamage, type FileDamage } from './damage/file-damage.ts';
+export type { Damage } from './damage/find-damage.ts';

@@ -229,10 +229,20 @@ export interface LessonView {
   /** What *Retry this step* leads to. Only `replay` has *Show me* and *Start here*. */
   readonly wayOut?: 'replay' | 'startOver';
   readonly replay?: ReplayView | undefined;
+  readonly damage?: readonly DamageView[];
   /** Another lab is in the way. The button sends `type`. */
   readonly labWarning?:
     | { readonly text: string; readonly button: string; readonly type: 'stopOtherLab' | 'openTerminal' }
     | undefined;
+}
+
+/** Says in plain text what the step has lost, or with `openBackup` that it is back. The button sends `action`. */
+export interface DamageView {
+  readonly text: string;
+  readonly button: string;
+  readonly action:
+    | { readonly type: 'retry' | 'reset' | 'openBackup' }
+    | { readonly type: 'restoreFile'; readonly path: string };
 }
 
 /** Extension → lesson panel. */
@@ -278,6 +288,7 @@ const fromPanel = {
   showStep: { stepId: parseText },
   cancelReplay: {},
   openBackup: {},
+  restoreFile: { path: parseText },
   stopOtherLab: {},
   /** Remove the lesson's obstacle if that is possible, and try again. */
   setScene: {},

@@ -13,6 +13,7 @@ export const absentCheck: CheckKind<AbsentCheck> = {
   fields: [],
   parse: (place) => ({ resource: resourceAt(place.at('absent')) }),
   watch: ({ resource }) => [resource],
+  removes: ({ resource }) => [resource],
   evaluate(check, view) {
     const [object] = objectsOf(view, check.resource, check.namespace);
     return object === undefined ? passed : missing('{0} is still there.', object.metadata.name);

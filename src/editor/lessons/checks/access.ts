@@ -3,6 +3,7 @@ import { toResource } from './shared/check-fields.ts';
 import type { CheckKind } from './shared/check-kind.ts';
 import { missing, passed, pending } from './shared/check-result.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+import { coreObject } from './shared/cluster-view.ts';
 
 /** A user may do something, or may not. */
 export interface AccessCheck extends BaseCheck {
@@ -39,6 +40,7 @@ export const accessCheck: CheckKind<AccessCheck> = {
     const { status } = await client.resource(resourceRefs.SubjectAccessReview).create(review);
     answers.set(id, status?.allowed === true ? 'yes' : 'no');
   },
+  needs: ({ user }) => [coreObject('serviceaccounts', user.split(':')[3] ?? '')],
   evaluate(check, view) {
     const answer = view.answer(check.id);
     if (answer === (check.allowed ? 'yes' : 'no')) return passed;

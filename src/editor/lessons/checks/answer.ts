@@ -23,6 +23,7 @@ export const answerCheck: CheckKind<AnswerCheck> = {
   watch: ({ resource }) => [resource],
   slotReader: ({ resource, namespace }) => nameReader(resource, namespace),
   onRestart: 'reset',
+  needs: ({ resource }) => [resource],
   evaluate(check, view) {
     const written = view.written(check.id)?.trim() ?? '';
     if (written === '') return missing('Your answer is missing.');

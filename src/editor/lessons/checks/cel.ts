@@ -28,6 +28,7 @@ export const celCheck: CheckKind<CelCheck> = {
   watch: ({ resource, others }) => (others === undefined ? [resource] : [others, resource]),
   target: ({ resource }) => resource,
   slotReader: ({ resource, namespace }) => nameReader(resource, namespace),
+  needs: ({ others }) => (others === undefined ? [] : [others]),
   evaluate({ expression, resource, others, namespace }, view) {
     const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
     if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace);

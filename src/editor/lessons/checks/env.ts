@@ -4,7 +4,15 @@ import { resourceAt } from './shared/check-fields.ts';
 import type { CheckKind, StepContext } from './shared/check-kind.ts';
 import { missing, passed, pending } from './shared/check-result.ts';
 import { type ClusterView, objectsOf, podKind, valueAt } from './shared/cluster-view.ts';
-import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from './shared/container-check.ts';
+import {
+  type ContainerCheck,
+  notRunning,
+  podsIn,
+  quote,
+  selectedPods,
+  usesSecret,
+  selectionOf,
+} from './shared/container-check.ts';
 import type { CheckResult, LessonResource } from '../lesson-check.ts';
 
 /** In each selected pod, a running container has a variable. Without `is` and `sameAs`, it must not be empty. */
@@ -55,6 +63,7 @@ export const envCheck: CheckKind<EnvCheck> = {
       answers.set(key, lastAnswers.get(key) || (await read().catch(() => '')));
     }
   },
+  needs: (check) => [selectionOf(check), check.sameAs ?? []].flat(),
   evaluate: evaluateEnv,
 };
 

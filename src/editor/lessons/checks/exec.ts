@@ -2,7 +2,15 @@ import { isPodReady } from '../../../kubernetes/api/index.ts';
 import type { CheckKind } from './shared/check-kind.ts';
 import { missing, passed, pending } from './shared/check-result.ts';
 import { type ClusterView, type LessonReach, podKind } from './shared/cluster-view.ts';
-import { type ContainerCheck, notRunning, podsIn, quote, selectedPods, usesSecret } from './shared/container-check.ts';
+import {
+  type ContainerCheck,
+  notRunning,
+  podsIn,
+  quote,
+  selectedPods,
+  usesSecret,
+  selectionOf,
+} from './shared/container-check.ts';
 
 /** A line of the shell succeeds in a ready pod with a label or on a node, and prints a text. */
 export interface ExecCheck extends ContainerCheck {
@@ -31,6 +39,8 @@ export const execCheck: CheckKind<ExecCheck> = {
   reachesApp: true,
   poll: async (check, { view, reach, answers }) =>
     answers.set(check.id, await runLine(check, view, reach).catch(() => '')),
+  needs: (check) => [selectionOf(check)],
+  calls: ({ line }) => line,
   evaluate(check, view, { tellsAnswer }) {
     const output = view.answer(check.id);
     if (output === undefined) return pending;

@@ -2,7 +2,7 @@ import { isPodReady } from '../../../kubernetes/api/index.ts';
 import { numberAt, selectorAt } from './shared/check-fields.ts';
 import type { CheckKind, PollContext } from './shared/check-kind.ts';
 import { missing, passed } from './shared/check-result.ts';
-import { podKind, podsOf } from './shared/cluster-view.ts';
+import { podKind, podsOf, podsWith } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** An address answers. from: a pod with this label asks. Default: this machine asks. */
@@ -34,6 +34,8 @@ export const httpCheck: CheckKind<HttpCheck> = {
       page = await readPage(check, context);
     context.answers.set(check.id, page);
   },
+  needs: ({ from }) => (from === undefined ? [] : [podsWith(from)]),
+  calls: ({ url }) => url,
   evaluate(check, view) {
     const page = view.answer(check.id);
     if (page === undefined) return missing('{0} does not answer yet.', check.url);

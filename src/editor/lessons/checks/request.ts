@@ -6,7 +6,7 @@ import { missing, passed } from './shared/check-result.ts';
 import type { ClusterView } from './shared/cluster-view.ts';
 import { isSameSelector } from './shared/equivalence.ts';
 import { isFormerPodName, isRequestFor, systemNamespace } from './shared/former-pods.ts';
-import type { BaseCheck, Baseline, CheckResult } from '../lesson-check.ts';
+import type { BaseCheck, Baseline, CheckResult, LessonResource } from '../lesson-check.ts';
 import { requestKey } from '../own-commands.ts';
 
 /** A new request to the API server has all of these. */
@@ -65,8 +65,14 @@ export const requestCheck: CheckKind<RequestCheck> = {
   poll: async (check, { client, requests }) => requests.set(check.id, await listRequests(client, check)),
   baseline: (check, view) => view.requests(check.id).slice(-1).map(requestKey),
   onRestart: 'reset',
+  needs: requestedObjects,
+  removes: (check) => (check.verb === 'delete' || check.command === 'kubectl delete' ? requestedObjects(check) : []),
   evaluate: evaluateRequest,
 };
+
+function requestedObjects({ resource = '', name, labelSelector }: RequestCheck): readonly LessonResource[] {
+  return [{ group: '', resource, name, labelSelector }];
+}
 
 function evaluateRequest(check: RequestCheck, view: ClusterView, { seen }: StepContext): CheckResult {
   const [latest = '', ...failed] = seen;

@@ -42,6 +42,7 @@ export const fields = {
     'checks',
     'keeps',
     'mistakes',
+    'deletes',
     'objects',
     'view',
     'about',

@@ -262,6 +262,7 @@ function parseStep(
     checks: checksAt('check'),
     invariants: checksAt('keep'),
     mistakes: checksAt('mistake'),
+    ...(place.has('deletes') && { deletes: place.at('deletes').map(resourceAt) }),
     objects,
     view: parseView(place.at('view')),
     about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),

@@ -41,5 +41,8 @@ export function parseProgressFile(
   }
 }
 
-/** Without the baseline, which holds for one cluster only. */
-const portable = (progress: LessonProgress): LessonProgress => ({ ...progress, baseline: undefined });
+/** Without the baseline and the inventory, which hold for one cluster only. */
+const portable = ({ inventory: _, ...progress }: LessonProgress): LessonProgress => ({
+  ...progress,
+  baseline: undefined,
+});

@@ -1,3 +1,4 @@
+import type { Inventory } from '../damage/inventory.ts';
 import type { Baseline } from '../lesson-check.ts';
 import { type FoundObject, isFoundObject } from '../found-object.ts';
 import type { Lesson } from '../lesson.ts';
@@ -39,6 +40,8 @@ export interface LessonProgress {
   readonly sceneId: string | undefined;
   /** When the lab in which the learner last worked had started. See Resumption. */
   readonly labStartTime: string | undefined;
+  /** What the scene and the finished steps have left in the lab. */
+  readonly inventory?: Inventory | undefined;
   /** The baseline of the shown step. */
   readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
 }
@@ -94,6 +97,7 @@ export function parseProgress(value: unknown): LessonProgress {
     isSkipped: fields['isSkipped'] === true,
     sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
     labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
+    ...(isInventory(fields['inventory']) && { inventory: fields['inventory'] }),
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
   };
 }
@@ -141,4 +145,13 @@ function isBaseline(value: unknown): value is { stepId: string; value: Baseline 
   return (
     typeof stepId === 'string' && typeof inner === 'object' && inner !== null && 'seen' in inner && 'logLines' in inner
   );
+}
+
+function isInventory(value: unknown): value is Inventory {
+  const { labUid, items } = (value ?? {}) as Record<string, unknown>;
+  const isItem = (item: unknown): boolean => {
+    const { kind, name, uses, usedBy } = (item ?? {}) as Record<string, unknown>;
+    return [kind, name].every(isText) && [uses, usedBy].every(Array.isArray);
+  };
+  return isText(labUid) && Array.isArray(items) && items.every(isItem);
 }

@@ -51,10 +51,10 @@ export function withReplay(
   ];
   const asked = lesson.steps.filter(({ id, type }) => type !== 'predict' && !doneSteps.includes(id));
   const choices = Object.entries(own.choices).filter(([key]) => !asked.some((step) => key.startsWith(keyOf(step, ''))));
-  const { sceneId, labStartTime, baseline } = played;
+  const { sceneId, labStartTime, baseline, inventory } = played;
   return {
     ...own,
-    ...{ sceneId, labStartTime, baseline, doneSteps },
+    ...{ sceneId, labStartTime, baseline, inventory, doneSteps },
     values: { ...keptOf(own.values), ...played.values },
     found: { ...keptOf(own.found), ...played.found },
     choices: Object.fromEntries(choices),

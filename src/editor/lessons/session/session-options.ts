@@ -6,6 +6,12 @@ import type { Lesson } from '../lesson.ts';
 import type { LessonReach } from '../checks/shared/cluster-view.ts';
 import type { LessonProgress } from '../progress/progress.ts';
 import type { Project } from '../project.ts';
+import type { NamedKind } from '../damage/selection.ts';
+
+/** A kind with its running informer. */
+export interface WatchedKind extends NamedKind {
+  readonly informer: Informer<KubernetesObject>;
+}
 
 /** What a lesson has in the cluster. */
 export interface LessonScene {
@@ -18,6 +24,8 @@ export interface LessonScene {
   clear(): Promise<void>;
   /** A running informer. Call it after `set`. Throws if the cluster does not have the kind. */
   informerOf(kind: LessonKind): Informer<KubernetesObject>;
+  /** The kinds whose deletion the session reports. Call it after `set`. */
+  watchInventory?(): readonly WatchedKind[];
   /** Only for a milestone. */
   readonly project?: Project;
 }

@@ -8,6 +8,7 @@ import type { LessonProgress } from '../progress/progress.ts';
 import type { ProjectState } from '../project.ts';
 import { doneStepsOf } from '../progress/readings.ts';
 import { personalLesson, shownStepOf } from '../progress/step-goals.ts';
+import type { Damage } from '../damage/find-damage.ts';
 
 const terminalLinesMax = 100;
 
@@ -28,6 +29,8 @@ export interface LessonState {
   readonly scene: 'setting' | 'set' | 'lost' | 'restarted' | Error;
   /** What the scene waits for after a restart of the lab. canSkip: `resume` would end the wait. */
   readonly wait?: { readonly what: Message; readonly canSkip: boolean } | undefined;
+  /** What the step needs, and was deleted. */
+  readonly damage?: Damage | undefined;
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
   readonly project?: ProjectState | undefined;
@@ -55,6 +58,7 @@ export type SessionEvent =
   | { readonly type: 'sceneSet'; readonly sceneId: string; readonly labStartTime: string | undefined }
   | { readonly type: 'sceneFailed'; readonly error: Error }
   | { readonly type: 'waitChanged'; readonly wait: LessonState['wait'] }
+  | { readonly type: 'damageChanged'; readonly damage: Damage | undefined }
   | { readonly type: 'commandsAccepted' }
   | { readonly type: 'stepOpened'; readonly progress: LessonProgress }
   | { readonly type: 'progressChanged'; readonly progress: LessonProgress }
@@ -92,7 +96,7 @@ export function reduce(template: Lesson, state: SessionState, event: SessionEven
 function changesOf(state: SessionState, event: SessionEvent): Partial<SessionState> {
   switch (event.type) {
     case 'sceneRequested':
-      return { scene: 'setting', wait: undefined };
+      return { scene: 'setting', wait: undefined, damage: undefined };
     case 'sceneSet': {
       const { sceneId, labStartTime } = event;
       const entered = enterScene(state.lesson, state.progress, sceneId, labStartTime);
@@ -102,6 +106,8 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { results: new Map(), scene: event.error };
     case 'waitChanged':
       return { wait: event.wait };
+    case 'damageChanged':
+      return { damage: event.damage };
     case 'commandsAccepted':
       return { hasAcceptedCommands: true };
     case 'stepOpened': {
@@ -112,6 +118,7 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
         progress: event.progress,
         replacedPort: undefined,
         terminalLines: [],
+        damage: undefined,
         ...(isUnused && { scene: 'unused' }),
       };
     }
@@ -194,7 +201,15 @@ function enterScene(
     const reopened = withNewStepsReopened(lesson, progress);
     return {
       scene: 'set',
-      progress: { ...reopened, isCleanedUp: false, sceneId, labStartTime, baseline: undefined, solvedStep: undefined },
+      progress: {
+        ...reopened,
+        isCleanedUp: false,
+        sceneId,
+        labStartTime,
+        baseline: undefined,
+        inventory: undefined,
+        solvedStep: undefined,
+      },
       reopenedStep: reopened === progress ? undefined : reopened.shownStep,
     };
   }

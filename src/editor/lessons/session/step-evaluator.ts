@@ -17,6 +17,7 @@ import type { LessonSessionOptions } from './session-options.ts';
 import { baselineOf, isResuming, isShownStepDone, type SessionState, type SessionStore } from './session-state.ts';
 import { isStepDone, keyOf } from '../progress/step-goals.ts';
 import { WatchedObjects } from './watched-objects.ts';
+import { DamageWatcher } from './damage-watcher.ts';
 
 type Waiter = () => void;
 
@@ -29,6 +30,7 @@ export class StepEvaluator implements Disposable {
   private readonly store: SessionStore;
   private readonly followPorts: () => void;
   private readonly watched = new WatchedObjects();
+  private readonly damage: DamageWatcher;
   private readonly waiters = new Set<Waiter>();
   /** Only in a broken cluster: reads the learner's new commands from the traces. */
   private readCommands: (() => Promise<readonly string[]>) | undefined;
@@ -40,6 +42,7 @@ export class StepEvaluator implements Disposable {
     this.options = options;
     this.store = store;
     this.followPorts = followPorts;
+    this.damage = new DamageWatcher(options, store);
     this.exitCodes = createExitCodeTracker({
       checks: () => (lesson.needsSuccess ? openChecks(store.state()).filter(needsSuccess) : []),
       listRequests: async (check) => (await listRequests(client, check)).map(requestKey),
@@ -63,6 +66,7 @@ export class StepEvaluator implements Disposable {
   async follow(isApiDown: boolean): Promise<void> {
     const { scene, client } = this.options;
     const { lesson } = this.store.state();
+    this.damage.follow(() => this.evaluateSoon());
     await this.watched.follow(
       lesson,
       (kind) => scene.informerOf(kind),
@@ -107,12 +111,16 @@ export class StepEvaluator implements Disposable {
     this.isDisposed = true;
     this.poller.dispose();
     this.watched.dispose();
+    this.damage.dispose();
     this.release(this.waiters);
   }
 
   /** reread: the objects of this step have just been listed at the API server, after these waiters came. */
   private evaluate(reread?: { readonly stepId: string; readonly waiters: readonly Waiter[] }): void {
-    if (!this.isDisposed) this.followPorts();
+    if (!this.isDisposed) {
+      this.followPorts();
+      this.damage.review();
+    }
     const state = this.store.state();
     const { step, progress } = state;
     if (this.isDisposed || isShownStepDone(state)) return this.release(this.waiters);

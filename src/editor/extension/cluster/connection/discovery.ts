@@ -16,6 +16,7 @@ export type GroupResource = Pick<ResourceName, 'group' | 'resource'>;
 
 /** One resource of the server. */
 export interface ServedResource extends ResourceRef<KubernetesObject> {
+  readonly shortNames?: readonly string[];
   readonly verbs: ReadonlySet<string>;
 }
 

@@ -14,6 +14,9 @@ import { answerWindowRequest, type ShownLesson } from './lesson-requests.ts';
 import type { LiveLesson } from './live-lesson.ts';
 import type { StepWindow } from './step-window.ts';
 import { terminalPlaceOf } from '../workplace/lesson-workplace.ts';
+import { columnBeside } from '../../ui/editor-column.ts';
+import { untilActive } from '../../ui/panel.ts';
+import { restoreFile } from './restore-file.ts';
 
 /** The lesson on whose page the learner has acted. After a wait, its run may be closed, and then does nothing. */
 export interface OpenLesson extends ShownLesson {
@@ -49,6 +52,8 @@ export async function actOnLesson(open: OpenLesson, stepId: string, message: Les
       return run.live?.scene.project?.stopTrial();
     case 'retry':
       return isShown && retry(open);
+    case 'restoreFile':
+      return isShown && restoreAndShow(open, message.path);
     case 'startAt':
     case 'showStep':
       return run.replay({ stepId: message.stepId, isShown: message.type === 'showStep' });
@@ -95,6 +100,16 @@ async function retry(open: OpenLesson): Promise<void> {
   const { run, tools } = open;
   if (tools.library.canReplay(run.lesson)) return run.replay({ stepId: run.state.step.id, isShown: false });
   if (await offerStartOver(run.lesson)) await startOverAfterAsking(open);
+}
+
+async function restoreAndShow({ run, tools, panel }: OpenLesson, file: string): Promise<void> {
+  if (run.live === undefined) return;
+  await restoreFile(run.live.files, tools.library.folderPathOf(run.lesson), file, async (uri) => {
+    await untilActive(panel);
+    await tools.layout.makeRoomAboveTerminal();
+    const viewColumn = columnBeside(panel.viewColumn);
+    await tools.layout.showFile(() => vscode.window.showTextDocument(uri, { viewColumn, preview: false }));
+  });
 }
 
 /** Does what the scene's button offers. That may be to clean up another lesson, which uses the whole cluster. */

@@ -162,6 +162,7 @@ export class LessonHost {
   private noteCommand(event: CommandEvent): void {
     if (event.type === 'started') return this.run.commandStarted(event.command);
     void this.run.live?.session.commandEnded(event.command, event.exitCode);
+    void this.run.live?.files.review(true);
     if (event.exitCode === 0) this.window.showResultOf(event.command);
   }
 
@@ -286,6 +287,7 @@ export class LessonHost {
       summary: this.summaries.get(lesson),
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: live?.unappliedFiles.names,
+      files: live?.files,
       driftedFiles: live?.unappliedFiles.drifted,
       isInLessonLab: isLessonLab(labId),
       canReplay: library.canReplay(lesson),

@@ -9,6 +9,7 @@ import {
   type Course,
   isBrokenCluster,
   isCoreLesson,
+  isMisleading,
   type Term,
   fileButtonsOf,
   termsIn,
@@ -45,6 +46,8 @@ import { sayReadError } from '../../ui/user-text.ts';
 import { toChapterView, toCorePathView } from './chapter-view.ts';
 import { shuffleOptions } from './option-order.ts';
 import { SceneError } from '../scene/scene-error.ts';
+import type { FileGuard } from '../scene/file-guard.ts';
+import { sayDeleted, toDamageViews } from './damage-view.ts';
 
 /** The question with which a text ends. */
 const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
@@ -66,6 +69,7 @@ export interface LessonViewOptions {
   readonly unappliedFiles?: readonly string[] | undefined;
   readonly driftedFiles?: readonly DriftedFile[] | undefined;
   readonly isInLessonLab?: boolean;
+  readonly files?: FileGuard | undefined;
   readonly canReplay?: boolean;
   readonly replay?: LessonView['replay'];
   readonly labWarning?: LessonView['labWarning'];
@@ -112,6 +116,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     isInLessonLab: options.isInLessonLab,
     replay: options.replay,
     labWarning: options.labWarning,
+    damage: toDamageViews(state, options.canReplay === true, options.files),
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
     chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
@@ -123,7 +128,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
 }
 
 function obstacleOf(
-  { scene, step, wait }: LessonState,
+  { scene, step, wait, damage }: LessonState,
   { lessons, missingPackages = [], canReplay }: LessonViewOptions,
 ): LessonView['obstacle'] {
   if (missingPackages.length > 0)
@@ -134,6 +139,8 @@ function obstacleOf(
       ),
     };
   if (scene === 'set' || (scene === 'setting' && step.type === 'read')) return undefined;
+  if (damage !== undefined && scene === 'lost')
+    return { text: sayDeleted(damage), button: canReplay ? t('Retry this step') : t('Start over') };
   if (scene === 'setting' && wait !== undefined) {
     const text = t('The cluster has restarted. {0}', say(wait.what, t));
     return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
@@ -189,13 +196,13 @@ function toStepView(
 ): LessonStepView {
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
-  const checks = withUnappliedNotice(checkViews(state, isDone), unappliedFiles);
+  const checks = withUnappliedNotice(checkViews(state, isDone), state.damage ? [] : unappliedFiles);
   const awaitsCommands = areQuestionsWaiting(state);
   const gap = gapText(gapOf(step, progress), awaitsCommands);
   // Without a row for what else holds the step up, the list would look complete.
   const looksComplete = !isDone && checks.length > 0 && checks.every(({ isPassed }) => isPassed);
   const remaining = isHeldByInvariant(step, state.results) ? t('You have fixed the problem described above') : gap;
-  const warnings = adviceOf(step, state.results);
+  const warnings = adviceOf(step, state.results).filter((check) => !isMisleading(check, state.damage));
   const advice = warnings.map(({ text }) => text);
   const guess = guessOf(lesson, state);
   /** The hidden command of a repair is its answer, so it never gets a button. */
@@ -325,7 +332,7 @@ function splitQuestion({ body, commands, files, questions }: LessonStep): {
     : { body: body.slice(0, last.index).trim(), question: last[0] };
 }
 
-function checkViews({ step, progress, results }: LessonState, isDone: boolean): readonly LessonCheckView[] {
+function checkViews({ step, progress, results, damage }: LessonState, isDone: boolean): readonly LessonCheckView[] {
   return step.checks.map((check): LessonCheckView => {
     const result = results.get(check.id);
     const isPassed = isDone || result?.passed === true;
@@ -333,7 +340,9 @@ function checkViews({ step, progress, results }: LessonState, isDone: boolean): 
       id: check.id,
       text: check.text,
       isPassed,
-      ...(isPassed || result?.missing === undefined ? {} : { missing: say(result.missing, t) }),
+      ...(isPassed || result?.missing === undefined || isMisleading(check, damage)
+        ? {}
+        : { missing: say(result.missing, t) }),
       ...(check.kind === 'answer' ? { answer: progress.texts[keyOf(step, check.id)] ?? '' } : {}),
     };
   });

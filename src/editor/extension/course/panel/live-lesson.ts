@@ -14,6 +14,8 @@ import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { markSetUp } from '../workplace/set-up-marker.ts';
 import { LabWarnings } from './lab-warnings.ts';
 import { UnappliedFiles } from './unapplied-files.ts';
+import { FileGuard } from '../scene/file-guard.ts';
+import { findUnsavedDocument } from './restore-file.ts';
 
 /** A lesson's scene and session in the lab that the window shows, and what watches with them. */
 export class LiveLesson implements LiveSession {
@@ -21,6 +23,7 @@ export class LiveLesson implements LiveSession {
   readonly session: LessonSession;
   readonly warnings: LabWarnings;
   readonly unappliedFiles: UnappliedFiles;
+  readonly files: FileGuard;
   private readonly disposables = new DisposableStore();
   private readonly changed = this.disposables.add(new Emitter<void>());
   readonly onChange: Listen<void> = this.changed.event;
@@ -29,7 +32,8 @@ export class LiveLesson implements LiveSession {
     const { library, cluster, log } = tools;
     const { disposables } = this;
     const labId = cluster.exerciseId;
-    const reach = createLessonReach(lab, library.folderPathOf(lesson));
+    const folder = library.folderPathOf(lesson);
+    const reach = createLessonReach(lab, folder);
     this.scene = library.sceneOf(lesson, lab, labId !== undefined);
     this.warnings = disposables.add(new LabWarnings(tools, () => this.changed.fire()));
     this.session = disposables.add(
@@ -43,6 +47,16 @@ export class LiveLesson implements LiveSession {
       }),
     );
     this.unappliedFiles = disposables.add(this.watchFiles(library, lab, lesson));
+    this.files = disposables.add(
+      new FileGuard({
+        clock: lab.clock,
+        source: library.sourceOf(lesson),
+        folder,
+        state: () => this.session.state,
+        isUnsaved: (file) => findUnsavedDocument(folder, file) !== undefined,
+        onChange: () => this.changed.fire(),
+      }),
+    );
 
     const announceScene = async (): Promise<void> => {
       const [startMs] = await Promise.all([readLessonStartMs(tools, lesson), markSetUp(tools, labId)]);

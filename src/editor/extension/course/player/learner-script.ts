@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { decodeTextFile } from '../../../../formats/index.ts';
 import {
+  fillInKnown,
   type Lesson,
   LessonError,
   parsePlaces,
@@ -10,6 +11,7 @@ import {
   type Place,
   type TrialName,
 } from '../../../lessons/index.ts';
+import { ownValue } from '../../../../base/index.ts';
 
 /** The fields that name an action. Of several in one entry, the first here counts. */
 const actionKinds = ['passed', 'speed', 'trial', 'kill', 'file', 'run'];
@@ -83,17 +85,24 @@ export interface StepScript {
 
 /**
  * The script of each step of a lesson, in order. Throws LessonError. In a teacher's lesson, a mistake that 0.5 accepted
- * goes to `warn` instead, now or when its action is played.
+ * goes to `warn` instead, now or when its action is played. `chosen` replaces the script's `values`.
  */
 export function parseLearnerScript(
   source: string,
   { steps, byTeacher }: Lesson,
   warn?: (line: string) => void,
+  chosen: Readonly<Record<string, string>> = {},
 ): readonly StepScript[] {
   const script = parsePlaces(source, 'learner.yaml');
   const report: Report = (place, problem) =>
     byTeacher ? warn?.(new LessonError('learner.yaml', place.line(), problem).message) : place.fail(problem);
-  const actionsAt = (list: Place): readonly Action[] => list.items().flatMap((item) => parseAction(item, report) ?? []);
+  const known: Record<string, string> = {};
+  const fill = (text: string): string => fillInKnown(text, known);
+  const actionsAt = (list: Place): readonly Action[] =>
+    list
+      .items()
+      .flatMap((item) => parseAction(item, report) ?? [])
+      .map((action) => withFilledTexts(action, fill));
   if (script.value !== null) script.onlyHas(steps.map(({ id }) => id));
   return steps.map(({ id, asks }) => {
     const step = script.at(id);
@@ -102,9 +111,10 @@ export function parseLearnerScript(
       const place = step.at('values').at(ask.id);
       const value = String(place.value ?? '');
       return ask.fits(value)
-        ? ([ask.id, value] as const)
+        ? ([ask.id, ownValue(chosen, ask.id) ?? value] as const)
         : place.fail(`the step "${id}" needs values: { ${ask.id}: … } that fits ${ask.pattern}`);
     });
+    Object.assign(known, Object.fromEntries(values));
     return {
       values: new Map(values),
       wrong: step
@@ -123,7 +133,7 @@ export function parseLearnerScript(
       first: actionsAt(step.at('first')),
       instead: step.has('instead') ? actionsAt(step.at('instead')) : undefined,
       more: actionsAt(step.at('more')),
-      sees: step.at('sees').texts(),
+      sees: step.at('sees').texts().map(fill),
       also: step.at('also').map((other) => {
         if (Array.isArray(other.value)) return { actions: actionsAt(other), undo: undefined };
         other.onlyHas(['do', 'undo']);
@@ -158,6 +168,15 @@ export function applyEdit(text: string, edit: Edit): string {
   if (lines.includes(replaced)) return lines.replaceAll(replaced, edit.with);
   edit.onNoMatch();
   return text;
+}
+
+/** A command's line is filled in only when it is typed, because it may name what the lab has generated. */
+function withFilledTexts(action: Action, fill: (text: string) => string): Action {
+  if (!('edit' in action)) return action;
+  const edit = action.edit && { ...action.edit, replace: fill(action.edit.replace), with: fill(action.edit.with) };
+  return 'run' in action
+    ? { ...action, edit, until: action.until && fill(action.until) }
+    : { ...action, edit, text: action.text && fill(action.text) };
 }
 
 /** Undefined for an entry that does nothing. */

@@ -24,6 +24,7 @@ import { answerStep, type Desk, reportCommand, solveStep, waitForStep } from './
 import { PlayerTerminals } from './player-terminals.ts';
 import { Transcript } from './transcript.ts';
 import { createWaiter } from './waiter.ts';
+import { readScriptsWith } from './own-values.ts';
 
 /** While a step is shown, the learner gets so long to read each command and edit. */
 export const readingMs = 2000;
@@ -32,8 +33,9 @@ const reportPeriodMs = 200;
 /** What a replay needs. The lab is new, and the folder has the lesson's original files. */
 export interface ReplayOptions extends Pick<Desk, 'source' | 'folder' | 'killAndRestart'> {
   readonly lesson: Lesson;
-  readonly scripts: readonly StepScript[];
   readonly target: ReplayTarget;
+  /** The learner's values, which replace the script's. See findOwnValues. */
+  readonly ownValues?: LessonProgress['values'] | undefined;
   /** A connection that outlives `killAndRestart`. */
   readonly lab: LabSession;
   readonly scene: LessonScene;
@@ -79,7 +81,12 @@ export async function replayLesson(options: ReplayOptions): Promise<LessonProgre
     await playSteps(options, { ...options, sessions: [session], client, terminal, waiter, settled, typed: undefined });
     // The session has outlived any `kill`. With its start time, the learner's session would wait to resume the step.
     const { metadata } = await client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
-    return { ...session.state.progress, labStartTime: metadata.creationTimestamp };
+    const { progress } = session.state;
+    return {
+      ...progress,
+      values: { ...options.ownValues, ...progress.values },
+      labStartTime: metadata.creationTimestamp,
+    };
   } finally {
     store.dispose();
     await terminals.stop();
@@ -100,7 +107,10 @@ function readsOutput({ sees, first, instead = [], more }: StepScript): boolean {
   return sees.length > 0 || commands.some(({ until, prompts, copies }) => until || prompts?.length || copies?.length);
 }
 
-async function playSteps({ lesson, scripts, target, lab, onReport }: ReplayOptions, desk: Desk): Promise<void> {
+async function playSteps(
+  { lesson, source, target, lab, ownValues = {}, onReport }: ReplayOptions,
+  desk: Desk,
+): Promise<void> {
   const [session] = desk.sessions;
   const transcript = new Transcript(desk.terminal);
   const report = (): void => onReport(session.state.step.id, transcript.entries);
@@ -109,6 +119,7 @@ async function playSteps({ lesson, scripts, target, lab, onReport }: ReplayOptio
     timer = lab.clock.schedule(reportPeriodMs, tick);
   };
   let timer = lab.clock.schedule(0, tick);
+  const scripts = readScriptsWith(ownValues, lesson, source);
   const played = playedStepsOf(lesson, target);
 
   try {

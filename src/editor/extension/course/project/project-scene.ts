@@ -57,7 +57,7 @@ export function createScene(
     await running?.ended;
   }
   return {
-    informerOf: scene.informerOf,
+    ...scene,
     set: () =>
       mutex(async () => {
         if (!options.isTrusted()) throw new SceneError('not trusted', 'This folder');

@@ -17,8 +17,10 @@ import { portsOfSolutions, requirePorts } from './replay-ports.ts';
 import { createWaiter, waitMsMax } from '../player/waiter.ts';
 import type { ReplayRequest } from '../run/run-tools.ts';
 import { ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
+import { findOwnValues } from '../player/own-values.ts';
+import { messageOf } from '../../../../base/index.ts';
 
-type Rebuild = ReplayRequest & { readonly labId: string };
+type Rebuild = ReplayRequest & { readonly labId: string; readonly ownValues?: LessonProgress['values'] };
 
 /** Replaces a lesson's lab and files by those of its solutions. End the session first. */
 export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Promise<void> {
@@ -43,13 +45,23 @@ export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Pr
       await requirePorts(tools, ports); // what the user's lab still holds was not the lesson's
     }
     let { onBackup } = rebuild;
-    const renewAndPlay = async (): Promise<LessonProgress> => {
+    const renewAndPlay = async (ownValues: LessonProgress['values']): Promise<LessonProgress> => {
       await renewLab(tools, { ...rebuild, onBackup });
       onBackup = () => undefined; // a later backup has only the player's files
       signal.throwIfAborted();
-      return play(tools, rebuild, scripts);
+      return play(tools, { ...rebuild, ownValues }, scripts);
     };
-    request.onPlayed(await repeatAfterSleep(realClock, renewAndPlay, signal));
+    const playWith = (values: LessonProgress['values']): Promise<LessonProgress> =>
+      repeatAfterSleep(realClock, () => renewAndPlay(values), signal);
+    const own = findOwnValues(lesson, library.sourceOf(lesson), library.progressOf(lesson.id), target);
+    // A solution may not work with every value, such as a name that YAML reads as a number.
+    const played = await playWith(own).catch((error: unknown) => {
+      const isCancelled = signal.aborted || error instanceof vscode.CancellationError;
+      if (isCancelled || !steps.some(({ asks }) => asks.some(({ id }) => id in own))) throw error;
+      tools.log.warn(`The replay goes on with the example's values: ${messageOf(error)}`);
+      return playWith({});
+    });
+    request.onPlayed(played);
     await removeReplayMarker(dataDir);
   } finally {
     lock.dispose();
@@ -96,7 +108,7 @@ async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly Step
       language: replayLanguage(currentLanguage().language, scripts, library.isBuiltIn(lesson)),
     };
     const folders = { source: library.sourceOf(lesson), folder: library.folderPathOf(lesson) };
-    return await replayLesson({ ...rebuild, ...folders, scripts, lab, scene, shell, killAndRestart });
+    return await replayLesson({ ...rebuild, ...folders, lab, scene, shell, killAndRestart });
   } finally {
     lab.dispose(); // first, so that a cancelled scene stops waiting
     await scene.dispose();

@@ -23,7 +23,9 @@ export async function mayReplay(
   };
   const isInUsersLab = labIdOf(lesson, library.progressOf) === undefined;
   const detail = [
-    t('The lesson’s lab is deleted, and rebuilt up to this step. The example’s names and files replace yours.'),
+    t(
+      'The lesson’s lab is deleted, and rebuilt up to this step with the names and words that you entered. The example’s files replace yours.',
+    ),
     t('Files that you changed are saved in {0} first. Your notes and guesses stay.', `${backupFolder}/`),
     ...(isInUsersLab ? [t('The lesson’s objects in your own lab are cleaned up.')] : []),
     ...(isShown || !isRetry ? [t('A step that you have not done yourself is marked as shown.')] : []),

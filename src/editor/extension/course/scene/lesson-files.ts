@@ -1,17 +1,23 @@
 import { lstat, mkdir, readdir, readFile } from 'node:fs/promises';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { cp, rm, rmdir, system } from '../../../../platform/real/systems/index.ts';
 import { secondLabFolder } from '../../../../tools/shared/index.ts';
 import type { Lesson } from '../../../lessons/index.ts';
 import { type LessonContextOptions, pinLessonContext } from './lesson-context.ts';
 import { makeLessonRepository } from './lesson-repository.ts';
+import { decodeTextFile } from '../../../../formats/index.ts';
 
 /** In the learner's folder. Each reset adds a numbered folder with the files that the learner had made or changed. */
 export const backupFolder = 'drydock-backup';
 
+/** In the learner's folder. It has the lesson's files as they were when the open step began. */
+export const checkpointFile = '.drydock-checkpoint';
+
 /** Not the learner's own writing. */
-const generated = /^(?:\.kubeconfig-.*|\.?venv|node_modules|__pycache__)$/;
+const generated = /^(?:\.kubeconfig-.*|\.drydock-checkpoint|\.?venv|node_modules|__pycache__)$/;
+
+const textBytesMax = 64 * 1024;
 
 /**
  * Copies the files of a lesson to the learner's folder. Files that the learner has changed stay, unless `fresh` is
@@ -40,6 +46,25 @@ export async function copyLessonFiles(
   }
   if (isRepository) await makeLessonRepository(path.join(folder, 'files'));
   return backup;
+}
+
+/** The paths of the files that a lesson gives to the learner, such as `files/web.yaml`. */
+export async function listShippedFiles(lesson: string): Promise<readonly string[]> {
+  const entries = await readdir(path.join(lesson, 'files'), { recursive: true, withFileTypes: true }).catch(() => []);
+  return entries
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => path.relative(lesson, path.join(parentPath, name)).replaceAll(path.sep, '/'));
+}
+
+/** The text of a file. Undefined if it is missing, larger than 64 KiB, or in an unknown encoding. */
+export function readSmallText(folder: string, name: string): string | undefined {
+  try {
+    const file = path.join(folder, name);
+    const stats = statSync(file);
+    return stats.isFile() && stats.size <= textBytesMax ? decodeTextFile(readFileSync(file), name) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** The folder in which the terminals of a lesson open. */
@@ -77,7 +102,7 @@ export async function discardLessonFiles(lesson: string, folder: string, backups
 }
 
 /** Moves files into a new numbered folder, either all or none, and resolves with its path. Without files, it makes none. */
-async function backUp(folder: string, names: readonly string[], backups: string): Promise<string | undefined> {
+export async function backUp(folder: string, names: readonly string[], backups: string): Promise<string | undefined> {
   if (names.length === 0) return undefined;
   await mkdir(backups, { recursive: true });
   const numbers = (await readdir(backups)).filter((name) => /^\d{1,9}$/.test(name)).map(Number);

@@ -1,7 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
-import path from 'node:path';
 import { createMutex } from '../../../../base/index.ts';
-import { decodeTextFile } from '../../../../formats/index.ts';
 import { checkPort, type PortNeighbours, type Sockets } from '../../../../platform/index.ts';
 import { realSockets } from '../../../../platform/real/index.ts';
 import type { LessonReach } from '../../../lessons/index.ts';
@@ -9,6 +6,7 @@ import { type ClusterSession, podPath } from '../../cluster/connection/session.t
 import { askPrometheus } from '../../views/monitoring/prometheus-services.ts';
 import { readLocalPage } from './local-page.ts';
 import { createPodRunner, runOnNode } from '../../cluster/connection/run-command.ts';
+import { readSmallText } from './lesson-files.ts';
 
 /** Checks read only the start of an answer, in bytes: a server may send without end. */
 const answerBytesMax = 64 * 1024;
@@ -24,16 +22,7 @@ export function createLessonReach(
   sockets: Sockets = realSockets,
 ): LessonReach {
   return {
-    readFile(name) {
-      if (folder === undefined) return undefined;
-      try {
-        const file = path.join(folder, name);
-        const stats = statSync(file);
-        return stats.isFile() && stats.size <= answerBytesMax ? decodeTextFile(readFileSync(file), name) : undefined;
-      } catch {
-        return undefined; // deleted, or in another encoding
-      }
-    },
+    readFile: (name) => (folder === undefined ? undefined : readSmallText(folder, name)),
     async readLog(namespace, pod, sinceTime, container) {
       const since = sinceTime === undefined ? '' : `&sinceTime=${encodeURIComponent(sinceTime)}`;
       return String(

@@ -18,6 +18,7 @@ import { type Client, createClient, unlessGone } from '../../../../kubernetes/cl
 import { decodeTextFile } from '../../../../formats/index.ts';
 import {
   byLesson,
+  commonKinds,
   isApiDown,
   isApiOutage,
   type Lesson,
@@ -30,7 +31,7 @@ import {
 import { needsOwnLab, recipeOfLesson, withoutEarlierRepair } from '../../../practice/index.ts';
 import { repairAll } from '../../cluster/break/break-choices.ts';
 import { repairMembers } from '../../cluster/break/etcd-members.ts';
-import { findResource } from '../../cluster/connection/discovery.ts';
+import { findResource, labGroup } from '../../cluster/connection/discovery.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { installKind } from '../../cluster/apply/install-kind.ts';
 import { lessonCleanUp, sendManifest } from '../../cluster/apply/send-manifest.ts';
@@ -126,6 +127,15 @@ export function createLessonScene(
       throw new Error(
         `The cluster has no resource "${kind.resource}" in the group "${kind.group}". Write it like deployments.apps.`,
       );
+    },
+    watchInventory() {
+      if (recipeOfLesson(lesson.id)) return []; // in an exercise, finding what is missing is the task
+      const { discovery, objects } = session;
+      const common = commonKinds.flatMap((name) => discovery.resources.find(({ kind }) => kind === name) ?? []);
+      const checked = [...watchedKinds(lesson).values(), ...lesson.resources]
+        .filter(({ group }) => group !== labGroup)
+        .flatMap((kind) => findResource(discovery, kind) ?? []);
+      return [...new Set([...common, ...checked])].map((kind) => ({ ...kind, informer: objects.informer(kind) }));
     },
     dispose: () =>
       mutex(async () => {

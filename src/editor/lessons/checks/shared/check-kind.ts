@@ -44,6 +44,12 @@ export interface CheckKind<Check extends BaseCheck> extends CheckSyntax<Check> {
 
   /** What the learner has to create or change. With it, a mistyped name is pointed out, and `inOrder` is allowed. */
   target?(check: Check): LessonResource | undefined;
+  /** What has to exist for the check to pass, besides its target. If the learner deletes it, the panel says so. */
+  needs?(check: Check): readonly LessonResource[];
+  /** The URL or the line of a shell that it sends. It needs the Services and ports in there. */
+  calls?(check: Check): string;
+  /** What the check asks the learner to delete. */
+  removes?(check: Check): readonly LessonResource[];
   /** The objects that `inOrder` judges. Default: the target's. */
   work?(check: Check, view: ClusterView): readonly KubernetesObject[];
   /** The graph points at the target. */

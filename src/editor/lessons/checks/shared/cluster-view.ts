@@ -59,6 +59,17 @@ export interface LessonReach {
 export const podKind = { group: '', resource: 'pods' } as const;
 export const eventKind = { group: '', resource: 'events' } as const;
 
+/** Selects the pods with a label. */
+export const podsWith = (labelSelector: string): LessonResource => ({ ...podKind, name: undefined, labelSelector });
+
+/** Selects one object of the core group. */
+export const coreObject = (resource: string, name: string): LessonResource => ({
+  group: '',
+  resource,
+  name,
+  labelSelector: undefined,
+});
+
 /** The pods with a label. */
 export function podsOf(view: ClusterView, namespace: string, labelSelector: string): readonly Pod[] {
   return selected(view.list(podKind, namespace) as readonly Pod[], labelSelector);

@@ -36,7 +36,8 @@ export function notRunning(check: ContainerCheck, pod: Pod | undefined): CheckRe
     : missing('{0} is not ready. Its status is {1}.', pod.metadata.name, podStatusText(pod));
 }
 
-const selectionOf = ({ pod, from }: ContainerCheck): LessonResource => ({
+/** The pods that a check looks into. */
+export const selectionOf = ({ pod, from }: ContainerCheck): LessonResource => ({
   ...podKind,
   name: pod,
   labelSelector: pod === undefined ? from : undefined,
