@@ -50,9 +50,16 @@ export function spansOf(lines: readonly Line[], { boxes, inlets }: Placement, co
     const [left, right] = from.x < to.x ? [from, to] : [to, from];
     const isToVolume = line.to.kind === 'PersistentVolume' && from.isOwnClaim;
     const isOutside = left.column === right.column && (isCall || isToVolume || line.relation === 'routes');
+    if (entersRow({ from, to })) return { line, from, to, left, right, gutter: from.column + Number(from === left) };
     const gutter = inlets.has(line) ? columns.sides + 1 : right.column + Number(isOutside);
     return { line, from, to, left, right, gutter };
   });
+}
+
+/** True for the line from a pod down to the account with which a band of RBAC begins. */
+export function entersRow({ from, to }: Pick<Span, 'from' | 'to'>): boolean {
+  const isBelowAndAside = to.bandTop > from.bandTop && to.column !== from.column;
+  return to.box.kind === 'ServiceAccount' && to.y === to.bandTop && isBelowAndAside;
 }
 
 /**

@@ -2,7 +2,7 @@ import { addTo } from '../../../base/index.ts';
 import type { Columns } from './columns.ts';
 import type { Line } from './diagram.ts';
 import { Gutter, newTrunk, type Trunk } from './gutter.ts';
-import { bundleSpans, type LineStyle, lineStyles, type Span, spansOf } from './line-spans.ts';
+import { bundleSpans, entersRow, type LineStyle, lineStyles, type Span, spansOf } from './line-spans.ts';
 import { bandGap, indentWidth, type PlacedBox, type Placement } from './place-boxes.ts';
 import { dropInset, labelRowHeight, type LineLabel } from './route-labels.ts';
 
@@ -147,7 +147,7 @@ class LineRouter {
       const drop: readonly Point[] = isAbove ? [[x, to.y]] : [];
       return () => routed(span, [...join(start, [x, inlet.y]), ...drop], inlet.label);
     }
-    if (this.entersRow(span)) return this.dropOnAccount(span, bundle, port);
+    if (entersRow(span)) return this.dropOnAccount(span, bundle, port);
     if (this.isBlocked(span)) return this.detour(span, bundle, port);
     const start = this.attach(left, gutter, bundle, left.y + port);
     const end = this.attach(right, gutter, bundle, left.y === right.y ? start[1] : right.y + port);
@@ -161,21 +161,15 @@ class LineRouter {
     };
   }
 
-  /** True for the line from a pod down to the account with which a band of RBAC begins. */
-  private entersRow({ from, to }: Span): boolean {
-    const isBelowLeft = to.bandTop > from.bandTop && to.column < from.column;
-    return to.box.kind === 'ServiceAccount' && to.y === to.bandTop && isBelowLeft;
-  }
-
   /** The line arrives from above, because the account's line to its binding leaves at the side. */
   private dropOnAccount(span: Span, bundle: Bundle, port: number): PendingLine {
     const { from, to, gutter } = span;
     const { trunk } = bundle;
     const start = this.attach(from, gutter, bundle, from.y + port);
-    const crossed = this.gutters.slice(to.column + 1, gutter + 1);
+    const crossed = this.gutters.slice(Math.min(gutter, to.column + 1), Math.max(gutter, to.column) + 1);
     const y = Gutter.freeHeight(crossed, trunk, to.y - 17, to.y - bandGap + 4, to.y - 8);
     for (const each of crossed) each.occupy(trunk, y);
-    crossed.at(-1)?.branch(trunk, y);
+    this.gutters[gutter]?.branch(trunk, y);
     const x = to.x + Math.round(to.width / 2);
     return () => routed(span, [start, [trunk.x, start[1]], [trunk.x, y], [x, y], [x, to.y]]);
   }
