@@ -16,4 +16,14 @@ watch:
   wrong:
     - { do: ["curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/nobody"], meets: deleted }
     - { do: [kubectl delete pod change-me], meets: kubectl }
+    - do: ["curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}"]
+      meets: gone
+      undo:
+        - kubectl create -f files/pod.yaml
+        - kubectl label pod {{name}} via=http
+        - kubectl wait --for=condition=Ready pod/{{name}}
+  instead:
+    - { run: 'curl -N "localhost:{{port}}/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"', keepsRunning: true }
+    - { passed: watching }
+    - curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}
   sees: [DELETED]

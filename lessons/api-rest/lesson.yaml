@@ -77,8 +77,9 @@ steps:
     options: [again, told]
     right: told
     checks:
+      - { id: watching, request: { user: kubernetes-admin, verb: watch, resource: pods, namespace: api-rest, labelSelector: via } }
       - { id: deleted, request: { command: "", user: kubernetes-admin, verb: delete, resource: pods, namespace: api-rest, code: 200 } }
-      - { id: gone, absent: "pods/{{name}}" }
+      - { id: gone, cel: "!objects.exists(p, p.metadata.name == '{{name}}')", of: pods, after: watching, inOrder: true }
     mistakes:
       - { id: kubectl, request: { command: kubectl delete, resource: pods, namespace: api-rest } }
   - id: versions

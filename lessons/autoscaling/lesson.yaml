@@ -19,10 +19,15 @@ steps:
       - { id: most, pattern: "[78]" }
     commands:
       - "kubectl autoscale deployment shop --cpu=50% --min=1 --max={{most}}"
-      - kubectl get hpa
+      - { run: kubectl get hpa }
     checks:
       - { id: made, object: horizontalpodautoscalers.autoscaling/shop, equals: { spec.maxReplicas: "{{most}}" } }
       - { id: looked, condition: AbleToScale, of: horizontalpodautoscalers.autoscaling/shop, after: made }
+    keeps:
+      - id: numbers
+        after: made
+        cel: object.spec.minReplicas == 1 && object.spec.metrics.exists(m, m.resource.name == 'cpu' && m.resource.target.averageUtilization == 50)
+        of: horizontalpodautoscalers.autoscaling/shop
   - id: unknown
     type: repair
     about: horizontalpodautoscalers.autoscaling/shop
@@ -31,6 +36,8 @@ steps:
       - { run: kubectl set resources deployment shop --requests=cpu=100m, shown: kubectl set resources deployment shop --___=cpu=100m }
     checks:
       - { id: active, condition: ScalingActive, of: horizontalpodautoscalers.autoscaling/shop }
+    keeps:
+      - { id: size, after: active, object: deployments.apps/shop, equals: { spec.template.spec.containers.0.resources.requests.cpu: 100m } }
   - id: load
     type: do
     problems: [pending-memory, autoscaler-maximum]
@@ -79,6 +86,8 @@ steps:
       - { id: speed, object: clocks.lab.drydock.dev/cluster, equals: { spec.speed: 1 }, after: removed }
     keeps:
       - { id: kept, object: horizontalpodautoscalers.autoscaling/shop }
+    mistakes:
+      - { id: other, object: "pods -l run,run!=load" }
   - id: complete
     type: do
     added: 1

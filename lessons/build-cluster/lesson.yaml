@@ -171,7 +171,7 @@ steps:
     options: [all, workers, first]
     right: workers
     checks:
-      - { id: running, pods: app=web, ready: 4 }
+      - { id: running, podsOf: deployments.apps/web, ready: 4 }
   - id: recap
     type: recap
     questions:

@@ -1,7 +1,7 @@
 env:
   wrong:
-    - { do: [kubectl create configmap other --from-literal=colour=blue], meets: map }
-    - do: [kubectl create configmap settings --from-literal=color=blue, kubectl apply -f files/shop.yaml]
+    - { do: [kubectl create configmap other --from-literal=color=blue], meets: map }
+    - do: [kubectl create configmap settings --from-literal=colour=blue, kubectl apply -f files/shop-app.yaml]
       meets: spelling
       undo: [kubectl delete configmap settings]
   values: { colour: blue }
@@ -10,7 +10,7 @@ change:
   wrong:
     - { do: [kubectl rollout restart deployment/shop, kubectl rollout status deployment/shop], meets: replaced }
   instead:
-    - { run: kubectl edit configmap settings, replace: "colour: blue", with: "colour: red" }
+    - { run: kubectl edit configmap settings, replace: "color: blue", with: "color: red" }
     - kubectl logs deployment/shop --tail=3
 restart:
   wrong:
@@ -21,15 +21,15 @@ secret:
 missing:
   more:
     - { run: kubectl describe pod -l app=report, until: "not found" }
-    - { file: files/reports.yaml, replace: "name: setings", with: "name: settings" }
-    - kubectl apply -f files/reports.yaml
+    - { file: files/report-app.yaml, replace: "name: setings", with: "name: settings" }
+    - kubectl apply -f files/report-app.yaml
   also:
     - do:
-        - { file: files/reports.yaml, replace: "name: setings", with: "name: settings" }
-        - kubectl apply -f files/reports.yaml
+        - { file: files/report-app.yaml, replace: "name: setings", with: "name: settings" }
+        - kubectl apply -f files/report-app.yaml
       undo:
-        - kubectl delete -f files/reports.yaml
-        - { file: files/reports.yaml, from: files/reports.yaml }
+        - kubectl delete -f files/report-app.yaml
+        - { file: files/report-app.yaml, from: files/report-app.yaml }
 complete:
   first:
     - { file: files/mail.yaml, replace: "name: ___\n                  key: ___", with: "name: mail-login\n                  key: password" }

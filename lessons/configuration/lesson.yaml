@@ -13,18 +13,21 @@ steps:
     type: do
     view: objects
     about: configmaps/settings
-    files: [files/shop.yaml]
+    files: [files/shop-app.yaml]
     ask:
       - { id: colour, pattern: "[a-z]{3,12}" }
     commands:
-      - "kubectl create configmap settings --from-literal=colour={{colour}}"
-      - { run: kubectl apply -f files/shop.yaml, shown: "" }
+      - "kubectl create configmap settings --from-literal=color={{colour}}"
+      - { run: kubectl apply -f files/shop-app.yaml, shown: "" }
       - kubectl logs deployment/shop
     checks:
-      - { id: map, object: configmaps/settings, equals: { data.colour: "{{colour}}" } }
+      - { id: map, object: configmaps/settings, equals: { data.color | data.colour: "{{colour}}" } }
       - { id: read, logs: app=shop, contains: "variable: {{colour}}, file: {{colour}}" }
     mistakes:
-      - { id: spelling, cel: "has(object.data.color) && !has(object.data.colour)", of: configmaps/settings }
+      - id: spelling
+        cel: has(object.data.colour) && !(others[0].spec.template.spec.containers[0].env[0].valueFrom.configMapKeyRef.key in object.data)
+        of: configmaps/settings
+        with: deployments.apps/shop
   - id: change
     type: do
     about: configmaps/settings
@@ -35,7 +38,7 @@ steps:
       - { run: kubectl edit configmap settings, shown: kubectl edit ___ }
       - { run: kubectl logs deployment/shop --tail=3, shown: kubectl logs deployment/shop --tail=3 }
     checks:
-      - { id: map, object: configmaps/settings, equals: { data.colour: "{{other}}" } }
+      - { id: map, object: configmaps/settings, equals: { data.color | data.colour: "{{other}}" } }
       - { id: half, logs: app=shop, contains: "variable: {{colour}}, file: {{other}}" }
     mistakes:
       - { id: replaced, event: Scheduled, about: pods/shop- }
@@ -60,13 +63,13 @@ steps:
     commands:
       - "kubectl create secret generic aws --from-literal=key={{key}}"
       - { run: kubectl get secret aws -o yaml, shown: kubectl get secret aws -o ___ }
-      - "kubectl exec deployment/shop -- sh -c \"echo {{aws.data.key}} | base64 -d\""
+      - { run: "kubectl exec deployment/shop -- sh -c \"echo {{aws.data.key}} | base64 -d\"" }
     objects:
       - { id: aws, object: secrets/aws }
     options: [encrypted, encoded]
     right: encoded
     checks:
-      - { id: there, object: secrets/aws }
+      - { id: there, object: secrets/aws, has: [data.key] }
       - { id: read, request: { command: kubectl get, resource: secrets, name: aws } }
     covers: [aws-keys]
   - id: why-secrets
@@ -76,9 +79,9 @@ steps:
     type: repair
     about: deployments.apps/report
     rows: 18
-    files: [files/reports.yaml]
+    files: [files/report-app.yaml]
     commands:
-      - { run: kubectl apply -f files/reports.yaml, shown: "" }
+      - { run: kubectl apply -f files/report-app.yaml, shown: "" }
       - { run: kubectl describe pod -l app=report, shown: "" }
     checks:
       - { id: ready, condition: Available, of: deployments.apps/report }

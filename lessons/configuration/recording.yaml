@@ -8,10 +8,10 @@ values:
   other: red
 steps:
   env:
-    - run: kubectl create configmap settings --from-literal=colour={{colour}}
+    - run: kubectl create configmap settings --from-literal=color={{colour}}
       output: |
         | configmap/settings created
-    - run: kubectl apply -f files/shop.yaml
+    - run: kubectl apply -f files/shop-app.yaml
       output: |
         | deployment.apps/shop created
     - run: kubectl logs deployment/shop
@@ -56,7 +56,7 @@ steps:
       output: |
         | abc123
   missing:
-    - run: kubectl apply -f files/reports.yaml
+    - run: kubectl apply -f files/report-app.yaml
       output: |
         | deployment.apps/report created
     - run: kubectl describe pod -l app=report

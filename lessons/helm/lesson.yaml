@@ -17,7 +17,7 @@ steps:
     files: [files/greeter/templates/page.yaml]
     commands:
       - helm show values ./files/greeter
-      - helm template web ./files/greeter -s templates/page.yaml --set greeting=Hi
+      - { run: helm template web ./files/greeter -s templates/page.yaml --set greeting=Hi }
     options: [hi, hello, error]
     right: hello
   - id: install
@@ -37,7 +37,7 @@ steps:
     about: deployments.apps/test
     files: [files/test.yaml]
     commands:
-      - helm install web ./files/greeter -f files/test.yaml
+      - { run: helm install web ./files/greeter -f files/test.yaml }
       - { run: helm install test ./files/greeter -f files/test.yaml, shown: helm install ___ ./files/greeter -f files/test.yaml }
       - helm list
     objects:
@@ -56,9 +56,9 @@ steps:
     commands:
       - helm upgrade web ./files/greeter --set replicaCount=3 --wait
       - { run: "kubectl exec client -- curl -sS http://web", hasButton: true }
-      - helm get values web
+      - { run: helm get values web }
     checks:
-      - { id: three, endpoints: web, ready: 3, port: 80 }
+      - { id: three, endpoints: web, of: deployments.apps/web, all: true, ready: 3, port: 80 }
       - { id: page, after: three, http: "http://web", from: run=client, contains: Hello }
     keeps:
       - { id: web, object: "secrets -l owner=helm,name=web" }
@@ -69,7 +69,7 @@ steps:
     about: deployments.apps/web
     commands:
       - helm rollback web {{good.metadata.labels.version}}
-      - helm history web
+      - { run: helm history web }
     objects:
       - id: good # revision 1, if the release was installed again
         object: secrets -l owner=helm,name=web
@@ -86,7 +86,7 @@ steps:
     objects:
       - { id: upgraded, new: "secrets -l owner=helm,name=web,status=deployed" }
     checks:
-      - { id: three, endpoints: web, ready: 3, port: 80 }
+      - { id: three, endpoints: web, of: deployments.apps/web, all: true, ready: 3, port: 80 }
       - id: revision
         after: three
         cel: objects.exists(s, s.metadata.name == '{{upgraded}}')

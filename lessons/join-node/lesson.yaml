@@ -127,7 +127,7 @@ steps:
         cel: "!objects.exists(s, 'bootstrap-token-{{token}}'.startsWith(s.metadata.name + '.'))"
         of: secrets
         namespace: kube-system
-      - { id: ready, after: deleted, pods: app=web, ready: 4 }
+      - { id: ready, after: deleted, podsOf: deployments.apps/web, ready: 4 }
   - id: csr
     type: observe
     rows: 18

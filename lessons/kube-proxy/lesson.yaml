@@ -14,7 +14,7 @@ steps:
     guess: guess
     commands:
       - { run: 'drydock ssh node-2 "ip addr | grep inet"', shown: 'drydock ___ node-2 "ip addr | grep inet"' }
-      - "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}"
+      - { run: "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}" }
       - { run: "kubectl exec on-two -- curl -sS {{shop.spec.clusterIP}}", shown: "" }
     objects:
       - { id: shop, object: services/shop }
@@ -48,7 +48,7 @@ steps:
     options: [more, same]
     right: same
     checks:
-      - { id: three, endpoints: shop, ready: 3 }
+      - { id: three, endpoints: shop, of: deployments.apps/shop, all: true, ready: 3 }
     covers: [proxy-load-balancing]
   - id: stopped
     type: observe

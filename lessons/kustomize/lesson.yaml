@@ -57,7 +57,7 @@ steps:
     files: [files/dev/kustomization.yaml]
     commands:
       - { run: kubectl apply -k files/dev, shown: "" }
-      - kubectl get configmaps,pods -l env=dev
+      - { run: "kubectl get configmaps,pods -l env=dev" }
     options: [edited, second]
     right: second
     checks:

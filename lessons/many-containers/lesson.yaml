@@ -15,7 +15,7 @@ steps:
     files: [files/compose.yaml]
     commands:
       - docker compose -f files/compose.yaml up -d
-      - docker logs --tail 6 fleet-caller-1
+      - { run: docker logs --tail 6 fleet-caller-1 }
     checks:
       - { id: web, object: dockercontainers.lab.drydock.dev/fleet-web-2, equals: { status.state: running } }
       - { id: caller, object: dockercontainers.lab.drydock.dev/fleet-caller-1, equals: { status.state: running } }
@@ -48,7 +48,7 @@ steps:
     objects:
       - { id: pod, object: pods -l app=web }
     checks:
-      - { id: ready, pods: app=web, ready: "{{copies}}" }
+      - { id: ready, podsOf: deployments.apps/web, ready: "{{copies}}" }
   - id: why-kubernetes
     type: do
     about: deployments.apps/web

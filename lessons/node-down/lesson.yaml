@@ -70,7 +70,7 @@ steps:
       - drydock ssh node-9 crictl ps
       - drydock ssh node-9 systemctl start kubelet
     checks:
-      - { id: ready, pods: app=web, ready: "{{copies}}" }
+      - { id: ready, podsOf: deployments.apps/web, ready: "{{copies}}" }
       # Not the event Starting: a reload of the window causes one too.
       - { id: started, ssh: node-9, exec: journalctl -u kubelet | grep Stopped && systemctl is-active kubelet, contains: active }
   - id: maintenance

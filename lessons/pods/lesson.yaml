@@ -14,7 +14,7 @@ steps:
     files: [files/two.yaml]
     commands:
       - { run: kubectl apply -f files/two.yaml, shown: "" }
-      - kubectl exec two -c web -- hostname
+      - { run: kubectl exec two -c web -- hostname }
       - { run: kubectl exec two -c helper -- hostname, shown: "kubectl exec two -c ___ -- hostname" }
       - { run: kubectl get pods -o wide, hasButton: true }
     objects:

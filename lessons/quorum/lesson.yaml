@@ -86,7 +86,7 @@ steps:
     checks:
       - { id: started, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Running } }
       - { id: back, object: controlplanes.lab.drydock.dev/lab, equals: { status.hasQuorum: true } }
-      - { id: scaled, pods: app=shop, ready: 4, after: back }
+      - { id: scaled, podsOf: deployments.apps/shop, ready: 4, after: back }
     keeps:
       - { id: order, object: configmaps/order }
   - id: four

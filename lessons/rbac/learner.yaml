@@ -5,6 +5,10 @@ account:
     - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: "serviceaccount:rbac:robot" }
   sees: [token, HTTP 403]
 role:
+  wrong:
+    - do: [kubectl create role reader --verb=get --resource=pods]
+      meets: lists
+      undo: [kubectl delete role reader]
   sees: [cannot list]
 bind:
   wrong:

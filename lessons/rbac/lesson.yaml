@@ -41,6 +41,14 @@ steps:
     checks:
       - { id: role, object: roles.rbac.authorization.k8s.io/reader }
       - { id: tried, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods } }
+    keeps:
+      - id: lists
+        after: role
+        cel: >-
+          object.rules.exists(r, r.apiGroups.exists(g, g in ['', '*']) && r.resources.exists(k, k in ['pods', '*'])
+          && r.verbs.exists(v, v in ['list', '*']) && !has(r.resourceNames))
+        of: &reader roles.rbac.authorization.k8s.io/reader
+      - { id: reads, after: lists, cel: "object.rules.all(r, r.verbs.all(v, v in ['get', 'list', 'watch']))", of: *reader }
   - id: who-may-what
     type: read
     covers: [which-action-which, tied-user-group]
@@ -62,6 +70,9 @@ steps:
       - { id: delete, access: delete pods, user: "system:serviceaccount:rbac:{{name}}", allowed: false }
     mistakes:
       - { id: user, access: list pods, user: "{{name}}" }
+      - id: lists
+        cel: "!object.rules.exists(r, r.resources.exists(k, k in ['pods', '*']) && r.verbs.exists(v, v in ['list', '*']))"
+        of: *reader
   - id: cluster-wide
     type: do
     about: clusterrolebindings.rbac.authorization.k8s.io/robot-views
@@ -72,6 +83,8 @@ steps:
       - { id: may, access: list pods, user: "system:serviceaccount:rbac:{{name}}", namespace: rbac-shop }
       - { id: system, after: may, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, code: 200 } }
     covers: [tied-user-group]
+    keeps:
+      - { id: name, after: may, object: clusterrolebindings.rbac.authorization.k8s.io/robot-views }
   - id: least
     type: repair
     commands:
@@ -116,7 +129,11 @@ steps:
       - { id: get, after: role, access: get deployments.apps, user: &deploy-bot "system:serviceaccount:rbac:deploy-bot" }
       - { id: patch, after: role, access: patch deployments.apps, user: *deploy-bot }
     keeps:
-      - { id: group, after: role, cel: "object.rules.all(r, 'apps' in r.apiGroups)", of: *role }
+      - id: extra
+        after: role
+        cel: "!object.rules.exists(r, 'deployments' in r.resources) || object.rules.all(r, 'deployments' in r.resources)"
+        of: *role
+      - { id: group, after: extra, cel: "object.rules.all(r, 'apps' in r.apiGroups)", of: *role }
       - { id: resource, after: group, cel: "object.rules.all(r, r.resources == ['deployments'])", of: *role }
       - id: verbs
         after: resource

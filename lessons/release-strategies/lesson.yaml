@@ -86,8 +86,11 @@ steps:
       - id: share
         cel: >-
           objects.exists(s, [s.endpoints.filter(e, e.conditions.ready)].all(ready, size(ready) > 0
-          && size(ready) == 5 * size(ready.filter(e, e.targetRef.name.startsWith('shop-canary-')))))
+          && size(ready) == 5 * size(ready.filter(e, e.targetRef.name.startsWith('shop-canary-')))
+          && others.all(d, !(d.metadata.name in ['shop-green', 'shop-canary'])
+          || d.spec.replicas == size(ready.filter(e, e.targetRef.name.startsWith(d.metadata.name + '-'))))))
         of: endpointslices.discovery.k8s.io -l kubernetes.io/service-name=shop
+        with: deployments.apps
       - id: answers
         after: ready
         exec: for i in $(seq 40); do curl -s -m 1 http://shop | grep -w v3 && break; done

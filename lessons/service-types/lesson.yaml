@@ -24,6 +24,8 @@ steps:
     mistakes:
       - { id: inside, object: services/web, equals: { spec.type: ClusterIP } }
     covers: [app-reachable-from]
+    keeps:
+      - { id: eighty, after: type, cel: "object.spec.ports.exists(p, p.port == 80)", of: services/web }
   - id: every-node
     type: do
     view: apps

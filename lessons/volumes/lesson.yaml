@@ -23,6 +23,7 @@ steps:
     checks:
       - { id: written, request: { command: kubectl exec } }
       - { id: fresh, pods: app=notes, ready: 1, replaced: true, after: written }
+      - { id: empty, exec: test -e /data/note || echo gone, from: app=notes, contains: gone, after: fresh }
   - id: claim-and-volume
     type: read
     covers: [volumes-claim]

@@ -72,7 +72,7 @@ steps:
     objects:
       - { id: door, object: ingresses.networking.k8s.io/web }
     checks:
-      - { id: two, endpoints: web, of: deployments.apps/web, ready: 2, port: 80 }
+      - { id: two, endpoints: web, of: deployments.apps/web, all: true, ready: 2, port: 80 }
       - { id: address, object: ingresses.networking.k8s.io/web, has: [status.loadBalancer.ingress.0] }
       - { id: asked, after: two, logs: app=web, contains: "GET / HTTP", inEach: true }
     covers: [web-service]

@@ -47,7 +47,7 @@ steps:
       - { run: kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3, shown: "" }
       - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", hasButton: true }
     checks:
-      - { id: endpoints, endpoints: backend, ready: 3, port: 80 }
+      - { id: endpoints, endpoints: backend, of: deployments.apps/backend, all: true, ready: 3, port: 80 }
       - { id: asked, logs: app=backend, contains: Received request, grows: true }
     covers: [web-service]
   - id: tiers
@@ -67,7 +67,7 @@ steps:
       - { id: working, object: "secrets -l owner=helm,name=shop,status=deployed" }
     checks:
       - { id: release, object: secrets/sh.helm.release.v1.shop.v1 }
-      - { id: two, endpoints: shop-backend, ready: 2, port: 80 }
+      - { id: two, endpoints: shop-backend, of: deployments.apps/shop-backend, all: true, ready: 2, port: 80 }
       - { id: asked, logs: app=shop-backend, contains: Received request, grows: true }
     mistakes:
       - { id: one, object: deployments.apps/shop-backend, equals: { spec.replicas: 1 } }

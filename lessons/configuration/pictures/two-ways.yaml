@@ -2,9 +2,9 @@ grid: |
   map       map
   variable  file
 boxes:
-  map: { kind: ConfigMap, name: settings, note: "colour: blue" }
-  variable: { icon: terminal, name: COLOUR, note: blue }
-  file: { icon: file, name: /settings/colour, note: blue }
+  map: { kind: ConfigMap, name: settings, note: "color: blue" }
+  variable: { icon: terminal, name: COLOR, note: blue }
+  file: { icon: file, name: /settings/color, note: blue }
   app: { icon: container, name: { en: "Container shop", ko: "컨테이너 shop" }, has: [variable, file], title: bottom }
 arrows:
   - { from: map, to: variable, type: step, label: { en: "as a variable", ko: "환경 변수로" } }

@@ -2,9 +2,9 @@ grid: |
   map       map
   variable  file
 boxes:
-  map: { kind: ConfigMap, name: settings, note: "colour: blue → red" }
-  variable: { icon: terminal, name: COLOUR, note: blue, state: warning }
-  file: { icon: file, name: /settings/colour, note: red, state: ok }
+  map: { kind: ConfigMap, name: settings, note: "color: blue → red" }
+  variable: { icon: terminal, name: COLOR, note: blue, state: warning }
+  file: { icon: file, name: /settings/color, note: red, state: ok }
   app: { icon: container, name: { en: "Running container", ko: "실행 중인 컨테이너" }, has: [variable, file], title: bottom }
 arrows:
   - { from: map, to: file, type: step, label: { en: "kept up to date", ko: "계속 갱신" } }

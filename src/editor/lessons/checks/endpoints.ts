@@ -11,7 +11,7 @@ import type { CheckKind, PollContext, StepContext } from './shared/check-kind.ts
 import { missing, notThere, passed, pending } from './shared/check-result.ts';
 import { type ClusterView, nameReader, objectsOf, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
-import { belongsTo, topOwnerName, workloadKinds } from './shared/workload-pods.ts';
+import { belongsTo, evaluateReplicas, topOwnerName, workloadKinds } from './shared/workload-pods.ts';
 
 /** Exactly this many endpoints of a Service are ready. port: they accept the connections to this port of it. */
 export interface EndpointsCheck extends BaseCheck {
@@ -19,6 +19,8 @@ export interface EndpointsCheck extends BaseCheck {
   readonly ready: LessonNumber;
   readonly port?: LessonNumber;
   readonly workload?: LessonResource;
+  /** The endpoints are all the pods that the workload wants. */
+  readonly all?: true;
 }
 
 /** Where a Service sends the connections to one of its ports. */
@@ -35,12 +37,13 @@ const serviceKind = { group: '', resource: 'services' } as const;
 const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
 
 export const endpointsCheck: CheckKind<EndpointsCheck> = {
-  fields: ['ready', 'port', 'of'],
+  fields: ['ready', 'port', 'of', 'all'],
   parse: (place) => ({
     service: place.at('endpoints').text(),
     ready: numberAt(place.at('ready')),
     ...(place.has('port') && { port: numberAt(place.at('port')) }),
     ...(place.has('of') && { workload: workloadAt(place.at('of')) }),
+    ...(place.at('all').flag() && { all: place.has('of') || place.at('all').fail('all needs of') }),
   }),
   watch: ({ workload }) => [...workloadKinds(workload), serviceKind, sliceKind],
   target: ({ service }) => serviceNamed(service),
@@ -57,6 +60,8 @@ function evaluateEndpoints(check: EndpointsCheck, view: ClusterView, { tellsAnsw
   if (stranger !== undefined)
     return missing('{0} leads to {1}. If that is an earlier try: {2}', name, stranger, `kubectl delete ${stranger}`);
   const hasCount = backends.length === Number(ready);
+  const replicas = hasCount && check.all ? evaluateReplicas(check, view, backends.length) : passed;
+  if (!replicas.passed) return replicas;
   if (hasCount && port === undefined) return passed;
   if (service === undefined) return notThere(serviceNamed(name), namespace);
   if (!hasCount || port === undefined)

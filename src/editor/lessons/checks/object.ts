@@ -58,7 +58,8 @@ function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: 
   const [object] = withFormerNames(objectsOf(view, check.resource, check.namespace), wantedName);
   if (object === undefined) return notThere(check.resource, check.namespace);
   const isStatusOld = Number(valueAt(object, 'status.observedGeneration')) < Number(object.metadata.generation);
-  for (const [path, wanted] of check.equals) {
+  for (const [paths, wanted] of check.equals) {
+    const path = choosePath(object, paths);
     const value = valueAt(object, path);
     if (path.startsWith('status.') && isStatusOld) return { passed: false };
     if (isSameValue(path, String(value ?? false), String(wanted))) continue; // Kubernetes leaves out what is false
@@ -94,6 +95,12 @@ function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: 
       );
   }
   return passed;
+}
+
+/** Of alternatives such as `data.color | data.colour`, the first that the object has, or else the first. */
+function choosePath(object: KubernetesObject, paths: string): string {
+  const alternatives = paths.split(' | ');
+  return alternatives.find((path) => valueAt(object, path) !== undefined) ?? alternatives[0] ?? paths;
 }
 
 /** Several lines, or JSON: too much to quote in a sentence. */
@@ -135,6 +142,6 @@ function fieldReader({ equals, resource, namespace }: ObjectCheck): SlotReader |
   const path = field[0].replace(/^status\.\w*replicas$/i, 'spec.replicas');
   return (view) =>
     objectsOf(view, resource, namespace).map((object) =>
-      matchText(String(field[1]), String(valueAt(object, path) ?? '')),
+      matchText(String(field[1]), String(valueAt(object, choosePath(object, path)) ?? '')),
     );
 }

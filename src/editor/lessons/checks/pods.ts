@@ -2,11 +2,11 @@ import { isPodReady, type Pod, podStatusText } from '../../../kubernetes/api/ind
 import { numberAt, selectorAt, workloadAt } from './shared/check-fields.ts';
 import type { CheckKind, Goal, StepContext } from './shared/check-kind.ts';
 import { missing, notThere, passed } from './shared/check-result.ts';
-import { type ClusterView, objectsOf, podKind, podsOf, valueAt } from './shared/cluster-view.ts';
+import { type ClusterView, objectsOf, podKind, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
 import { slot } from '../match-command.ts';
 import type { Place } from '../place.ts';
-import { belongsTo, workloadKinds } from './shared/workload-pods.ts';
+import { belongsTo, evaluateReplicas, workloadKinds } from './shared/workload-pods.ts';
 
 /**
  * Exactly this many pods with the label are ready. replaced: also, all pods from the start of the step must be gone;
@@ -65,18 +65,11 @@ function evaluatePods(check: PodsCheck, view: ClusterView, { seen }: StepContext
   if (check.replaced && seen.length === 0) return missing('No pod has been replaced yet.');
   if (check.ready === undefined) return passed;
   const ready = alive.filter(isPodReady).length;
-  if (ready === Number(check.ready)) return evaluateReplicas(check, view, ready);
+  if (ready === Number(check.ready)) return check.node === undefined ? evaluateReplicas(check, view, ready) : passed;
   const waiting = alive.find((pod) => !isPodReady(pod));
   if (waiting === undefined) return missing('{0} pods are ready. There should be {1}.', ready, check.ready);
   const { name } = waiting.metadata;
   return missing('{0} pods are ready. There should be {1}. {2}: {3}', ready, check.ready, name, podStatusText(waiting));
-}
-
-/** A workload that scales to another count can have the right one for a moment. */
-function evaluateReplicas({ workload, namespace, node }: PodsCheck, view: ClusterView, ready: number): CheckResult {
-  const [object] = workload && node === undefined ? objectsOf(view, workload, namespace) : [];
-  const replicas = Number((object && valueAt(object, 'spec.replicas')) ?? ready);
-  return replicas === ready ? passed : missing('{0} is {1}. It should be {2}.', 'spec.replicas', replicas, ready);
 }
 
 function countedPods(check: PodsCheck, view: ClusterView): readonly Pod[] {

@@ -1,6 +1,7 @@
 import { controllerOf, type OwnerReference, type Pod } from '../../../../kubernetes/api/index.ts';
-import { type ClusterView, objectsOf, podKind } from './cluster-view.ts';
-import type { LessonKind, LessonResource } from '../../lesson-check.ts';
+import { missing, passed } from './check-result.ts';
+import { type ClusterView, objectsOf, podKind, valueAt } from './cluster-view.ts';
+import type { CheckResult, LessonKind, LessonResource } from '../../lesson-check.ts';
 
 const replicaSetKind = { group: 'apps', resource: 'replicasets' } as const;
 
@@ -12,6 +13,17 @@ export const workloadKinds = (workload: LessonResource | undefined): readonly Le
 export function belongsTo(pod: Pod, workload: LessonResource, view: ClusterView): boolean {
   const uids = controllersOf(pod, view).map(({ uid }) => uid);
   return objectsOf(view, workload, pod.metadata.namespace ?? '').some(({ metadata }) => uids.includes(metadata.uid));
+}
+
+/** Passes if a check's workload wants this many pods. One that scales to another count can have them for a moment. */
+export function evaluateReplicas(
+  { workload, namespace }: { readonly workload?: LessonResource; readonly namespace: string },
+  view: ClusterView,
+  count: number,
+): CheckResult {
+  const [object] = workload ? objectsOf(view, workload, namespace) : [];
+  const replicas = Number((object && valueAt(object, 'spec.replicas')) ?? count);
+  return replicas === count ? passed : missing('{0} is {1}. It should be {2}.', 'spec.replicas', replicas, count);
 }
 
 /** What has to be deleted so that a pod stays away, such as `deployment/web`. */

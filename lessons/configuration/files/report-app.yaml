@@ -15,9 +15,6 @@ spec:
       containers:
         - name: report
           image: nginx
-          env:
-            - name: COLOUR
-              valueFrom:
-                configMapKeyRef:
-                  name: setings
-                  key: colour
+          envFrom:
+            - configMapRef:
+                name: setings

@@ -20,13 +20,13 @@ spec:
       containers:
         - name: shop
           image: busybox
-          command: [sh, -c, 'while true; do echo "variable: $COLOUR, file: $(cat /settings/colour)"; sleep 2; done']
+          command: [sh, -c, 'while true; do echo "variable: $COLOR, file: $(cat /settings/color)"; sleep 2; done']
           env:
-            - name: COLOUR
+            - name: COLOR
               valueFrom:
                 configMapKeyRef:
                   name: settings
-                  key: colour
+                  key: color
           volumeMounts:
             - name: settings
               mountPath: /settings

@@ -1,0 +1,76 @@
+import { expect, it } from 'vitest';
+import { readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
+import type { LessonCheck } from '../../../src/editor/lessons/check-table.ts';
+import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
+import { adviceOf, type ClusterView, fillIn, type LessonStep, loadCel } from '../../../src/editor/lessons/index.ts';
+
+await loadCel();
+
+/** The ids of a step's checks that pass, and of its warnings. The learner has entered `blue` in each box. */
+async function judge(lessonId: string, stepId: string, objects: Readonly<Record<string, readonly object[]>>) {
+  const { steps } = await readLessonAt(lessonId, 'en');
+  const step = fillIn(steps.find(({ id }) => id === stepId) as LessonStep, { word: 'blue', other: 'blue' });
+  const view = {
+    list: ({ resource }: { resource: string }) => objects[resource] ?? [],
+    logLines: () => ['found: blue'],
+    requests: () => [],
+    answer: () => undefined,
+  } as unknown as ClusterView;
+  const results = evaluateStep(step, view, { seen: {}, logLines: {} });
+  return {
+    passed: step.checks.flatMap(({ id }) => (results.get(id)?.passed ? id : [])),
+    advice: adviceOf(step, results).map(({ id }) => id),
+  };
+}
+
+const rule = (group: string, resource: string, ...verbs: string[]) => ({
+  apiGroups: [group],
+  resources: [resource],
+  verbs,
+});
+
+it.each([
+  [[rule('', 'pods', 'get')], ['lists']],
+  [[rule('', 'services', 'get', 'list')], ['lists']],
+  [[rule('', 'pods', '*')], ['reads']],
+  [[rule('', 'pods', 'get'), rule('', 'pods', 'list', 'watch')], []],
+])('warns of a Role that the next steps cannot use: %j', async (rules, advice) => {
+  expect((await judge('rbac', 'role', { roles: [{ metadata: { name: 'reader' }, rules }] })).advice).toEqual(advice);
+});
+
+it.each([
+  [[rule('apps', 'deployments', 'get', 'patch'), rule('', 'pods', 'list')], 'extra'],
+  [[rule('', 'deployments', 'get', 'patch')], 'group'],
+  [[rule('apps', 'Deployment', 'get', 'patch')], 'resource'],
+])('tells a rule too many from a wrong one: %j', async (rules, id) => {
+  expect((await judge('rbac', 'write', { roles: [{ metadata: { name: 'deploy-bot' }, rules }] })).advice).toEqual([id]);
+});
+
+it.each(['color', 'colour'])('takes the key %s', async (key) => {
+  const configmaps = [{ metadata: { name: 'settings' }, data: { [key]: 'blue' } }];
+  expect((await judge('configuration', 'change', { configmaps })).passed).toEqual(['map']);
+});
+
+it.each([
+  [3, ['three']],
+  [4, []],
+])('counts three endpoints only if they will stay three (%i replicas)', async (replicas, passed) => {
+  const objects = {
+    deployments: [{ metadata: { name: 'shop' }, spec: { replicas } }],
+    endpointslices: [{ metadata: { labels: { 'kubernetes.io/service-name': 'shop' } }, endpoints: [{}, {}, {}] }],
+  };
+  expect((await judge('kube-proxy', 'rules', objects)).passed).toEqual(passed);
+});
+
+it('reads the replicas in each step that scales a workload and counts its pods', async () => {
+  const counts = (check: LessonCheck): boolean => 'ready' in check && check.ready !== undefined;
+  const readsReplicas = (check: LessonCheck): boolean =>
+    (check.kind === 'pods' && check.workload !== undefined) ||
+    (check.kind === 'endpoints' && 'all' in check) ||
+    (check.kind === 'object' && check.equals.has('spec.replicas'));
+  const steps = (await readLessons('en'))
+    .flatMap((lesson) => lesson.steps.map((step) => ({ ...step, id: `${lesson.id}/${step.id}` })))
+    .filter(({ commands, checks }) => commands.some(({ run }) => /replica\w+=/.test(run)) && checks.some(counts));
+  expect(steps.length).toBeGreaterThan(10);
+  expect(steps.filter(({ checks }) => !checks.some(readsReplicas)).map(({ id }) => id)).toEqual([]);
+}, 120_000);
