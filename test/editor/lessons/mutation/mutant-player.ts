@@ -1,0 +1,176 @@
+import path from 'node:path';
+import { lessonsFolder, readLessonAt } from '../../../../scripts/lesson/course.ts';
+import { withLab } from '../../../../scripts/lesson/lab.ts';
+import { openDesk, shellOptionsOf, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
+import { setSpeed } from '../../../../src/editor/extension/cluster/break/break-choices.ts';
+import {
+  type Action,
+  parseLearnerScript,
+  readLearnerScript,
+  type StepScript,
+} from '../../../../src/editor/extension/course/player/learner-script.ts';
+import { PlayerTerminals, type Terminal } from '../../../../src/editor/extension/course/player/player-terminals.ts';
+import {
+  act,
+  answerStep,
+  currentValues,
+  type Desk,
+  isDone,
+  solveStep,
+  waitFor,
+  waitForStep,
+  writeAnswers,
+  writtenStep,
+} from '../../../../src/editor/extension/course/player/player.ts';
+import type { Waiter } from '../../../../src/editor/extension/course/player/waiter.ts';
+import { copyLessonFiles } from '../../../../src/editor/extension/course/scene/lesson-files.ts';
+import { adviceOf, fillIn } from '../../../../src/editor/lessons/index.ts';
+import { realClock } from '../../../../src/platform/real/index.ts';
+import type { Program } from '../../../support/program.ts';
+import { mutateCommand } from './command-mutants.ts';
+import { actionsOf } from './sweep-lesson.ts';
+
+/** A mutant gets so much more time than the solution has taken. */
+const patienceMs = 8000;
+const pollMs = 250;
+
+/** A mistake in one command of a step's solution. */
+export interface CommandMutant {
+  readonly id: string;
+  readonly stepId: string;
+  readonly actionIndex: number;
+  /** What is typed instead. Empty: the command is skipped. */
+  readonly line: string;
+}
+
+/** A learner in a new lab. A step that passes leads on to the next one. */
+export interface MutantPlayer {
+  readonly stepIds: readonly string[];
+  readonly mutants: readonly CommandMutant[];
+  /** Plays the open step's solution. Rejects if a command fails, or the step does not pass. */
+  solve(): Promise<void>;
+  /**
+   * Plays it with the first of these mutants, and ignores all errors. A mutant whose command fails has changed nothing,
+   * so the next one of that command is typed after it.
+   */
+  attempt(candidates: readonly CommandMutant[]): Promise<{ tried: readonly CommandMutant[]; hasTicked: boolean }>;
+  /** The warnings of the open step. */
+  readAdvice(): Promise<string>;
+}
+
+/** Opens a lesson of the course in virtual time. `solve` notes in `durationsMs` how long each step first took. */
+export async function withMutantPlayer<T>(
+  lessonId: string,
+  program: Program,
+  durationsMs: Map<string, number>,
+  use: (player: MutantPlayer) => Promise<T>,
+): Promise<T> {
+  const source = path.resolve(lessonsFolder, lessonId);
+  const lesson = await readLessonAt(source, 'en');
+  const scripts = parseLearnerScript(readLearnerScript(source), lesson);
+  const { emptyMachines = false } = lesson;
+  return withLab({ program, time: 'virtual', isOnDisk: false, emptyMachines }, async (lab) => {
+    const folder = path.join(lab.home, path.basename(source));
+    await copyLessonFiles(source, folder, true, lesson.repository);
+    const terminals = new PlayerTerminals(await shellOptionsOf(lab, program));
+    const desk = await openDesk({ source, folder, lesson, korean: lesson }, { lab, terminals }, { program }, []);
+    try {
+      desk.restartSessions((await storedProgress(desk)).slice(0, 1)); // one language is enough
+      // With all boxes filled in, only the checks can refuse a mutant.
+      return await use(createPlayer({ ...desk, unwritten: undefined }, scripts, durationsMs));
+    } finally {
+      await desk.close();
+      await terminals.stop();
+    }
+  });
+}
+
+function createPlayer(desk: Desk, scripts: readonly StepScript[], durationsMs: Map<string, number>): MutantPlayer {
+  const { steps } = desk.lesson;
+  const [session] = desk.sessions;
+  const begin = async (): Promise<StepScript> => {
+    await waitForStep(desk);
+    const script = scripts[steps.indexOf(writtenStep(desk))] as StepScript;
+    answerStep(desk, script);
+    desk.terminal.clear();
+    return script;
+  };
+  return {
+    stepIds: steps.map(({ id }) => id),
+    mutants: steps.flatMap((step, index) => mutantsOf(step.id, actionsOf(step, scripts[index] as StepScript))),
+    async solve() {
+      const { id } = session.state.step;
+      const startMs = realClock.elapsedMs();
+      await solveStep(desk, await begin());
+      if (!durationsMs.has(id)) durationsMs.set(id, realClock.elapsedMs() - startMs);
+      session.next();
+    },
+    async attempt(candidates) {
+      const actions = actionsOf(writtenStep(desk), await begin());
+      const limitMs = (durationsMs.get(session.state.step.id) ?? 0) + patienceMs;
+      const tried = await playMutated({ ...desk, waiter: limitWaits(desk.waiter, limitMs) }, actions, candidates);
+      const hasTicked = isDone(session.state);
+      session.next();
+      return { tried, hasTicked };
+    },
+    async readAdvice() {
+      await session.evaluated();
+      const { step, results } = session.state;
+      return adviceOf(step, results)
+        .map(({ text }) => text)
+        .join(' ');
+    },
+  };
+}
+
+function mutantsOf(stepId: string, actions: readonly Action[]): readonly CommandMutant[] {
+  return actions.flatMap((action, actionIndex) =>
+    'run' in action
+      ? mutateCommand(action.run).map((line) => {
+          return { id: `${stepId}: ${line || `skip ${action.run}`}`, stepId, actionIndex, line };
+        })
+      : [],
+  );
+}
+
+/** Returns the mutants that were tried. Only the last one can have had an effect. */
+async function playMutated(
+  desk: Desk,
+  actions: readonly Action[],
+  candidates: readonly CommandMutant[],
+): Promise<readonly CommandMutant[]> {
+  const mutants = candidates.filter(({ actionIndex }) => actionIndex === candidates[0]?.actionIndex);
+  let at = 0;
+  const run: Terminal['run'] = async (command) => {
+    for (; mutants[at]?.line; at++) {
+      const result = await desk.terminal.run({ ...command, run: fillIn(mutants[at]?.line ?? '', currentValues(desk)) });
+      if (!result.hasFailed || at === mutants.length - 1) return result;
+    }
+    return { output: command.until ?? '', hasFailed: false };
+  };
+  const mutating: Desk = { ...desk, terminal: Object.create(desk.terminal, { run: { value: run } }) };
+
+  for (const [index, action] of actions.entries())
+    await act(index === mutants[0]?.actionIndex ? mutating : desk, [action], []).catch(() => undefined);
+  await waitFor(desk, 'the step does not pass', (state) => {
+    writeAnswers(desk);
+    return isDone(state);
+  }).catch(() => undefined);
+  if (actions.some((action) => 'speed' in action)) await setSpeed(desk.client, 1);
+  return mutants.slice(0, at + 1);
+}
+
+/** Polling is most of a mutant's cost. So these waits ask ever more rarely, and fail after `limitMs`. */
+function limitWaits(waiter: Waiter, limitMs: number): Waiter {
+  return {
+    ...waiter,
+    async until(what, holds) {
+      const startMs = realClock.elapsedMs();
+      while (!(await holds())) {
+        const waitedMs = realClock.elapsedMs() - startMs;
+        if (waitedMs > limitMs) throw new Error(what());
+        await waiter.sleep(pollMs + waitedMs / 3);
+      }
+    },
+  };
+}
