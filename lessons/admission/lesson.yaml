@@ -53,7 +53,7 @@ steps:
     ask:
       - { id: name, pattern: "[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?" }
     commands:
-      - { run: "kubectl create deployment {{name}} --image=nginx --replicas=12", shown: "kubectl create deployment {{name}} ___" }
+      - { run: "kubectl create deployment {{name}} --image=nginx --replicas=12", shown: "kubectl create deployment {{name}} --image=nginx --replicas=___" }
       - { run: kubectl describe replicasets, shown: "" }
     objects:
       - { id: mine, object: "deployments.apps/{{name}}" }

@@ -41,7 +41,7 @@ steps:
     about: last
     rows: 14
     commands:
-      - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod ___ }
+      - kubectl delete pod -l app=kubia
       - kubectl get events --field-selector involvedObject.name={{last}}
     objects:
       - { id: last, new: pods -l app=kubia }

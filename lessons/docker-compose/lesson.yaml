@@ -109,6 +109,7 @@ steps:
     about: dockercontainers.lab.drydock.dev/diary-app-1
     files: [files/compose.yaml, files/app/Dockerfile, files/app/diary.sh, files/nginx/default.conf]
     solution: [solutions/compose.yaml]
+    examples: [compose-file]
     ports:
       - id: diary
         default: 4700

@@ -86,6 +86,7 @@ steps:
     about: dockercontainers.lab.drydock.dev/minisite
     files: [files/site/Dockerfile, files/site/make.sh, files/site/serve.sh]
     solution: [solutions/Dockerfile]
+    examples: [files/greeter/Dockerfile, production]
     ports:
       - { id: port, default: 4500, of: dockercontainers.lab.drydock.dev/minisite, to: 8080 }
     commands:

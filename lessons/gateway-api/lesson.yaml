@@ -86,6 +86,7 @@ steps:
     about: httproutes.gateway.networking.k8s.io/shop
     files: [files/shop.yaml]
     solution: [solutions/split.yaml]
+    examples: [route]
     commands:
       - { run: kubectl apply -f files/shop.yaml, shown: "" }
       - run: kubectl exec client -- sh -c "seq 20 | while read i; do curl -sS -H Host:shop.localhost public-nginx.gateway-infra:8480/sale; done | sort | uniq -c"

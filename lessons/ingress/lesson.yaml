@@ -97,6 +97,7 @@ steps:
     about: ingresses.networking.k8s.io/sale
     files: [files/sale.yaml]
     solution: [solutions/sale.yaml]
+    examples: [files/api.yaml]
     commands:
       - { run: kubectl apply -f files/class.yaml, hasButton: true }
       - { run: kubectl apply -f files/sale.yaml, shown: "" }

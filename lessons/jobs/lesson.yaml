@@ -118,6 +118,7 @@ steps:
     about: jobs.batch/mail
     files: [files/mail.yaml]
     solution: [solutions/mail.yaml]
+    examples: [files/render.yaml, solutions/tidy.yaml]
     commands:
       - { run: kubectl apply -f files/mail.yaml, shown: "" }
     checks:

@@ -87,6 +87,7 @@ steps:
     view: apps
     files: [files/vault.yaml]
     solution: [solutions/vault.yaml]
+    examples: [files/allow.yaml]
     commands:
       - { run: kubectl apply -f files/bank.yaml, hasButton: true }
       - { run: kubectl apply -f files/vault.yaml, shown: "" }

@@ -69,6 +69,7 @@ steps:
     type: do
     files: [files/backup-crd.yaml, files/website-crd.yaml]
     solution: [solutions/backup-crd.yaml]
+    examples: [inside-a-crd]
     commands:
       - { run: kubectl apply -f files/backup-crd.yaml, shown: "" }
     checks:

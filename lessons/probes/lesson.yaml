@@ -122,6 +122,7 @@ steps:
     about: deployments.apps/docs
     files: [files/docs.yaml]
     solution: [solutions/docs.yaml]
+    examples: [files/sick.yaml, readiness]
     commands:
       - { run: kubectl apply -f files/docs.yaml, shown: "" }
     checks:

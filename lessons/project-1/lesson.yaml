@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/web.yaml]
     solution: [solutions/web.yaml]
+    examples: ["lesson:manifest/line-by-line"]
     commands:
       - { run: kubectl apply -f web.yaml, shown: "" }
     checks:
@@ -19,6 +20,7 @@ steps:
     type: do
     files: [files/web-service.yaml]
     solution: [solutions/web-service.yaml]
+    examples: ["lesson:expose/why-services"]
     commands:
       - { run: kubectl apply -f web-service.yaml, shown: "" }
     checks:

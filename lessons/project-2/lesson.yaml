@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/config.yaml]
     solution: [solutions/config.yaml]
+    examples: ["lesson:configuration/complete"]
     commands:
       - { run: kubectl apply -f config.yaml, shown: "" }
     checks:
@@ -21,6 +22,7 @@ steps:
     type: do
     files: [files/db.yaml]
     solution: [solutions/db.yaml]
+    examples: ["lesson:manifest/line-by-line", "lesson:expose/why-services"]
     commands:
       - { run: kubectl apply -f db.yaml, shown: "" }
     checks:
@@ -41,6 +43,7 @@ steps:
     type: do
     files: [files/api.yaml]
     solution: [solutions/api.yaml]
+    examples: ["lesson:manifest/line-by-line", "lesson:expose/why-services"]
     commands:
       - { run: kubectl apply -f api.yaml, shown: "" }
     checks:

@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/ingress.yaml]
     solution: [solutions/ingress.yaml]
+    examples: ["lesson:ingress/write"]
     commands:
       - { run: kubectl apply -f ingress.yaml, shown: "" }
     checks:

@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/db.yaml]
     solution: [solutions/db.yaml]
+    examples: ["lesson:volumes/write", "lesson:statefulset/complete"]
     commands:
       - { run: kubectl apply -f db.yaml, shown: "" }
     deletes: [deployments.apps/db]

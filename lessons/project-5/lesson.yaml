@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/api.yaml]
     solution: [solutions/api.yaml]
+    examples: ["lesson:probes/liveness", "lesson:rollout/zero-downtime"]
     commands:
       - { run: kubectl apply -f api.yaml, shown: "" }
     checks:

@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/policy.yaml]
     solution: [solutions/policy.yaml]
+    examples: ["lesson:network-policy/write"]
     commands:
       - { run: kubectl apply -f policy.yaml, shown: "" }
     checks:

@@ -9,6 +9,7 @@ steps:
     problems: [autoscaler-maximum]
     files: [files/api.yaml, files/hpa.yaml]
     solution: [solutions/api.yaml, solutions/hpa.yaml]
+    examples: ["lesson:autoscaling/complete", "lesson:requests/reservations"]
     commands:
       - { run: kubectl apply -f api.yaml, shown: "" }
       - { run: kubectl apply -f hpa.yaml, shown: "" }

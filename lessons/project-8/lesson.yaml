@@ -8,6 +8,7 @@ steps:
     type: do
     files: [files/web.yaml]
     solution: [solutions/web.yaml]
+    examples: ["lesson:probes/liveness", "lesson:rollout/zero-downtime"]
     commands:
       - { run: kubectl apply -f web.yaml, shown: "" }
     checks:
@@ -28,6 +29,7 @@ steps:
     type: do
     files: [files/budgets.yaml, files/api.yaml]
     solution: [solutions/budgets.yaml]
+    examples: ["lesson:manifest/line-by-line"]
     commands:
       - { run: kubectl apply -f budgets.yaml, shown: "" }
     checks:

@@ -94,6 +94,7 @@ steps:
     view: apps
     files: [files/api.yaml]
     solution: [solutions/api.yaml]
+    examples: [reservations, files/report.yaml]
     commands:
       # The nodes are still full if the learner has skipped `strategy`.
       - { run: kubectl scale deployment/sleepy --replicas=3, hasButton: true }

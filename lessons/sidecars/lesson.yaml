@@ -104,6 +104,7 @@ steps:
     about: pods/site
     files: [files/site.yaml]
     solution: [solutions/site.yaml]
+    examples: [files/shop.yaml, finish]
     commands:
       - { run: kubectl apply -f files/site.yaml, shown: "" }
     objects:

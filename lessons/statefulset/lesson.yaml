@@ -25,7 +25,7 @@ steps:
       - { id: word, pattern: "[a-z]{5,20}" }
     commands:
       - run: kubectl exec web-1 -- sh -c "echo {{word}} > index.html"
-        shown: kubectl ___ web-1 -- sh -c "echo {{word}} > index.html"
+        shown: kubectl exec ___ -- sh -c "echo {{word}} > index.html"
       - { run: kubectl exec web-0 -- curl -sS web-1.web, hasButton: true }
       - { run: kubectl exec web-0 -- curl -sS web-2.web, shown: "" }
     options: [word, forbidden]
@@ -96,6 +96,7 @@ steps:
     about: statefulsets.apps/db
     files: [files/db.yaml]
     solution: [solutions/db.yaml]
+    examples: [files/web.yaml]
     commands:
       - { run: kubectl apply -f files/db.yaml, shown: "" }
     checks:

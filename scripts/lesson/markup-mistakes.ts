@@ -12,11 +12,15 @@ export function findMarkupMistakes({ steps }: Lesson, source: string): readonly 
   return steps.flatMap((step) => mistakesIn(step, source).map((line) => `step ${step.id}: ${line}`));
 }
 
-function mistakesIn({ body, hints, result, today, compare, notes }: LessonStep, source: string): readonly string[] {
+function mistakesIn(
+  { body, hints, result, today, compare, notes, examples = [] }: LessonStep,
+  source: string,
+): readonly string[] {
   const prose = [body, ...hints, result, today, compare, ...notes.map((note) => note.body)]
     .join('\n')
     .replace(code, '');
-  const mistakes = [...(prose.match(/(?<=\]\()lesson:[^()]*/g) ?? [])]
+  const borrowed = examples.flatMap((one) => ('lessonId' in one ? `lesson:${one.lessonId}/${one.stepId}` : []));
+  const mistakes = [...(prose.match(/(?<=\]\()lesson:[^()]*/g) ?? []), ...borrowed]
     .filter((target) => !isPassage(target, source))
     .map((target) => `the link to "${target}" opens no passage`);
   if (/<\/?screen>/.test(prose)) mistakes.push('<screen> and </screen> have to be on one line');

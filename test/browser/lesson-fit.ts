@@ -113,7 +113,7 @@ const measureSteps = `async ([init, moments]) => {
     await null; // Preact draws again after it has measured
     if (all('h1')[0].textContent !== lesson.step.title) throw new Error('the step is not shown');
     const found = await (${findHiddenParts})(name);
-    if (all('main, pre code:not(.hint *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
+    if (all('main, pre code:not(.hint *, .examples *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
     problems.push(...found.map((text) => lesson.id + '/' + lesson.step.id + ' (' + init.language + ', ' + name + '): ' + text));
   }
   return problems;

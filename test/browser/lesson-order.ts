@@ -23,6 +23,10 @@ export async function checkLessonOrder(browser: Browser): Promise<void> {
   await checkMainButton(page, show);
   await checkRequests(page, show);
   await checkReplies(page, show);
+
+  await post({ type: 'lesson', lesson: views.find(({ step }) => step.id === 'write') });
+  await page.getByText('See the earlier example').press('Enter');
+  await page.locator('.examples pre', { hasText: 'livenessProbe' }).waitFor();
   await page.context().close();
 }
 

@@ -117,7 +117,7 @@ function renderLessons(
           isDone(lesson) ? '✓' : isBrokenCluster ? '?' : '',
         ),
         element('span', {}, element('strong', {}, title), ' ', lesson.isCore && coreMark()),
-        muted(facts[state]),
+        muted(lesson.isRecapOpen ? translate('tasks done · recap open') : facts[state]),
         element('span', { class: 'muted about' }, summary),
       ),
       isThere(lesson) &&

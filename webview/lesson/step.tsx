@@ -12,6 +12,7 @@ import { PostButton } from './post.tsx';
 import { Project } from './project.tsx';
 import { type QuestionDisclosure, Questions } from './question.tsx';
 import { Expectation, Result } from './result.tsx';
+import { revealOpened } from './scrolling.ts';
 
 const typeNames = {
   predict: () => translate('Predict'),
@@ -34,7 +35,7 @@ interface StepProps {
 
 /** A step in reading order: explanation, task, question, result. Its warnings and checks are apart, and don't scroll. */
 export function Step({ step, kind, canRetry, disclosure }: StepProps): JSX.Element {
-  const { type, guess, picture, sentence, today } = step;
+  const { type, guess, picture, sentence, today, examples = [] } = step;
   const leadsWithPicture = type === 'predict' || (type === 'read' && step.result === undefined);
   const hasCommands = step.commands.length > 0 || step.needsTerminal;
   const predictsCommands = type === 'predict' && hasCommands;
@@ -60,6 +61,7 @@ export function Step({ step, kind, canRetry, disclosure }: StepProps): JSX.Eleme
       )}
       {guess && !step.isDone && <Expectation guess={guess} isDecided={false} />}
       <Passages text={step.body} figures={step.figures} picture={leadsWithPicture ? picture : undefined} />
+      {examples.length > 0 && <Examples examples={examples} />}
       <div class="work" tabIndex={-1}>
         {step.task !== undefined && (
           <p class="task">
@@ -90,6 +92,18 @@ export function Step({ step, kind, canRetry, disclosure }: StepProps): JSX.Eleme
     </>
   );
 }
+
+const Examples = ({ examples }: Required<Pick<LessonStepView, 'examples'>>): JSX.Element => (
+  <details class="examples" onToggle={revealOpened}>
+    <summary>{translate('See the earlier example')}</summary>
+    {examples.map(({ title, body }, index) => (
+      <div key={index}>
+        <h2>{title}</h2>
+        <Markdown text={body} />
+      </div>
+    ))}
+  </details>
+);
 
 const Files = ({ files }: Pick<LessonStepView, 'files'>) => (
   <div class="row">

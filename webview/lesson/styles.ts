@@ -120,9 +120,11 @@ textarea { height: 60px; resize: vertical; }
 .advice > .status-icon { float: left; margin-top: 2px; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .side-notes { margin: 10px 0; font-size: 13px; }
-.side-notes h2 { margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
-.side-notes summary { width: fit-content; padding: 2px 0; color: var(--vscode-textLink-foreground); line-height: 20px; cursor: pointer; }
+:is(.side-notes, .examples) h2 { margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
+:is(.side-notes, .examples) summary { width: fit-content; padding: 2px 0; color: var(--vscode-textLink-foreground); line-height: 20px; cursor: pointer; }
 .side-notes details > :not(summary) { margin-left: 14px; }
+.examples { margin: 0 0 var(--gap); }
+.examples pre { margin-top: 2px; }
 .side-notes .text-table { width: calc(100% - 14px); }
 .ways { display: grid; grid-template-columns: repeat(auto-fit, minmax(215px, 1fr)); gap: 4px 20px; font-size: 13px; }
 .ways ol { padding-left: 22px; }

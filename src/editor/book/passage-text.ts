@@ -25,11 +25,10 @@ const plainLine = (markdown: string): string =>
 /** What a passage shows unfolded below its title, as one line of plain text. Wrong options are left out. */
 export function passageText(passage: Passage): string {
   const { questions, commands, files = [] } = passage;
-  const answers = questions.flatMap(({ text, options }) => [
-    text,
-    ...options.map((option) => (option.isRight ? option.text : option.reply)),
-  ]);
-  const texts = [proseOf(passage), ...answers].map(plainLine);
+  // After the right answer, the reply to a wrong one would read as its reason.
+  const replies = questions.flatMap(({ options }) => options.map(({ reply }) => reply));
+  const answers = questions.flatMap(({ text, options }) => [text, options.find(({ isRight }) => isRight)?.text ?? '']);
+  const texts = [proseOf(passage), ...replies, ...answers].map(plainLine);
   return [...texts, ...commands, ...files.map(({ content }) => content)].join(' ').replaceAll(/\s+/g, ' ').trim();
 }
 

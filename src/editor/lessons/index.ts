@@ -66,7 +66,7 @@ export { isFinished, isLookingBack, newStepsOf } from './progress/new-steps.ts';
 export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './progress/optional-steps.ts';
 export { recalledQuestionId, withRecall } from './progress/recap.ts';
 export { fillIn, fillInKnown, placeholder } from './fill-in.ts';
-export { isCoreLesson, lessonsToContinue } from './progress/next-lesson.ts';
+export { areTasksDone, isCoreLesson, isRecapOpen, lessonsToContinue } from './progress/next-lesson.ts';
 export { type LessonSession, startLessonSession } from './session/lesson-session.ts';
 export type { LessonScene, LessonSessionOptions } from './session/session-options.ts';
 export { type LessonState, stateWithoutCluster } from './session/session-state.ts';
@@ -84,6 +84,7 @@ export {
 } from './progress/step-goals.ts';
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { areQuestionsWaiting } from './question-timing.ts';
+export { examplesOf } from './examples.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './parse/shown-text.ts';
 export { hasOwnWords } from './session/own-words.ts';

@@ -156,7 +156,13 @@ export interface LessonStep {
   readonly added: number;
   /** The manifests that the last hint shows, as paths below the lesson's folder. */
   readonly solution: readonly string[];
+  /** What the learner can look at while writing. See examplesOf for the default. */
+  readonly examples?: readonly LessonExample[];
 }
+
+/** A file as the lesson ships it, or a step that shows code. Without `lessonId`, that is an earlier step of this lesson. */
+export type LessonExample =
+  { readonly path: string; readonly text: string } | { readonly lessonId?: string; readonly stepId: string };
 
 /** A side fact under a title. Both are Markdown. */
 export interface LessonNote {

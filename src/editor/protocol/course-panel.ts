@@ -27,6 +27,8 @@ export interface CourseLessonView {
   /** For a lesson that is coming: what is missing. */
   readonly summary: string;
   readonly state: 'new' | 'skipped' | 'begun' | 'done' | 'coming';
+  /** It counts as done, because its tasks are. */
+  readonly isRecapOpen?: boolean;
   readonly isBrokenCluster: boolean;
   readonly isCore: boolean;
   readonly minutes: number;

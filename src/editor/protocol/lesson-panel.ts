@@ -91,6 +91,8 @@ export interface LessonStepView {
   readonly body: string;
   /** What to do. It follows the body. */
   readonly task?: string | undefined;
+  /** Earlier code to look at while writing a file. A title is plain text, and a body is Markdown. */
+  readonly examples?: readonly { readonly title: string; readonly body: string }[];
   /** The pictures in the body. */
   readonly figures?: readonly PictureView[];
   readonly isDone: boolean;

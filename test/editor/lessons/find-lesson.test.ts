@@ -224,6 +224,20 @@ it('a wrong guess comes with the right answer', () => {
   expect(view?.step.guess?.rightAnswer).toMatch(/^One server, without virtual machines/);
 });
 
+it('the map counts a lesson whose tasks are done, and marks its recap as open', () => {
+  const twoLessons = { ...sources.en, lessons: lessons.slice(0, 2) };
+  const steps = lessons[0]?.steps.map(({ id }) => id) ?? [];
+  const shown = [steps.slice(0, 2), steps.slice(0, -1), steps].map((done) => {
+    const map = mapOf(twoLessons, { 'why-containers': done });
+    return [map.lessons[0]?.state, map.lessons[0]?.isRecapOpen, map.next];
+  });
+  expect(shown).toEqual([
+    ['begun', undefined, 'why-containers'],
+    ['done', true, 'docker-build'],
+    ['done', undefined, 'docker-build'],
+  ]);
+});
+
 it('a lesson offers the next core lesson too, if that is another one', () => {
   const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
   const offers = lessons

@@ -58,6 +58,7 @@ export const fields = {
     'was',
     'added',
     'solution',
+    'examples',
   ],
   converts: ['object', 'to'],
   nodes: ['setUp', 'cleanUp', 'files'],

@@ -12,6 +12,7 @@ import {
   type LessonAsk,
   type LessonCommand,
   type LessonConversion,
+  type LessonExample,
   type LessonObject,
   type LessonOption,
   type LessonPicture,
@@ -275,6 +276,7 @@ function parseStep(
     was: place.at('was').optionalText(),
     added: parseRevision(place.at('added')),
     solution,
+    ...(place.has('examples') && { examples: place.at('examples').map((one) => parseExample(one, before, files)) }),
   };
   for (const [name, { line }] of section.named)
     if (!used.has(name)) throw wrong(line, `lesson.yaml has no "${name}" in the step "${id}"`);
@@ -290,6 +292,16 @@ function parsePicture(place: Place, { id, line, picture }: Section, files: Lesso
     source: files.get(fileAt(place, 'pictures', files)) ?? '',
     description: picture ?? place.fail(`the texts of the step "${id}" have no line "- picture: …"`),
   };
+}
+
+/** readLesson adds the text of a file. */
+function parseExample(place: Place, before: readonly LessonStep[], files: LessonFiles): LessonExample {
+  const name = place.text();
+  if (before.some(({ id }) => id === name)) return { stepId: name };
+  if (files.has(name)) return { path: name, text: '' };
+  const [, lessonId, stepId] = /^lesson:([^/]+)\/(.+)$/.exec(name) ?? [];
+  if (lessonId !== undefined && stepId !== undefined) return { lessonId, stepId };
+  return place.fail(`"${name}" is neither an earlier step, a file of the lesson, nor like lesson:pods/write`);
 }
 
 function parseGuess(place: Place, before: readonly LessonStep[]): string | undefined {

@@ -1,5 +1,5 @@
 import { NewerLessonError } from './format-version.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson, LessonExample, LessonStep } from '../lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { isPicturePath } from './parse-pictures.ts';
 import { LessonError } from '../place.ts';
@@ -25,7 +25,8 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
     const parse = (repository: boolean) => parseLesson(structure, toShownText(words, { repository }), files);
     const lesson = parse(false);
     if (lesson.id !== name) throw new LessonError('lesson.yaml', 1, `id has to be the name of the folder, "${name}"`);
-    return lesson.repository || lesson.milestone ? parse(true) : lesson;
+    const shown = lesson.repository || lesson.milestone ? parse(true) : lesson;
+    return { ...shown, steps: await Promise.all(shown.steps.map((step) => withExampleTexts(step, read))) };
   } catch (error) {
     if (!(error instanceof LessonError) || error instanceof NewerLessonError) throw error;
     // The parser does not know which file has the texts.
@@ -35,4 +36,11 @@ export async function readLesson({ name, paths, read }: LessonFolder, language: 
       error.problem.replace('the texts', `the texts (${texts})`),
     );
   }
+}
+
+async function withExampleTexts(step: LessonStep, read: LessonFolder['read']): Promise<LessonStep> {
+  if (step.examples === undefined) return step;
+  const withText = async (example: LessonExample): Promise<LessonExample> =>
+    'path' in example ? { ...example, text: await read(example.path) } : example;
+  return { ...step, examples: await Promise.all(step.examples.map(withText)) };
 }

@@ -8,8 +8,22 @@ import { usualVariantOf } from './variants.ts';
 export const isCoreLesson = ({ core, variants }: Course, lessonId: string): boolean =>
   core.includes(usualVariantOf(variants, lessonId));
 
+/** True if the learner has done all required tasks of a lesson, but not its recap. */
+export function isRecapOpen(lesson: Lesson, progress: LessonProgress): boolean {
+  if (lesson.steps.at(-1)?.type !== 'recap' || isFinished(lesson, progress)) return false;
+  const tasks = lesson.steps.filter(
+    ({ type, isOptional }) => !isOptional && !['predict', 'read', 'recap'].includes(type),
+  );
+  const everDone = [...progress.doneSteps, ...progress.reopenedSteps];
+  return tasks.length > 0 && tasks.every(({ id }) => everDone.includes(id));
+}
+
+/** True if the learner's lists and hours count a lesson as done. Whatever deletes a lab asks isFinished instead. */
+export const areTasksDone = (lesson: Lesson, progress: LessonProgress): boolean =>
+  isFinished(lesson, progress) || isRecapOpen(lesson, progress);
+
 /**
- * The unfinished lessons in the order in which to offer them: begun, new, left behind, skipped. A lesson that the course
+ * The lessons with open tasks, in the order to offer them: begun, new, left behind, skipped. A lesson that the course
  * has gained is left behind if the learner has finished or skipped a later one that is older. `lessons` are in the order
  * of the path.
  */
@@ -18,7 +32,7 @@ export function lessonsToContinue(
   lessons: readonly Lesson[],
   progressOf: (lessonId: string) => LessonProgress,
 ): readonly Lesson[] {
-  const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
+  const isDone = (lesson: Lesson) => areTasksDone(lesson, progressOf(lesson.id));
   // A teacher's lessons come last, but say nothing of how far the learner is.
   const taught = new Set(chapters.flatMap((chapter) => chapter.lessons).map((id) => usualVariantOf(variants, id)));
   const isPassed = (lesson: Lesson) =>

@@ -7,7 +7,8 @@ import {
   type Course,
   type CourseGroup,
   isBrokenCluster,
-  isFinished,
+  areTasksDone,
+  isRecapOpen,
   lessonReferenceOf,
   newStepsOf,
   type Lesson,
@@ -42,7 +43,7 @@ export function createLessonTree(
   /** For getTreeItem, which can't wait. */
   let lessons: ReadonlyMap<string, Lesson> = new Map();
   let current: Lesson | undefined;
-  const isDone = (lesson: Lesson) => isFinished(lesson, library.progressOf(lesson.id));
+  const isDone = (lesson: Lesson) => areTasksDone(lesson, library.progressOf(lesson.id));
   return {
     async getChildren(entry) {
       switch (entry?.kind) {
@@ -153,7 +154,8 @@ function lessonItem(order: Order, lesson: Lesson, progress: LessonProgress): vsc
   const { id, title, summary, minutes } = lesson;
   const steps = countedStepsOf(lesson, progress);
   const done = steps.filter((step) => doneStepsOf(lesson, progress).includes(step.id)).length;
-  const facts = done === 0 ? t('{0} min', minutes) : `${done}/${steps.length}`;
+  const amount = done === 0 ? t('{0} min', minutes) : `${done}/${steps.length}`;
+  const facts = isRecapOpen(lesson, progress) ? t('tasks done · recap open') : amount;
   const newCount = newStepsOf(lesson, progress).length;
   return {
     id: `${order}/${id}`,
@@ -161,7 +163,7 @@ function lessonItem(order: Order, lesson: Lesson, progress: LessonProgress): vsc
     collapsibleState: Collapsed,
     description: newCount > 0 ? t('New steps: {0}', newCount) : facts,
     tooltip: summary,
-    iconPath: isFinished(lesson, progress)
+    iconPath: areTasksDone(lesson, progress)
       ? icon('pass-filled', 'testing.iconPassed')
       : icon(isBrokenCluster(lesson) ? 'tools' : 'mortar-board'),
     contextValue: 'lesson',

@@ -1,4 +1,4 @@
-import { type Course, isFinished, type Lesson, type LessonProgress, usualVariantOf } from '../../../lessons/index.ts';
+import { type Course, areTasksDone, type Lesson, type LessonProgress, usualVariantOf } from '../../../lessons/index.ts';
 import type { LessonChapterView } from '../../../protocol/index.ts';
 
 /** The progress in a lesson's part of the path, without skipped lessons. Undefined for a lesson outside the course. */
@@ -18,7 +18,7 @@ export function toChapterView(
     title: chapter.title,
     lessons: chapter.lessons.flatMap((id) => {
       const variants = lessons.filter((lesson) => isSame(lesson.id, id));
-      const isDone = variants.some((lesson) => isFinished(lesson, progressOf(lesson.id)));
+      const isDone = variants.some((lesson) => areTasksDone(lesson, progressOf(lesson.id)));
       const [first] = variants;
       return first === undefined || (!isDone && progressOf(id).isSkipped) ? [] : { title: first.title, isDone };
     }),

@@ -2,6 +2,7 @@ import { say } from '../../../../base/index.ts';
 import {
   areQuestionsWaiting,
   drawPicture,
+  examplesOf,
   type LessonPicture,
   readingsBefore,
   adviceOf,
@@ -192,7 +193,7 @@ function obstacleOf(
 
 function toStepView(
   state: LessonState,
-  { allButtons, glossary, terminalNotice, seed, unappliedFiles = [], driftedFiles = [] }: LessonViewOptions,
+  { allButtons, lessons, glossary, terminalNotice, seed, unappliedFiles = [], driftedFiles = [] }: LessonViewOptions,
 ): LessonStepView {
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
@@ -225,6 +226,7 @@ function toStepView(
     title: step.title,
     body: [...(isDone ? [] : noticesOf(state)).map((notice) => `> ${notice}`), body].join('\n\n'),
     task: text.slice(taskAt).trim() || undefined,
+    examples: examplesOf(lesson, step, lessons),
     figures: step.figures.map(toPictureView),
     isDone,
     ...(guess === undefined ? {} : { guess }),
