@@ -61,7 +61,7 @@ steps:
     commands:
       - run: 'curl -X PATCH localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}} -H "Content-Type: application/merge-patch+json" -d "@files/label.json"'
         hasButton: true
-      - { run: kubectl get pods --show-labels, shown: kubectl get pods ___ }
+      - kubectl get pods --show-labels
     checks:
       - { id: patched, request: { command: "", user: kubernetes-admin, verb: patch, resource: pods, namespace: api-rest, code: 200 } }
       - { id: label, answer: "pods/{{name}}", path: metadata.labels.via }

@@ -99,6 +99,7 @@ steps:
     about: deployments.apps/blog
     files: [files/blog.yaml]
     solution: [solutions/blog.yaml]
+    examples: [line-by-line]
     commands:
       - { run: kubectl apply -f files/blog.yaml, shown: "" }
     checks:

@@ -33,7 +33,7 @@ steps:
     problems: [node-silent]
     guess: guess
     commands:
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml, shown: kubectl ___ clock cluster --type=merge --patch-file=files/fast.yaml }
+      - kubectl patch clock cluster --type=merge --patch-file=files/fast.yaml
     objects:
       - { id: fresh, object: pods -l app=web }
     checks:
@@ -47,7 +47,7 @@ steps:
     about: deployments.apps/web
     hasNoRiddle: true
     commands:
-      - { run: kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml, shown: kubectl patch clock cluster ___ --patch-file=files/normal.yaml }
+      - kubectl patch clock cluster --type=merge --patch-file=files/normal.yaml
       - { run: kubectl delete faults --all, shown: "" }
       - { run: kubectl get pods, hasButton: true }
     options: [gone, back, elsewhere]

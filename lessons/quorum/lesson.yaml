@@ -16,7 +16,7 @@ steps:
     commands:
       - { run: kubectl scale controlplane lab --replicas=3, shown: "" }
       - { run: kubectl get pods -n kube-system, shown: "" }
-      - { run: kubectl cluster-info, shown: kubectl ___-info }
+      - kubectl cluster-info
     options: [one, three]
     right: one
     checks:
@@ -81,7 +81,7 @@ steps:
     files: [files/start.yaml]
     commands:
       - { run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml, shown: "" }
-      - { run: kubectl get configmap order -o yaml, shown: kubectl get configmap order ___ }
+      - kubectl get configmap order -o yaml
       - { run: kubectl scale deployment/shop --replicas=4, shown: "" }
     checks:
       - { id: started, object: raftmembers.lab.drydock.dev/etcd-3, equals: { spec.state: Running } }
@@ -93,7 +93,7 @@ steps:
     type: observe
     problems: [member-out]
     commands:
-      - { run: kubectl get controlplane lab, shown: kubectl get ___ lab }
+      - kubectl get controlplane lab
     questions:
       - { id: needed, options: [two, three, four], right: three }
       - { id: spare, options: [one, two], right: one }

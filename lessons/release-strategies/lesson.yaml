@@ -78,6 +78,7 @@ steps:
     type: do
     files: [files/canary.yaml, files/green.yaml]
     solution: [solutions/canary.yaml]
+    examples: [files/trial.yaml]
     commands:
       - { run: kubectl apply -f files/canary.yaml, shown: "" }
       - { run: kubectl scale deployment shop-green --replicas=4, shown: "" }

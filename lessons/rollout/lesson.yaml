@@ -55,7 +55,7 @@ steps:
     problems: [image-tag]
     about: bad
     commands:
-      - { run: "kubectl set image deployment/kubia kubia=luksa/kubia:v9", shown: "kubectl set image deployment/kubia ___=luksa/kubia:v9" }
+      - { run: "kubectl set image deployment/kubia kubia=luksa/kubia:v9", shown: "kubectl set image deployment/kubia kubia=luksa/kubia:___" }
       - { run: kubectl get pods, hasButton: true }
     options: [none, two, three]
     right: three
@@ -140,6 +140,7 @@ steps:
     about: deployments.apps/tickets
     files: [files/tickets.yaml]
     solution: [solutions/tickets.yaml]
+    examples: [complete, "lesson:manifest/line-by-line"]
     commands:
       - { run: kubectl apply -f files/tickets.yaml, shown: "" }
     checks:

@@ -118,6 +118,7 @@ steps:
     about: services/kiosk
     files: [files/kiosk.yaml]
     solution: [solutions/kiosk.yaml]
+    examples: [complete]
     commands:
       - { run: kubectl apply -f files/menu.yaml, hasButton: true }
       - { run: kubectl apply -f files/kiosk.yaml, shown: "" }
