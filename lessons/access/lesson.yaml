@@ -12,8 +12,8 @@ steps:
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
       - kubectl auth whoami
-      - { run: kubectl config set-credentials stranger --token=nope }
-      - { run: kubectl get pods --user=stranger }
+      - { run: kubectl config set-credentials stranger --token=nope, isQuoted: true }
+      - { run: kubectl get pods --user=stranger, isQuoted: true }
     options: [nobody, admin, stranger]
     right: nobody
     checks:

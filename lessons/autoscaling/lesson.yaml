@@ -19,7 +19,7 @@ steps:
       - { id: most, pattern: "[78]" }
     commands:
       - "kubectl autoscale deployment shop --cpu=50% --min=1 --max={{most}}"
-      - { run: kubectl get hpa }
+      - { run: kubectl get hpa, isQuoted: true }
     checks:
       - { id: made, object: horizontalpodautoscalers.autoscaling/shop, equals: { spec.maxReplicas: "{{most}}" } }
       - { id: looked, condition: AbleToScale, of: horizontalpodautoscalers.autoscaling/shop, after: made }

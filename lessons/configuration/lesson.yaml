@@ -63,7 +63,7 @@ steps:
     commands:
       - "kubectl create secret generic aws --from-literal=key={{key}}"
       - { run: kubectl get secret aws -o yaml, shown: kubectl get secret aws -o ___ }
-      - { run: "kubectl exec deployment/shop -- sh -c \"echo {{aws.data.key}} | base64 -d\"" }
+      - { run: "kubectl exec deployment/shop -- sh -c \"echo {{aws.data.key}} | base64 -d\"", isQuoted: true }
     objects:
       - { id: aws, object: secrets/aws }
     options: [encrypted, encoded]

@@ -27,7 +27,7 @@ steps:
     files: [files/node.yaml]
     commands:
       - { run: kubectl apply -f files/node.yaml, shown: "" }
-      - { run: kubectl get daemonset agent }
+      - { run: kubectl get daemonset agent, isQuoted: true }
     objects:
       - { id: fresh, new: pods -l app=agent }
     checks:

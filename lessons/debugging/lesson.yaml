@@ -63,7 +63,7 @@ steps:
     hides: [port]
     leavesRiddle: true
     commands:
-      - { run: kubectl exec notes -- netstat -tln }
+      - { run: kubectl exec notes -- netstat -tln, isQuoted: true }
       - kubectl debug notes -it --image=busybox --target=notes -- sh
       - netstat -tln
       - exit

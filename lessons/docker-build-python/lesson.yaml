@@ -34,7 +34,7 @@ steps:
       - { id: port, default: 4300, of: dockercontainers.lab.drydock.dev/hello-container, to: 8080 }
     commands:
       - docker run --name hello-container -p {{port}}:8080 -d hello
-      - { run: "curl http://localhost:{{port}}" }
+      - { run: "curl http://localhost:{{port}}", isQuoted: true }
     # The checks send requests of their own, so only the question waits for the learner's curl.
     options: [name, id, host]
     right: id

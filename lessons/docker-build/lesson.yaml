@@ -35,7 +35,7 @@ steps:
       - { id: port, default: 4100, of: dockercontainers.lab.drydock.dev/kubia-container, to: 8080 }
     commands:
       - docker run --name kubia-container -p {{port}}:8080 -d kubia
-      - { run: "curl http://localhost:{{port}}" }
+      - { run: "curl http://localhost:{{port}}", isQuoted: true }
     # The checks send requests of their own, so only the question waits for the learner's curl.
     options: [name, id, host]
     right: id

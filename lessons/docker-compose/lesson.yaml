@@ -30,7 +30,7 @@ steps:
     guess: guess
     commands:
       - docker run --name store -d redis
-      - { run: docker run --rm redis redis-cli -h localhost ping, shown: docker run --rm redis redis-cli -h ___ ping }
+      - { run: docker run --rm redis redis-cli -h localhost ping, shown: docker run --rm redis redis-cli -h ___ ping, isQuoted: true }
       - run: docker run --name stranger redis redis-cli -h store ping
         shown: docker run --name stranger redis redis-cli -h ___ ping
     checks:

@@ -47,8 +47,8 @@ steps:
     about: dockerimages.lab.drydock.dev/machine:postcard:latest
     rows: 14
     commands:
-      - { run: "docker login -u {{user}}" }
-      - { run: docker push postcard }
+      - { run: "docker login -u {{user}}", isQuoted: true }
+      - { run: docker push postcard, isQuoted: true }
     options: [owner, password, size]
     right: owner
     covers: [docker-login]

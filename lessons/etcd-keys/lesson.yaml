@@ -14,7 +14,7 @@ steps:
     commands:
       - etcdctl get /registry --prefix --keys-only
       - etcdctl get /registry/pods --prefix --keys-only
-      - { run: etcdctl get /registry/pods/b --prefix --keys-only }
+      - { run: etcdctl get /registry/pods/b --prefix --keys-only, isQuoted: true }
     options: [namespace, node]
     right: namespace
     checks:

@@ -57,7 +57,7 @@ steps:
     type: observe
     optional: true
     commands:
-      - { run: kubectl run old --image=luksa/kubia --generator=run/v1 }
+      - { run: kubectl run old --image=luksa/kubia --generator=run/v1, isQuoted: true }
     options: [name, flag, image]
     right: flag
     covers: [generator-run-v1]

@@ -17,7 +17,7 @@ steps:
     files: [files/greeter/templates/page.yaml]
     commands:
       - helm show values ./files/greeter
-      - { run: helm template web ./files/greeter -s templates/page.yaml --set greeting=Hi }
+      - { run: helm template web ./files/greeter -s templates/page.yaml --set greeting=Hi, isQuoted: true }
     options: [hi, hello, error]
     right: hello
   - id: install
@@ -37,7 +37,7 @@ steps:
     about: deployments.apps/test
     files: [files/test.yaml]
     commands:
-      - { run: helm install web ./files/greeter -f files/test.yaml }
+      - { run: helm install web ./files/greeter -f files/test.yaml, isQuoted: true }
       - { run: helm install test ./files/greeter -f files/test.yaml, shown: helm install ___ ./files/greeter -f files/test.yaml }
       - helm list
     objects:
@@ -55,8 +55,8 @@ steps:
     guess: guess
     commands:
       - helm upgrade web ./files/greeter --set replicaCount=3 --wait
-      - { run: "kubectl exec client -- curl -sS http://web", hasButton: true }
-      - { run: helm get values web }
+      - { run: "kubectl exec client -- curl -sS http://web", hasButton: true, isQuoted: true }
+      - { run: helm get values web, isQuoted: true }
     checks:
       - { id: three, endpoints: web, of: deployments.apps/web, all: true, ready: 3, port: 80 }
       - { id: page, after: three, http: "http://web", from: run=client, contains: Hello }
@@ -69,7 +69,7 @@ steps:
     about: deployments.apps/web
     commands:
       - helm rollback web {{good.metadata.labels.version}}
-      - { run: helm history web }
+      - { run: helm history web, isQuoted: true }
     objects:
       - id: good # revision 1, if the release was installed again
         object: secrets -l owner=helm,name=web

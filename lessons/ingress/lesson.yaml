@@ -49,7 +49,7 @@ steps:
     files: [files/api.yaml]
     commands:
       - { run: kubectl apply -f files/api.yaml, shown: "" }
-      - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", hasButton: true }
+      - { run: "curl http://shop.localhost:{{door.status.loadBalancer.ingress.0.ports.0.port}}/api/items", hasButton: true, isQuoted: true }
     options: [longest, first]
     right: longest
     checks:

@@ -14,7 +14,7 @@ steps:
     guess: guess
     commands:
       - { run: 'drydock ssh node-2 "ip addr | grep inet"', shown: 'drydock ___ node-2 "ip addr | grep inet"' }
-      - { run: "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}" }
+      - { run: "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}", isQuoted: true }
       - { run: "kubectl exec on-two -- curl -sS {{shop.spec.clusterIP}}", shown: "" }
     objects:
       - { id: shop, object: services/shop }
@@ -42,7 +42,7 @@ steps:
     rows: 23
     hides: [share]
     commands:
-      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"' }
+      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"', isQuoted: true }
       - { run: kubectl scale deployment shop --replicas=3, shown: "" }
       - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"' }
     options: [more, same]
@@ -61,7 +61,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/stop-proxy.yaml, shown: "" }
       - "kubectl expose svc shop --name={{name}} --target-port=8080"
-      - { run: "kubectl exec on-two -- curl -sS -m 2 shop {{name}}", hasButton: true }
+      - { run: "kubectl exec on-two -- curl -sS -m 2 shop {{name}}", hasButton: true, isQuoted: true }
       - { run: "kubectl exec on-three -- curl -sS -m 2 shop {{name}}", hasButton: true }
     options: [rule, through, name]
     right: rule
@@ -82,7 +82,7 @@ steps:
     commands:
       - { run: kubectl delete faults --all, shown: "" }
       - { run: kubectl apply -f files/ipvs.yaml, shown: "" }
-      - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true }
+      - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true, isQuoted: true }
       - run: drydock ssh node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
         shown: drydock ___ node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
     options: [chance, turn, first]

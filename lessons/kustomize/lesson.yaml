@@ -57,7 +57,7 @@ steps:
     files: [files/dev/kustomization.yaml]
     commands:
       - { run: kubectl apply -k files/dev, shown: "" }
-      - { run: "kubectl get configmaps,pods -l env=dev" }
+      - { run: "kubectl get configmaps,pods -l env=dev", isQuoted: true }
     options: [edited, second]
     right: second
     checks:

@@ -15,7 +15,7 @@ steps:
     files: [files/compose.yaml]
     commands:
       - docker compose -f files/compose.yaml up -d
-      - { run: docker logs --tail 6 fleet-caller-1 }
+      - { run: docker logs --tail 6 fleet-caller-1, isQuoted: true }
     checks:
       - { id: web, object: dockercontainers.lab.drydock.dev/fleet-web-2, equals: { status.state: running } }
       - { id: caller, object: dockercontainers.lab.drydock.dev/fleet-caller-1, equals: { status.state: running } }

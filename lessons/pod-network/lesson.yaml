@@ -100,7 +100,7 @@ steps:
     files: [files/dns.yaml]
     commands:
       - { run: kubectl apply -f files/dns.yaml, shown: "" }
-      - { run: kubectl exec client -- nslookup ledger.corp.example }
+      - { run: kubectl exec client -- nslookup ledger.corp.example, isQuoted: true }
     checks:
       - { id: name, exec: "nslookup ledger.corp.example. | grep -w 192.0.2.10", from: run=client, contains: 192.0.2.10 }
       - { id: services, exec: nslookup kubernetes.default.svc.cluster.local, from: run=client, contains: 10.96.0.1, after: name }

@@ -14,8 +14,8 @@ steps:
     files: [files/two.yaml]
     commands:
       - { run: kubectl apply -f files/two.yaml, shown: "" }
-      - { run: kubectl exec two -c web -- hostname }
-      - { run: kubectl exec two -c helper -- hostname, shown: "kubectl exec two -c ___ -- hostname" }
+      - { run: kubectl exec two -c web -- hostname, isQuoted: true }
+      - { run: kubectl exec two -c helper -- hostname, shown: "kubectl exec two -c ___ -- hostname", isQuoted: true }
       - { run: kubectl get pods -o wide, hasButton: true }
     objects:
       - { id: two, object: pods/two }

@@ -36,7 +36,7 @@ steps:
     commands:
       - { run: kubectl apply -f files/worker.yaml, shown: "" }
       - kubectl exec deployment/worker -- id
-      - { run: kubectl exec deployment/worker -- touch /etc/note }
+      - { run: kubectl exec deployment/worker -- touch /etc/note, isQuoted: true }
     checks:
       - { id: uid, exec: "test $(id -u) = 1000 && echo right", from: app=worker, contains: right }
       - { id: gid, after: uid, exec: "test $(id -g) = 3000 && echo right", from: app=worker, contains: right }

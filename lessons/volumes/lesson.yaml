@@ -57,7 +57,7 @@ steps:
       - { id: claim, object: persistentvolumeclaims/data }
     checks:
       - { id: bound, object: persistentvolumeclaims/data, equals: { status.phase: Bound } }
-      - { id: kept, logs: app=notes, contains: "found: {{word}}", after: bound }
+      - { id: kept, logs: app=notes, contains: "found: {{word}}", inNewPod: true, after: bound }
     covers: [used-pods, storage-set-up, kubelet-mounts-storage]
   - id: access-modes
     type: read

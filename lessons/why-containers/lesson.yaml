@@ -26,8 +26,8 @@ steps:
     type: observe
     guess: guess
     commands:
-      - { run: docker run --rm debian uname -r }
-      - { run: docker run --rm alpine uname -r }
+      - { run: docker run --rm debian uname -r, isQuoted: true }
+      - { run: docker run --rm alpine uname -r, isQuoted: true }
     checks:
       - { id: kernel, answer: dockerengines.lab.drydock.dev/local, path: status.kernel }
   - id: not-a-vm

@@ -40,6 +40,7 @@ function describeProgress(before: LessonView, { step }: LessonView): string {
   if (before.step.areQuestionsWaiting && !step.areQuestionsWaiting && !step.questions.some(({ choice }) => choice))
     news.push(translate('Answer the question below to go on.'));
   if (step.isDone && !before.step.isDone && step.type !== 'read') news.push(translate('Step done: {0}', step.title));
+  if (before.step.result && step.result && step.result !== before.step.result) news.push(toPlainText(step.result));
   return news.join('. ');
 }
 

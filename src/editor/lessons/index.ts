@@ -85,6 +85,7 @@ export {
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { areQuestionsWaiting } from './question-timing.ts';
 export { examplesOf } from './examples.ts';
+export { commandsBeforeResult } from './quoted-commands.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './parse/shown-text.ts';
 export { hasOwnWords } from './session/own-words.ts';

@@ -245,6 +245,8 @@ export interface LessonCommand {
   readonly keepsRunning: boolean;
   /** True: it is a line for the program that an earlier command has started. Undefined: see isInputFor. */
   readonly isInput?: boolean;
+  /** The step's result describes its output, and so waits until it has run. */
+  readonly isQuoted?: true;
   /** It has a `…` for a value that is not known yet, so it must not be run. */
   readonly lacksValue?: boolean;
 }

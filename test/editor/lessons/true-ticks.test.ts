@@ -46,6 +46,15 @@ it.each([
   expect((await judge('rbac', 'write', { roles: [{ metadata: { name: 'deploy-bot' }, rules }] })).advice).toEqual([id]);
 });
 
+it.each([
+  [0, ['bound', 'kept']],
+  [1, ['bound']],
+])('takes no restarted container for a new pod (%i restarts)', async (restartCount, passed) => {
+  const pods = [{ metadata: { labels: { app: 'notes' } }, status: { containerStatuses: [{ restartCount }] } }];
+  const persistentvolumeclaims = [{ metadata: { name: 'data' }, status: { phase: 'Bound' } }];
+  expect((await judge('volumes', 'survive', { pods, persistentvolumeclaims })).passed).toEqual(passed);
+});
+
 it.each(['color', 'colour'])('takes the key %s', async (key) => {
   const configmaps = [{ metadata: { name: 'settings' }, data: { [key]: 'blue' } }];
   expect((await judge('configuration', 'change', { configmaps })).passed).toEqual(['map']);

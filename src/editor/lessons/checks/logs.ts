@@ -1,4 +1,5 @@
 import { etcdRequestMark } from '../../../base/index.ts';
+import { restartsOf } from './restarts.ts';
 import { selectorAt } from './shared/check-fields.ts';
 import type { CheckKind, StepContext } from './shared/check-kind.ts';
 import { missing, passed } from './shared/check-result.ts';
@@ -14,15 +15,18 @@ export interface LogsCheck extends BaseCheck {
   readonly contains: string;
   readonly grows: boolean;
   readonly inEach: boolean;
+  /** No container of the pods may have restarted, as all do when the lab restarts. */
+  readonly inNewPod?: true;
 }
 
 export const logsCheck: CheckKind<LogsCheck> = {
-  fields: ['contains', 'grows', 'inEach'],
+  fields: ['contains', 'grows', 'inEach', 'inNewPod'],
   parse: (place) => ({
     labelSelector: selectorAt(place.at('logs')),
     contains: place.at('contains').text(),
     grows: place.at('grows').flag(),
     inEach: place.at('inEach').flag(),
+    ...(place.at('inNewPod').flag() && { inNewPod: true }),
   }),
   shorthands: {
     etcd: {
@@ -49,7 +53,14 @@ export const logsCheck: CheckKind<LogsCheck> = {
     return Math.max(countMin, Math.min(countLines(check, view), countMax));
   },
   onRestart: 'reset',
-  evaluate: evaluateLogs,
+  evaluate(check, view, context) {
+    const result = evaluateLogs(check, view, context);
+    if (!result.passed || !check.inNewPod) return result;
+    const restarted = podsOf(view, check.namespace, check.labelSelector).find((pod) => restartsOf(pod) > 0);
+    return restarted === undefined
+      ? passed
+      : missing('The pod {0} has only restarted its container. Delete it to get a new pod.', restarted.metadata.name);
+  },
 };
 
 /** The text that is searched for is not quoted: it may be cryptic, or the answer to the step's question. */

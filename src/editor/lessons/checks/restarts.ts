@@ -27,6 +27,7 @@ export const restartsCheck: CheckKind<RestartsCheck> = {
 
 const restartKey = (pod: Pod) => `${pod.metadata.uid}/${restartsOf(pod)}`;
 
-function restartsOf(pod: Pod): number {
+/** How often a pod's containers have restarted. */
+export function restartsOf(pod: Pod): number {
   return (pod.status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
 }

@@ -68,7 +68,7 @@ export const fields = {
   ask: ['id', 'pattern', 'except'],
   ports: ['id', 'default', 'of', 'kubectl', 'to'],
   afterRestart: ['run', 'keepsRunning'],
-  commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput'],
+  commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput', 'isQuoted'],
   objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer'],
   about: ['object', 'namespace'],
   request: requestFields,

@@ -451,6 +451,7 @@ function parseCommand(place: Place): LessonCommand {
     hasButton: place.at('hasButton').value === true,
     keepsRunning: place.at('keepsRunning').value === true,
     ...(place.has('isInput') ? { isInput: place.at('isInput').flag() } : {}),
+    ...(place.at('isQuoted').flag() && { isQuoted: true }),
   };
 }
 

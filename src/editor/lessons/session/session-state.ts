@@ -35,7 +35,11 @@ export interface LessonState {
   readonly reopenedStep?: string | undefined;
   readonly project?: ProjectState | undefined;
   /** The latest lines that shells have reported since the step opened. isAwaited: it runs, and will end by itself. */
-  readonly terminalLines?: readonly { readonly line: string; readonly isAwaited: boolean }[];
+  readonly terminalLines?: readonly {
+    readonly line: string;
+    readonly isAwaited: boolean;
+    readonly isAfterTick?: boolean;
+  }[];
   /** True while the ports of the computer in the step's commands may still change. */
   readonly isChoosingPorts?: boolean;
   /** A port that was taken during this step, and the one that the lesson offers in its place. */
@@ -125,8 +129,8 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
     case 'progressChanged':
       return { progress: event.progress };
     case 'lineStarted': {
-      const { line, isAwaited } = event;
-      return { terminalLines: [...(state.terminalLines ?? []), { line, isAwaited }].slice(-terminalLinesMax) };
+      const started = { line: event.line, isAwaited: event.isAwaited, isAfterTick: isShownStepDone(state) };
+      return { terminalLines: [...(state.terminalLines ?? []), started].slice(-terminalLinesMax) };
     }
     case 'lineEnded': {
       const { terminalLines = [] } = state;

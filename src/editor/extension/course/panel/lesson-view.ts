@@ -15,6 +15,7 @@ import {
   fileButtonsOf,
   termsIn,
   choiceOf,
+  commandsBeforeResult,
   gapOf,
   hasOwnWords,
   keyOf,
@@ -259,7 +260,9 @@ function toStepView(
         }),
     hints: step.hints.slice(0, progress.hints[step.id] ?? 0),
     hintCount: step.hints.length,
-    ...(isDone && step.result !== undefined && project?.trial?.phase !== 'failed' ? { result: step.result } : {}),
+    ...(isDone && step.result !== undefined && project?.trial?.phase !== 'failed'
+      ? { result: resultNoticeOf(state) ?? step.result }
+      : {}),
     today: isDone ? step.today : undefined,
     ...(isDone && step.notes.length > 0 && { notes: step.notes }),
     picture: step.picture && (isDone || step.type === 'predict') ? toPictureView(step.picture) : undefined,
@@ -277,6 +280,14 @@ function toStepView(
           ...advice,
         ],
   };
+}
+
+/** Stands in for a result that describes output which the learner has not seen. */
+function resultNoticeOf(state: LessonState): string | undefined {
+  const [command] = commandsBeforeResult(state);
+  return (
+    command && `${t('Run this command too. The explanation of its output then appears here.')}\n\n\`${command.run}\``
+  );
 }
 
 const isHalfway = ({ lesson, step, results }: LessonState): boolean =>

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { commandsBeforeResult, noProgress, stateWithoutCluster } from '../../../src/editor/lessons/index.ts';
+import { reduce, type SessionEvent, type SessionState } from '../../../src/editor/lessons/session/session-state.ts';
+
+const lesson = await readLessonAt('helm', 'en');
+const open = { ...noProgress, shownStep: 'second' };
+const quoted = 'helm install web ./files/greeter -f files/test.yaml';
+
+const ran = (line: string): SessionEvent => ({ type: 'lineStarted', line, isAwaited: false });
+const work = ran('helm install test ./files/greeter -f files/test.yaml');
+const tick: SessionEvent = { type: 'progressChanged', progress: { ...open, doneSteps: ['second'] } };
+
+it.each<[string, readonly SessionEvent[], readonly string[]]>([
+  ['waits for a command that was skipped', [work, tick], [quoted]],
+  ['appears if its command ran first', [ran(quoted), work, tick], []],
+  ['appears once its command runs', [work, tick, ran('helm install --values=files/test.yaml web ./files/greeter')], []],
+  ['appears if the shell reports nothing', [tick], []],
+  ['stays when the learner comes back and types', [tick, ran('ls')], []],
+])('a result %s', (_, events, awaited) => {
+  const start: SessionState = { ...stateWithoutCluster(lesson, open), scene: 'set' };
+  const end = events.reduce((state, event) => reduce(lesson, state, event), start);
+  expect(commandsBeforeResult({ ...end, scene: 'set' }).map(({ run }) => run)).toEqual(awaited);
+});
