@@ -26,6 +26,8 @@ export interface PortMapping {
   readonly targetPort?: number;
   /** The port stays closed until the user trusts the folder. */
   readonly isWaiting?: boolean;
+  /** The object has not got the port. */
+  readonly isClosed?: boolean;
   /** The command also runs if it gets the port on only one of 127.0.0.1 and ::1. */
   readonly mayShare?: boolean;
 }
@@ -93,6 +95,11 @@ export const currentPortOf = (port: HostPort, values: Readonly<Record<string, st
 
 /** The ports of the computer that these objects of one kind have. */
 export function mappingsOfObjects(kind: LessonResource, objects: readonly KubernetesObject[]): readonly PortMapping[] {
+  return requestedMappings(kind, objects).filter(({ isClosed }) => !isClosed);
+}
+
+/** The ports of the computer that these objects of one kind ask for, also in vain. */
+export function requestedMappings(kind: LessonResource, objects: readonly KubernetesObject[]): readonly PortMapping[] {
   return objects.flatMap((object) => openerOf(kind)?.read(object) ?? []);
 }
 
@@ -117,14 +124,14 @@ function readPublishedPorts(container: KubernetesObject): readonly PortMapping[]
   // After a restart of the lab, a container may run while another program has its port.
   const closedPort = isPortClosed(report?.portProblem) ? report?.portProblem?.port : undefined;
   const mappings = status.state === 'running' ? status.ports.flatMap(parsePortMapping) : [];
-  return mappings.filter(({ hostPort }) => hostPort !== closedPort);
+  return mappings.map((mapping) => ({ ...mapping, isClosed: mapping.hostPort === closedPort }));
 }
 
 function readLoadBalancerPorts(service: KubernetesObject): readonly PortMapping[] {
   const ports = (service as Service).status?.loadBalancer?.ingress?.[0]?.ports ?? [];
-  return ports.flatMap(({ port, error }) => {
+  return ports.map(({ port, error }) => {
     const isWaiting = error === 'lab.drydock.dev/WaitingForTrust';
-    return error === undefined || isWaiting ? { hostPort: port, isWaiting } : [];
+    return { hostPort: port, isWaiting, isClosed: error !== undefined && !isWaiting };
   });
 }
 

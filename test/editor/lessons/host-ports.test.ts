@@ -107,6 +107,14 @@ describe('a port that is taken', () => {
     expect(shown()).toBe('curl localhost:8002');
   });
 
+  it('is still explained after a reload, while the learner’s Service asks for it', async () => {
+    const { open, take, expose } = await startComputer();
+    await take(8001);
+    await expose('shop', 8001);
+    const { session } = await open(lessonWith([balancer]), { doneSteps: ['open'], values: { port: '8002' } });
+    expect(session.state.replacedPort).toEqual({ id: 'port', taken: 8001, offered: 8002 });
+  });
+
   it('while the lab was stopped is replaced in a later step', async () => {
     const { open, take } = await startComputer();
     await take(8001);

@@ -7,6 +7,7 @@ import {
   mappingsOfLine,
   mappingsOfObjects,
   type PortMapping,
+  requestedMappings,
   storedPortOf,
 } from '../host-ports.ts';
 import { hostPortsOf, type Lesson } from '../lesson.ts';
@@ -66,6 +67,7 @@ export class PortFollower implements Disposable {
       const used = this.portsInUse(port);
       const [first] = used;
       if (first !== undefined && !used.includes(currentPortOf(port, this.progress.values))) this.save(port, first);
+      if (first === undefined) this.explainClosedPort(port);
     }
   }
 
@@ -139,6 +141,17 @@ export class PortFollower implements Disposable {
     for (const candidate of offsets.map((offset) => port.defaultPort + offset).filter(isPort))
       if (!reserved.includes(candidate) && (await this.options.reach.isPortFree(candidate))) return candidate;
     return undefined;
+  }
+
+  /** An earlier session may have replaced a port for which the learner's container or Service still asks. */
+  private explainClosedPort(port: HostPort): void {
+    const { owner, id } = port;
+    if (owner === undefined || this.store.state().replacedPort !== undefined) return;
+    const offered = currentPortOf(port, this.progress.values);
+    const mappings = requestedMappings(owner, objectsOf(this.view, owner, this.options.lesson.namespace));
+    const taken = mappings.find(({ isClosed, hostPort }) => isClosed && hostPort !== offered)?.hostPort;
+    if (taken !== undefined && this.portsOfShownStep().includes(port))
+      this.store.dispatch({ type: 'portChanged', id, port: offered, taken });
   }
 
   private portsInUse({ owner, command = '', targetPort }: HostPort): readonly number[] {
