@@ -12,6 +12,7 @@ import { until, waiter } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { DisposableStore, messageOf } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { isUnused } from '../../src/editor/extension/cluster/lab/unused-mark.ts';
 import { secondKubeconfigIn } from '../../src/editor/extension/course/scene/lesson-files.ts';
 import { readNodeMark } from '../../src/editor/extension/cluster/break/lesson-nodes.ts';
 import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
@@ -86,12 +87,14 @@ async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Pr
       const lesson = await read(id);
       const finished = panel;
       panel = undefined;
-      panel = await withOneLessonLab(code.lab, async () => {
+      panel = await withTwoLessonLabsAtMost(code.lab, async () => {
         const opened = (finished && (await goOnTo(finished, lesson))) ?? (await openWay(page, lesson, language));
         await takeLesson(opened, code.lab, scratch, lesson);
         done.push(lesson);
         return opened;
       });
+      const usedLabs = (await runningLessonLabs(code.lab)).filter((one) => !isUnused(lessonLabOf(code.lab, one)));
+      assert.ok(usedLabs.length <= 1, `the labs of ${usedLabs.join(' and ')} still run`);
       assertLabsStay(code.lab, done.slice(0, -1));
       assert.deepEqual(await takeDialogs(), []);
     });
@@ -149,12 +152,12 @@ async function recordDialogs(page: Page): Promise<() => Promise<string[]>> {
   return () => page.evaluate('dialogs.splice(0).map((dialog) => dialog.textContent)');
 }
 
-/** Rejects if two lessons' labs are seen running at once during `work`. */
-async function withOneLessonLab<T>(usersLab: string, work: () => Promise<T>): Promise<T> {
+/** Rejects if more than two lessons' labs run at once during `work`: the open one's, and one that starts ahead or ends. */
+async function withTwoLessonLabsAtMost<T>(usersLab: string, work: () => Promise<T>): Promise<T> {
   const overlaps = new Set<string>();
   const timer = setInterval(async () => {
     const running = await runningLessonLabs(usersLab);
-    if (running.length > 1) overlaps.add(running.join(' and '));
+    if (running.length > 2) overlaps.add(running.join(' and '));
   }, inquiryMs);
   const result = await work().finally(() => clearInterval(timer));
   assert.deepEqual([...overlaps], []);
