@@ -128,12 +128,13 @@ async function takeTurns({ step }: Walk, page: Page, usersLab: string): Promise<
       assert.equal(await lockHolder(lessonLab), pid);
     },
   );
-  await step('the user’s app responds after a lesson that was open during a reload', async () => {
+  await step('the user’s app responds after a reload in the lesson', async () => {
     await open();
     await terminal.shows(/ingress \$$/); // as it starts, it takes the focus from the command palette
     await reloadWindow(page);
     await webviewWith(page, '.facts', 180_000); // a busy machine starts slowly
     await shows(/레슨 실습 환경 · /);
+    await ownAppResponds();
     await close();
     await ownAppResponds();
   });

@@ -56,6 +56,8 @@ export interface WindowLabs extends Cluster {
 }
 
 const machinesKey = 'drydock.usesEmptyMachines';
+/** True while the user's lab runs, and the window shows another one. */
+const ownRunsBesideKey = 'drydock.ownLabRunsBeside';
 
 /** Begins with the user's own lab, or with the empty machines if the window was closed on them. Starts nothing. */
 export function createWindowLabs(
@@ -107,6 +109,19 @@ export function createWindowLabs(
     lingering = undefined;
     return taken?.lab;
   };
+  const rememberOwnLab = (): void => {
+    const runsBeside = current !== own && (own.state === 'starting' || own.state === 'running');
+    if (!isOver) void context.workspaceState.update(ownRunsBesideKey, runsBeside || undefined);
+  };
+  own.onDidChange(rememberOwnLab);
+  /** A reload ends the user's lab. It starts before the lab that it ran beside, so that it gets its ports back. */
+  const resumeOwnLab = (): void => {
+    const wasCutOff = own.state === 'stopped' && context.workspaceState.get(ownRunsBesideKey) === true;
+    const isWanted = current === own || wasCutOff;
+    if (!isWanted || !readSettings().mayAutoStart || existsSync(findPlaces(context, log).stopMark)) return;
+    const started = own.start().catch(logError);
+    if (current !== own) void mutex(() => started);
+  };
   const show = (id: string | undefined, lab: Cluster): void => {
     exerciseId = id;
     current = lab;
@@ -114,9 +129,8 @@ export function createWindowLabs(
     mark = isLessonLab(id) ? markShown(folderOf(id), logError) : undefined;
     void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
     announce({ state: lab === own || lab.state !== 'stopped' ? lab.state : 'starting' });
-    // After a reload, only the exercise's lab may have been started.
-    if (lab === own && readSettings().mayAutoStart && !existsSync(findPlaces(context, log).stopMark))
-      own.start().catch(logError);
+    resumeOwnLab();
+    rememberOwnLab();
   };
   /** Nothing in this window can start the lab until `next` has ended. */
   const stopAnd = (id: string, next?: () => Promise<void>): Promise<void> => {
@@ -134,6 +148,7 @@ export function createWindowLabs(
   const launch = (how: 'start' | 'restart' | 'reset'): Promise<LabSession> => {
     const lab = current;
     if (lab === own) return own[how]();
+    resumeOwnLab(); // a window may begin with the empty machines
     return mutex(() => (lab === current && !isOver ? lab[how]() : Promise.reject(new vscode.CancellationError())));
   };
   return {

@@ -51,10 +51,10 @@ const finished = ({ steps }: Lesson): LessonProgress => ({
   isInOwnLab: true,
 });
 
-function openWindow() {
+function openWindow(stored = new Map<string, unknown>()) {
   const home = temporaryFolder();
   symlinkSync(path.dirname(program.cliPath), path.join(home, 'dist'), 'junction');
-  const workspaceState = { get: () => undefined, update: () => undefined };
+  const workspaceState = { get: stored.get.bind(stored), update: stored.set.bind(stored) };
   const context = { extensionPath: home, globalStorageUri: { fsPath: home }, workspaceState };
   const timers = new Map<number, () => void>();
   const schedule = (ms: number, run: () => void) => {
@@ -96,6 +96,27 @@ it('keeps begun work in the user’s lab until it is cleared there', async () =>
   expect(labOf(second, {})).toBe(projectLabId);
   expect(labOf(second, { 'project-1': begun })).toBeUndefined();
   expect(labOf(second, { 'project-1': begun, 'project-3': { isInOwnLab: true } })).toBe(projectLabId);
+});
+
+it('starts the user’s lab again after a reload, only if it ran beside the lesson', async () => {
+  screen.settings.delete('autoStart');
+  onTestFinished(() => void screen.settings.set('autoStart', 'never'));
+  const stored = new Map();
+  const before = openWindow(stored).cluster;
+  before.use('lesson-labs/pods');
+  expect(before.own.state).toBe('stopped');
+  await before.own.start();
+  await before.shutDown();
+
+  const reloaded = openWindow(stored).cluster;
+  reloaded.use('lesson-labs/pods');
+  await reloaded.start();
+  expect(reloaded.own.state).toBe('running');
+  await reloaded.own.stop();
+
+  const afterStop = openWindow(stored).cluster;
+  afterStop.use('lesson-labs/pods');
+  expect(afterStop.own.state).toBe('stopped');
 });
 
 it('runs one lesson lab at most, and a closed one for ten more minutes', async () => {
