@@ -87,6 +87,9 @@ steps:
       - { id: name, after: may, object: clusterrolebindings.rbac.authorization.k8s.io/robot-views }
   - id: least
     type: repair
+    about: narrow
+    objects:
+      - { id: narrow, object: rolebindings.rbac.authorization.k8s.io, namespace: rbac-shop }
     commands:
       - { run: kubectl delete clusterrolebinding robot-views, shown: "" }
       - { run: "kubectl create rolebinding views --clusterrole=view --serviceaccount=rbac:{{name}} -n rbac-shop", shown: "" }
