@@ -61,7 +61,7 @@ steps:
     files: [files/nodes.yaml]
     commands:
       - { run: kubectl apply -f files/nodes.yaml, shown: "" }
-      - { run: kubectl get events --field-selector reason=TriggeredScaleUp, shown: kubectl ___ events --field-selector reason=TriggeredScaleUp }
+      - kubectl get events --field-selector reason=TriggeredScaleUp
     options: [busy, pending]
     right: pending
     checks:
@@ -110,6 +110,7 @@ steps:
     about: horizontalpodautoscalers.autoscaling/cart
     files: [files/cart.yaml]
     solution: [solutions/cart.yaml]
+    examples: [solutions/search.yaml]
     commands:
       - { run: kubectl apply -f files/cart.yaml, shown: "" }
     checks:

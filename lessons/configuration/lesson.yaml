@@ -110,6 +110,7 @@ steps:
     about: pods/pay
     files: [files/pay.yaml]
     solution: [solutions/pay.yaml]
+    examples: [complete, env]
     commands:
       - { run: kubectl apply -f files/pay.yaml, shown: "" }
     checks:

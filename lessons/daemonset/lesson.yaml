@@ -65,6 +65,7 @@ steps:
     view: apps
     files: [files/cache.yaml]
     solution: [solutions/cache.yaml]
+    examples: [files/agent.yaml, tolerate]
     commands:
       - { run: kubectl apply -f files/cache.yaml, shown: "" }
     checks:

@@ -17,7 +17,7 @@ steps:
       - { id: user, pattern: "[a-z0-9][-a-z0-9]{2,28}[a-z0-9]" }
     files: [files/Dockerfile]
     commands:
-      - { run: docker build -t postcard files, shown: docker build -t postcard ___ }
+      - docker build -t postcard files
       - docker tag postcard {{user}}/postcard
       - docker image ls
     checks:

@@ -110,6 +110,7 @@ steps:
     about: deployments.apps/night
     files: [files/mine/values.yaml, files/night.yaml, files/mine/templates/app.yaml]
     solution: [solutions/templates/app.yaml]
+    examples: [files/greeter/templates/deployment.yaml, template-language]
     commands:
       - helm upgrade --install day ./files/mine
       - helm upgrade --install night ./files/mine -f files/night.yaml

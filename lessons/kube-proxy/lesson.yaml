@@ -13,7 +13,7 @@ steps:
     rows: 13
     guess: guess
     commands:
-      - { run: 'drydock ssh node-2 "ip addr | grep inet"', shown: 'drydock ___ node-2 "ip addr | grep inet"' }
+      - { run: 'drydock ssh node-2 "ip addr | grep inet"', shown: 'drydock ssh node-2 "___ | grep inet"' }
       - { run: "kubectl exec on-two -- ping -c 1 -W 1 {{shop.spec.clusterIP}}", isQuoted: true }
       - { run: "kubectl exec on-two -- curl -sS {{shop.spec.clusterIP}}", shown: "" }
     objects:
@@ -42,9 +42,9 @@ steps:
     rows: 23
     hides: [share]
     commands:
-      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"', isQuoted: true }
+      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ssh node-2 "___ | grep service-rules/shop"', isQuoted: true }
       - { run: kubectl scale deployment shop --replicas=3, shown: "" }
-      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ___ node-2 "iptables-save | grep service-rules/shop"' }
+      - { run: 'drydock ssh node-2 "iptables-save | grep service-rules/shop"', shown: 'drydock ssh node-2 "___ | grep service-rules/shop"' }
     options: [more, same]
     right: same
     checks:
@@ -84,7 +84,7 @@ steps:
       - { run: kubectl apply -f files/ipvs.yaml, shown: "" }
       - { run: kubectl exec on-two -- curl -sS shop shop shop shop shop shop, hasButton: true, isQuoted: true }
       - run: drydock ssh node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
-        shown: drydock ___ node-2 "ipvsadm -Ln | grep -A 3 {{shop.spec.clusterIP}}:80"
+        shown: drydock ssh node-2 "___ | grep -A 3 {{shop.spec.clusterIP}}:80"
     options: [chance, turn, first]
     right: turn
     checks:
@@ -103,7 +103,7 @@ steps:
     files: [files/nftables.yaml]
     commands:
       - { run: kubectl apply -f files/nftables.yaml, shown: "" }
-      - { run: drydock ssh node-2 nft list map ip kube-proxy service-ips, shown: drydock ___ node-2 nft list map ip kube-proxy service-ips }
+      - { run: drydock ssh node-2 nft list map ip kube-proxy service-ips, shown: drydock ssh node-2 nft list map ip kube-proxy ___ }
     checks:
       - { id: map, exec: nft list map ip kube-proxy service-ips, ssh: node-2, contains: service-rules/shop }
       - { id: address, answer: services/shop, path: spec.clusterIP }

@@ -70,6 +70,7 @@ steps:
     about: deployments.apps/prod-web
     files: [files/prod/kustomization.yaml]
     solution: [solutions/prod.yaml]
+    examples: [files/dev/kustomization.yaml, image-and-replicas]
     commands:
       - { run: kubectl apply -k files/prod, shown: "" }
     checks:

@@ -107,6 +107,7 @@ steps:
     about: pods/news
     files: [files/news.yaml]
     solution: [solutions/news.yaml]
+    examples: [files/two.yaml]
     commands:
       - { run: kubectl apply -f files/news.yaml, shown: "" }
     objects:

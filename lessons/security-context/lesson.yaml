@@ -96,6 +96,7 @@ steps:
     about: pods/shop
     files: [files/shop.yaml]
     solution: [solutions/shop.yaml]
+    examples: [files/worker.yaml, capability]
     commands:
       - { run: kubectl apply -f files/shop.yaml, shown: "" }
     objects:

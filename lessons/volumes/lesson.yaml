@@ -49,7 +49,7 @@ steps:
     files: [files/notes.yaml]
     commands:
       - { run: kubectl apply -f files/notes.yaml, shown: "" }
-      - { run: kubectl rollout status deployment/notes, shown: kubectl rollout ___ deployment/notes }
+      - kubectl rollout status deployment/notes
       - "kubectl exec deployment/notes -- sh -c \"echo {{word}} > /data/note\""
       - { run: kubectl delete pod -l app=notes, hasButton: true }
       - { run: kubectl logs deployment/notes, shown: "" }
@@ -95,6 +95,7 @@ steps:
     about: persistentvolumeclaims/photos
     files: [files/gallery.yaml]
     solution: [solutions/gallery.yaml]
+    examples: [claim, survive]
     commands:
       - { run: kubectl apply -f files/gallery.yaml, shown: "" }
     checks:
