@@ -8,7 +8,7 @@ create:
   values: { name: mine }
   wrong:
     - { do: [kubectl create -f files/pod.yaml], meets: unnamed }
-  first: [{ file: files/pod.yaml, replace: change-me, with: mine }]
+  first: [{ file: files/pod.yaml, replace: change-me, with: "{{name}}" }]
   more:
     - 'curl localhost:{{port}}/api/v1/namespaces/api-rest/pods -H "Content-Type: application/yaml" --data-binary "@files/pod.yaml"'
   sees: [AlreadyExists]

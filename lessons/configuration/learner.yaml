@@ -10,14 +10,14 @@ change:
   wrong:
     - { do: [kubectl rollout restart deployment/shop, kubectl rollout status deployment/shop], meets: replaced }
   instead:
-    - { run: kubectl edit configmap settings, replace: "color: blue", with: "color: red" }
+    - { run: kubectl edit configmap settings, replace: "color: {{colour}}", with: "color: {{other}}" }
     - kubectl logs deployment/shop --tail=3
 restart:
   wrong:
     - { do: [kubectl rollout status deployment/shop], meets: replaced }
 secret:
   values: { key: abc123 }
-  sees: [abc123]
+  sees: ["{{key}}"]
 missing:
   more:
     - { run: kubectl describe pod -l app=report, until: "not found" }

@@ -2,7 +2,7 @@ account:
   values: { name: robot }
   # For a moment, the command may still reach the old pod.
   more:
-    - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: "serviceaccount:rbac:robot" }
+    - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, until: "serviceaccount:rbac:{{name}}" }
   sees: [token, HTTP 403]
 role:
   wrong:

@@ -62,6 +62,7 @@ steps:
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "" }
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}} -n rbac-shop", shown: "" }
       - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
+    deletes: [roles.rbac.authorization.k8s.io/reader]
     checks:
       - { id: may, access: list pods, user: "system:serviceaccount:rbac:{{name}}" }
       - { id: itself, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, command: "", code: 200 } }

@@ -12,6 +12,7 @@ import {
 } from '../../src/editor/extension/course/player/player.ts';
 import { adviceOf } from '../../src/editor/lessons/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
+import { watchForFalseAlarms } from './false-alarms.ts';
 
 /** How often the scripted learner asks the cluster for something that it waits for. */
 export const inquiryMs = 300;
@@ -26,6 +27,7 @@ export async function takeStep(desk: Desk, script: StepScript, whenDone?: () => 
   for (const { id } of step.checks) assert(!state.results.get(id)?.passed, `the check "${id}" passes from the start`);
   for (const { id } of adviceOf(step, state.results)) assert.fail(`the text of "${id}" shows from the start`);
 
+  const withoutFalseAlarm = watchForFalseAlarms(desk);
   answerStep(desk, script); // so that only the checks can refuse a wrong turn
   desk.typed?.clear();
   const unheard = { ...desk, onRun: async () => undefined };
@@ -33,7 +35,8 @@ export async function takeStep(desk: Desk, script: StepScript, whenDone?: () => 
 
   terminal.clear();
   const solve = script.wrong.at(-1)?.solve;
-  await solveStep(desk, solve ? { ...script, first: [], instead: solve, more: [], sees: [] } : script);
+  const solution = solve ? { ...script, first: [], instead: solve, more: [], sees: [] } : script;
+  await withoutFalseAlarm(() => solveStep(desk, solution));
   const commands = desk.lesson.steps.find(({ id }) => id === step.id)?.commands ?? [];
   for (const [index, { run }] of commands.entries())
     assert(solve || desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);

@@ -30,6 +30,7 @@ export const objectCheck: CheckKind<ObjectCheck> = {
   }),
   watch: ({ resource }) => [resource],
   target: ({ resource }) => resource,
+  removes: ({ resource, has }) => (has.includes('metadata.deletionTimestamp') ? [resource] : []),
   isPointedAt: true,
   slotReader: (check) => nameReader(check.resource, check.namespace) ?? fieldReader(check),
   evaluate: evaluateObject,

@@ -2,7 +2,7 @@ import { isPodReady, type Pod, podStatusText } from '../../../kubernetes/api/ind
 import { numberAt, selectorAt, workloadAt } from './shared/check-fields.ts';
 import type { CheckKind, Goal, StepContext } from './shared/check-kind.ts';
 import { missing, notThere, passed } from './shared/check-result.ts';
-import { type ClusterView, objectsOf, podKind, podsOf } from './shared/cluster-view.ts';
+import { type ClusterView, objectsOf, podKind, podsOf, podsWith } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
 import { slot } from '../match-command.ts';
 import type { Place } from '../place.ts';
@@ -40,6 +40,9 @@ export const podsCheck: CheckKind<PodsCheck> = {
       ? (view) => [String(podsOnAnyNode(check, view).filter(({ metadata }) => !metadata.deletionTimestamp).length)]
       : undefined,
   baseline: (check, view) => (check.replaced ? countedPods(check, view).map(({ metadata }) => metadata.uid) : []),
+  needs: ({ labelSelector, none }) => (none ? [] : [podsWith(labelSelector)]),
+  removes: ({ labelSelector, none, replaced, workload }) =>
+    (none || replaced) && !workload ? [podsWith(labelSelector)] : [],
   evaluate: evaluatePods,
 };
 
