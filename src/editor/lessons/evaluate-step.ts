@@ -69,7 +69,7 @@ function describeUnmet(
 ): CheckResult {
   if (!isDue(check, results)) {
     const first = checks.reduceRight((now, one) => (one.id === now.after && !isDue(now, results) ? one : now), check);
-    return { ...missing('Not checked yet: goal {0} comes first.', checks.indexOf(first) + 1), isWaiting: true };
+    return { ...missing('This goal is checked after goal {0}.', checks.indexOf(first) + 1), isWaiting: true };
   }
   const isPending = results.get(check.id)?.isPending === true;
   return checkKindOf(check).describeUnmet?.(check, view, isPending) ?? { ...missing('Checking…'), isWaiting: true };

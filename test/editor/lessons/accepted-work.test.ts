@@ -81,7 +81,7 @@ it.each([
 );
 
 it.each([
-  ['pods/wbe, path: spec.nodeName', 'node-1', 'There is no pods/wbe in the namespace default yet.'],
+  ['pods/wbe, path: spec.nodeName', 'node-1', 'There is no pod wbe in the namespace default yet.'],
   ['pods/wbe, path: spec.nodeName', '', 'Your answer is missing.'],
   ['pods/web, path: spec.nodeName', 'node-2', '“node-2” is not the value. Look again.'],
   ['pods/wbe, is: node-1', 'node-1', true],
@@ -93,10 +93,13 @@ it.each([
 
 it.each([
   ['pods/a, equals: { spec.requests.cpu: 1000m }', true],
-  ['pods/a, equals: { spec.requests.cpu: 100m }', 'a: the request for cpu is 1. It should be 100m.'],
-  ['pods/a, equals: { data.version: "1.0" }', 'a: the key “version” is 1. It should be 1.0.'],
-  ['pods/a, equals: { status.availableReplicas: 2 }', 'a: the number of available pods is 0. It should be 2.'],
-  ['pods/a, equals: { status.differences.0.path: x }', 'The status of a does not show this yet.'],
+  ['pods/a, equals: { spec.requests.cpu: 100m }', 'In the object a, the request for cpu is 1. It should be 100m.'],
+  ['pods/a, equals: { data.version: "1.0" }', 'In the object a, the key “version” is 1. It should be 1.0.'],
+  [
+    'pods/a, equals: { status.availableReplicas: 2 }',
+    'In the object a, the number of available pods is 0. It should be 2.',
+  ],
+  ['pods/a, equals: { status.differences.0.path: x }', 'The object a has not reached this state yet.'],
   ['pods -l app=report', 'There are no pods with the label app=report yet.'],
 ])('an object check judges %s', (check, verdict) => {
   const object = { metadata: { name: 'a' }, spec: { requests: { cpu: '1' } }, data: { version: '1' } };

@@ -288,7 +288,7 @@ it.each([
     const missing = evaluateStep(step, view, baseline).get('c')?.missing;
     return missing && say(missing, inEnglish);
   };
-  const general = 'Found a, but this is not true yet.';
+  const general = 'The object a does not meet this goal yet.';
   expect([describeResult('do'), describeResult('repair')]).toEqual([said ?? general, general]);
 });
 

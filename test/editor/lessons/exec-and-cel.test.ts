@@ -39,7 +39,13 @@ describe('a cel check', () => {
     [
       'true',
       'pods/c',
-      { passed: false, missing: { text: 'There is no {0} in the namespace {1} yet.', values: ['pods/c', 'default'] } },
+      {
+        passed: false,
+        missing: {
+          text: 'There is no {0} in the namespace {1} yet.',
+          values: [{ text: 'pod {0}', values: ['c'] }, 'default'],
+        },
+      },
     ],
     [
       'object.',

@@ -56,7 +56,7 @@ it('accepts each spelling of an image, and says how to replace a pod with anothe
     findingOf('do', `object: pods/web, equals: { spec.containers.0.image: "${image}" }`);
   expect(await findingFor('me/web')).toBe('passed');
   expect(await findingFor('me/web:2')).toBe(
-    'web: the image is docker.io/me/web:latest. It should be me/web:2. Before you create it again: kubectl delete pod web -n default',
+    'In the pod web, the image is docker.io/me/web:latest. It should be me/web:2. Before you create it again: kubectl delete pod web -n default',
   );
 });
 
@@ -75,10 +75,10 @@ it.each([
   ['do', 'exec: echo $TOKEN, pod: web, contains: new', 'This was tried in web, and the result was “old”.'],
   ['do', 'exec: echo $TOKEN, pod: pay, contains: new', 'This was tried in pay, and does not work yet.'],
   ['do', 'exec: date, from: app=db, contains: x', 'There are no pods with the label app=db yet.'],
-  ['do', 'object: secrets/pay, equals: { data.TOKEN: x }', 'pay: the key “TOKEN” has another value.'],
-  ['do', 'cel: object.data.TOKEN == "x", of: secrets/pay', 'Found pay, but this is not true yet.'],
-  ['repair', 'cel: object.spec.nodeName == "x", of: pods/web', 'Found web, but this is not true yet.'],
-  ['do', 'object: pods/web, after: first', 'Not checked yet: goal 1 comes first.'],
+  ['do', 'object: secrets/pay, equals: { data.TOKEN: x }', 'In the Secret pay, the key “TOKEN” has another value.'],
+  ['do', 'cel: object.data.TOKEN == "x", of: secrets/pay', 'The Secret pay does not meet this goal yet.'],
+  ['repair', 'cel: object.spec.nodeName == "x", of: pods/web', 'The pod web does not meet this goal yet.'],
+  ['do', 'object: pods/web, after: first', 'This goal is checked after goal 1.'],
 ])('in a %s step, { %s } says: %s', async (type, check, finding) => {
   expect(await findingOf(type, check)).toBe(finding);
 });

@@ -43,8 +43,8 @@ function labWithPodsOf(...owners: readonly string[]): Objects {
 
 it.each([
   [['front', 'front', 'web', 'web'], true],
-  [['front', 'web'], '1 pods are ready. There should be 2.'],
-  [['front', 'front'], 'There is no deployments/web in the namespace guestbook yet.'],
+  [['front', 'web'], 'The number of ready pods is 1. It should be 2.'],
+  [['front', 'front'], 'There is no Deployment web in the namespace guestbook yet.'],
 ])('counts only the pods of web among those of %j', async (owners, verdict) => {
   const step = stepOf(await readLessonAt('project-1', 'en'), 'pods');
   expect(verdictOf(step, 'ready', labWithPodsOf(...owners))).toBe(verdict);

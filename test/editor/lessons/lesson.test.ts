@@ -219,7 +219,7 @@ describe('checks', () => {
   it('count ready pods exactly, and name one that is not ready', () => {
     const three = check({ kind: 'pods', labelSelector: 'app=kubia', ready: 3, replaced: false, none: false });
     expect(said(three, viewOf([pod('a'), pod('b'), pod('c', false), pod('d', true, { app: 'other' })]))).toBe(
-      '2 pods are ready. There should be 3. c: Running',
+      'The number of ready pods is 2, not 3. The pod c has the status Running.',
     );
     expect(said(three, viewOf([pod('a'), pod('b'), pod('c')]))).toBe('');
   });
@@ -227,8 +227,10 @@ describe('checks', () => {
   it('see that a pod was replaced, not only that one is there', () => {
     const back = check({ kind: 'pods', labelSelector: 'app=kubia', ready: 1, replaced: true, none: false });
     const before = viewOf([pod('a')]);
-    expect(said(back, viewOf([pod('a')]), before)).toBe('Still there: a');
-    expect(said(back, viewOf([pod('b', false)]), before)).toBe('0 pods are ready. There should be 1. b: Running');
+    expect(said(back, viewOf([pod('a')]), before)).toBe('The pod a is still there.');
+    expect(said(back, viewOf([pod('b', false)]), before)).toBe(
+      'The number of ready pods is 0, not 1. The pod b has the status Running.',
+    );
     expect(said(back, viewOf([pod('b')]), before)).toBe('');
   });
 
@@ -255,15 +257,15 @@ describe('checks', () => {
     const resource = { group: '', resource: 'pods', name: 'a' };
     const saidOf = (has: readonly string[], equals = new Map<string, string>()) =>
       said(check({ kind: 'object', resource, equals, has, atMost: new Map() }), viewOf([pod('a')]));
-    expect(saidOf(['status.hostIPs.0.ip'])).toBe('The status of a does not show this yet.');
-    expect(saidOf(['spec.tolerations'])).toBe('a: the field “tolerations” is not there yet.');
+    expect(saidOf(['status.hostIPs.0.ip'])).toBe('The pod a has not reached this state yet.');
+    expect(saidOf(['spec.tolerations'])).toBe('The pod a does not have the field “tolerations” yet.');
     expect(saidOf([], new Map([['spec.template.spec.containers.0.image', 'nginx']]))).toBe(
-      'a: the image is not there yet. It should be nginx. Before you create it again: kubectl delete pod a -n default',
+      'The pod a does not have the image yet. It should be nginx. Before you create it again: kubectl delete pod a -n default',
     );
     expect(saidOf([], new Map([['metadata.labels.app', 'web']]))).toBe(
-      'a: the label “app” is kubia. It should be web.',
+      'In the pod a, the label “app” is kubia. It should be web.',
     );
-    expect(saidOf([], new Map([['data.conf', 'mode: ipvs\n']]))).toBe('a does not have the new content yet.');
+    expect(saidOf([], new Map([['data.conf', 'mode: ipvs\n']]))).toBe('The pod a does not have the new content yet.');
   });
 
   it('take only new lines of a log for an answer', () => {
@@ -317,13 +319,18 @@ describe('checks', () => {
   });
 
   it.each([
-    ['namespaces/rooms/b', [], ['namespaces/team-a'], 'There is no namespaces/team-b yet.'],
-    ['namespaces/rooms/b', ['namespaces/team-c'], [], 'There is no namespaces/team-b yet.'],
+    ['namespaces/rooms/b', [], ['namespaces/team-a'], 'There is no namespace team-b yet.'],
+    ['namespaces/rooms/b', ['namespaces/team-c'], [], 'There is no namespace team-b yet.'],
     ['namespaces/rooms/b', [], ['namespaces/teamb'], 'There is “teamb”, but the name has to be “team-b”.'],
-    ['namespaces/same-name/b', [], ['services/web/team-a'], 'There is no services/web in the namespace team-b'],
-    ['namespaces/same-name/b', ['services/web/default'], [], 'There is no services/web'],
+    ['namespaces/same-name/b', [], ['services/web/team-a'], 'There is no Service web in the namespace team-b yet.'],
+    ['namespaces/same-name/b', ['services/web/default'], [], 'There is no Service web in the namespace team-b yet.'],
     ['namespaces/same-name/b', [], ['services/web/default'], 'in the namespace default. Try again with -n team-b.'],
-    ['namespaces/same-name/b', [], ['services/web/default', 'services/web/team-b'], 'web has 0 ready endpoints'],
+    [
+      'namespaces/same-name/b',
+      [],
+      ['services/web/default', 'services/web/team-b'],
+      'The number of ready endpoints of the Service web is 0. It should be 1.',
+    ],
     ['expose/create/service', [], ['services/kubia-htp/expose'], 'There is “kubia-htp”'],
     ['why-containers/two-systems/debian', [], ['dockercontainers/frist'], 'There is “frist”'],
   ])('explain %s with the old objects %j and the new ones %j', (path, old, added, expected) => {

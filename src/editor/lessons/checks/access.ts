@@ -1,9 +1,11 @@
+import { message } from '../../../base/index.ts';
 import { type NewObject, resourceRefs, type SubjectAccessReview } from '../../../kubernetes/api/index.ts';
 import { toResource } from './shared/check-fields.ts';
 import type { CheckKind } from './shared/check-kind.ts';
 import { missing, passed, pending } from './shared/check-result.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
 import { coreObject } from './shared/cluster-view.ts';
+import { nameWithKind } from './shared/object-words.ts';
 
 /** A user may do something, or may not. */
 export interface AccessCheck extends BaseCheck {
@@ -45,9 +47,11 @@ export const accessCheck: CheckKind<AccessCheck> = {
     const answer = view.answer(check.id);
     if (answer === (check.allowed ? 'yes' : 'no')) return passed;
     if (answer === undefined) return pending;
+    const [, account] = /^system:serviceaccount:[^:]+:(.+)/.exec(check.user) ?? [];
+    const subject = account === undefined ? message('user {0}', check.user) : nameWithKind('ServiceAccount', account);
     return check.allowed
-      ? missing('{0} may not {1} {2} yet.', check.user, check.verb, check.resource.resource)
-      : missing('{0} may still {1} {2}.', check.user, check.verb, check.resource.resource);
+      ? missing('The {0} may not {1} {2} yet.', subject, check.verb, check.resource.resource)
+      : missing('The {0} may still {1} {2}.', subject, check.verb, check.resource.resource);
   },
 };
 

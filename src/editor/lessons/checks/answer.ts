@@ -29,7 +29,7 @@ export const answerCheck: CheckKind<AnswerCheck> = {
     if (written === '') return missing('Your answer is missing.');
     const { is, resource, namespace } = check;
     if (is === undefined && resource.name !== undefined && objectsOf(view, resource, namespace).length === 0)
-      return notThere(resource, namespace);
+      return notThere(resource, namespace, view);
     // kubectl prints names such as pod/web.
     const [, kind = '', name = written] = /^([a-z]+)\/(.+)$/.exec(written) ?? [];
     const readings = [kind, `${kind}s`].includes(check.resource.resource) ? [written, name] : [written];

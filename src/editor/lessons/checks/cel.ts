@@ -6,6 +6,7 @@ import { missing, notThere } from './shared/check-result.ts';
 import { nameReader, objectsOf } from './shared/cluster-view.ts';
 import { withFormerNames } from './shared/former-pods.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+import { describeObject } from './shared/object-words.ts';
 
 /** An expression of CEL is true. It sees what `resource` selects as `objects`, and the first of them as `object`. */
 export interface CelCheck extends BaseCheck {
@@ -31,7 +32,7 @@ export const celCheck: CheckKind<CelCheck> = {
   needs: ({ others }) => (others === undefined ? [] : [others]),
   evaluate({ expression, resource, others, namespace }, view) {
     const objects = withFormerNames(objectsOf(view, resource, namespace), expression);
-    if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace);
+    if (resource.name !== undefined && objects.length === 0) return notThere(resource, namespace, view);
     const outcome = evaluateExpression(
       expression,
       objects,
@@ -52,9 +53,12 @@ export const celCheck: CheckKind<CelCheck> = {
   },
   describeUnmet(check, view, isPending) {
     if (isPending) return undefined;
-    const names = objectsOf(view, check.resource, check.namespace).map(({ metadata }) => metadata.name);
-    if (check.resource.group === 'lab.drydock.dev') return missing('The lab does not show this yet.');
-    if (names.length === 0) return notThere(check.resource, check.namespace);
-    return missing('Found {0}, but this is not true yet.', shortText(names.join(', '), namesLengthMax));
+    const objects = objectsOf(view, check.resource, check.namespace);
+    const [first] = objects;
+    if (check.resource.group === 'lab.drydock.dev') return missing('The lab has not reached this state yet.');
+    if (first === undefined) return notThere(check.resource, check.namespace, view);
+    if (objects.length === 1) return missing('The {0} does not meet this goal yet.', describeObject(first));
+    const names = objects.map(({ metadata }) => metadata.name);
+    return missing('The objects {0} do not meet this goal yet.', shortText(names.join(', '), namesLengthMax));
   },
 };

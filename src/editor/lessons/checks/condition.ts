@@ -3,6 +3,7 @@ import type { CheckKind } from './shared/check-kind.ts';
 import { missing, notThere, passed } from './shared/check-result.ts';
 import { nameReader, objectsOf, valueAt } from './shared/cluster-view.ts';
 import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+import { describeObject } from './shared/object-words.ts';
 
 /** A condition in the object's status has this status. */
 export interface ConditionCheck extends BaseCheck {
@@ -24,16 +25,23 @@ export const conditionCheck: CheckKind<ConditionCheck> = {
   slotReader: ({ resource, namespace }) => nameReader(resource, namespace),
   evaluate(check, view) {
     const [object] = objectsOf(view, check.resource, check.namespace);
-    if (object === undefined) return notThere(check.resource, check.namespace);
+    if (object === undefined) return notThere(check.resource, check.namespace, view);
     const conditions = valueAt(object, 'status.conditions') as
       | readonly { readonly type: string; readonly status: string }[]
       | undefined;
     const status = conditions?.find(({ type }) => type === check.condition)?.status;
-    if (status === undefined) return missing('{0} has no condition {1} yet.', object.metadata.name, check.condition);
     if (check.condition === 'Ready' && check.status === 'True' && status !== 'True')
-      return missing('{0} is not ready yet.', object.metadata.name);
+      return missing('The {0} is not ready yet.', describeObject(object));
+    if (status === undefined)
+      return missing('The {0} has no condition {1} yet.', describeObject(object), check.condition);
     return status === check.status
       ? passed
-      : missing('{0}: {1} is {2}. It should be {3}.', object.metadata.name, check.condition, status, check.status);
+      : missing(
+          'The condition {1} of the {0} is {2}. It should be {3}.',
+          describeObject(object),
+          check.condition,
+          status,
+          check.status,
+        );
   },
 };

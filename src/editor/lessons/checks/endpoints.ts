@@ -47,6 +47,7 @@ export const endpointsCheck: CheckKind<EndpointsCheck> = {
   }),
   watch: ({ workload }) => [...workloadKinds(workload), serviceKind, sliceKind],
   target: ({ service }) => serviceNamed(service),
+  needs: ({ workload }) => (workload === undefined ? [] : [workload]),
   slotReader: ({ service, namespace }) => nameReader(serviceNamed(service), namespace),
   needsPolling: ({ port }) => port !== undefined,
   poll: probeEndpoints,
@@ -65,7 +66,12 @@ function evaluateEndpoints(check: EndpointsCheck, view: ClusterView, { tellsAnsw
   if (hasCount && port === undefined) return passed;
   if (service === undefined) return notThere(serviceNamed(name), namespace);
   if (!hasCount || port === undefined)
-    return missing('{0} has {1} ready endpoints. It should have {2}.', name, backends.length, ready);
+    return missing(
+      'The number of ready endpoints of the Service {0} is {1}. It should be {2}.',
+      name,
+      backends.length,
+      ready,
+    );
 
   const symptom = missing('{0} does not answer on port {1}.', name, port);
   const servicePort = servicePortOf(check, view);

@@ -14,6 +14,7 @@ import {
   selectionOf,
 } from './shared/container-check.ts';
 import type { CheckResult, LessonResource } from '../lesson-check.ts';
+import { nameWithKind } from './shared/object-words.ts';
 
 /** In each selected pod, a running container has a variable. Without `is` and `sameAs`, it must not be empty. */
 export interface EnvCheck extends ContainerCheck {
@@ -74,7 +75,11 @@ function evaluateEnv(check: EnvCheck, view: ClusterView, { tellsAnswer }: StepCo
   if (pods.length === 0) return notRunning(check, undefined);
   const wanted = sameAs === undefined ? check.is : storedValue(view, sameAs, namespace, key);
   if (sameAs !== undefined && wanted === undefined)
-    return missing('There is no key “{0}” in {1} yet.', key, `${sameAs.resource}/${sameAs.name}`);
+    return missing(
+      'The {1} has no key “{0}” yet.',
+      key,
+      nameWithKind(sameAs.resource === 'secrets' ? 'Secret' : 'ConfigMap', sameAs.name ?? ''),
+    );
 
   const targets = envTargetsOf(check, view);
   for (const pod of pods) {

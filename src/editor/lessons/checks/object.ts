@@ -9,6 +9,7 @@ import { withFormerNames } from './shared/former-pods.ts';
 import type { BaseCheck, CheckResult, LessonResource } from '../lesson-check.ts';
 import { matchText, slot } from '../match-command.ts';
 import type { Place } from '../place.ts';
+import { describeObject } from './shared/object-words.ts';
 
 /** The object exists, and each path (dots, indexes as numbers) has the value. */
 export interface ObjectCheck extends BaseCheck {
@@ -57,7 +58,7 @@ function quantitiesAt(place: Place): ReadonlyMap<string, string | number | boole
 function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: StepContext): CheckResult {
   const wantedName = String(check.equals.get('metadata.name') ?? '');
   const [object] = withFormerNames(objectsOf(view, check.resource, check.namespace), wantedName);
-  if (object === undefined) return notThere(check.resource, check.namespace);
+  if (object === undefined) return notThere(check.resource, check.namespace, view);
   const isStatusOld = Number(valueAt(object, 'status.observedGeneration')) < Number(object.metadata.generation);
   for (const [paths, wanted] of check.equals) {
     const path = choosePath(object, paths);
@@ -69,27 +70,27 @@ function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: 
     if (object.kind === 'RaftMember') return otherMember(object, path, String(wanted));
     if (object.kind === 'Secret' && path.startsWith('data.'))
       return value === undefined
-        ? missing('{0}: {1} is not there yet.', object.metadata.name, describeField(path))
-        : missing('{0}: {1} has another value.', object.metadata.name, describeField(path));
-    if (isWholeFile(String(wanted))) return missing('{0} does not have the new content yet.', object.metadata.name);
+        ? missing('The {0} does not have {1} yet.', describeObject(object), describeField(path))
+        : missing('In the {0}, {1} has another value.', describeObject(object), describeField(path));
+    if (isWholeFile(String(wanted)))
+      return missing('The {0} does not have the new content yet.', describeObject(object));
     const isCount = /^status\.(?:\w*replicas|succeeded)$/i.test(path); // Kubernetes leaves out a count of 0
     if (isCount && String(value ?? 0) === String(wanted)) continue;
-    if (value === undefined && !isCount && path.startsWith('status.'))
-      return missing('The status of {0} does not show this yet.', object.metadata.name);
+    if (value === undefined && !isCount && path.startsWith('status.')) return awaitedStatus(object, path);
     const found = value === undefined && !isCount ? undefined : String(value ?? 0);
     return { passed: false, missing: describeDifference(object, path, found, String(wanted)) };
   }
   for (const path of [...check.has, ...check.atMost.keys()])
     if (valueAt(object, path) === undefined)
       return path.startsWith('status.') // the learner does not write it, so its path is no help
-        ? missing('The status of {0} does not show this yet.', object.metadata.name)
-        : missing('{0}: {1} is not there yet.', object.metadata.name, describeField(path));
+        ? awaitedStatus(object, path)
+        : missing('The {0} does not have {1} yet.', describeObject(object), describeField(path));
   for (const [path, limit] of check.atMost) {
     const value = String(valueAt(object, path));
     if (!isQuantity(value) || compareQuantities(parseQuantity(value), parseQuantity(String(limit))) > 0)
       return missing(
-        '{0}: {1} is {2}. It should be at most {3}.',
-        object.metadata.name,
+        'In the {0}, {1} is {2}. It should be at most {3}.',
+        describeObject(object),
         describeField(path),
         value,
         String(limit),
@@ -128,12 +129,26 @@ function otherControlPlanes(object: KubernetesObject, path: string, wanted: stri
   if (path === 'status.hasQuorum')
     return wanted === 'true' ? missing('etcd has no quorum yet.') : missing('etcd still has a quorum.');
   const ready = Number(valueAt(object, 'status.readyReplicas') ?? 0);
-  return missing('Control planes that are ready: {0}. There should be {1}.', ready, wanted);
+  return missing('The number of ready control planes is {0}. It should be {1}.', ready, wanted);
 }
 
-function otherMember({ metadata: { name } }: KubernetesObject, path: string, wanted: string): CheckResult {
-  if (path !== 'spec.state') return missing('The status of {0} does not show this yet.', name);
-  return wanted === 'Running' ? missing('{0} is not running.', name) : missing('{0} has not been stopped.', name);
+function otherMember(member: KubernetesObject, path: string, wanted: string): CheckResult {
+  const { name } = member.metadata;
+  if (path === 'status.reachable' && wanted === 'true') return missing('The member {0} can’t be reached yet.', name);
+  if (path === 'status.lag' && wanted === '0')
+    return missing('The member {0} has not caught up with the leader yet.', name);
+  if (path !== 'spec.state') return awaitedStatus(member, path);
+  return wanted === 'Running'
+    ? missing('The member {0} is not running.', name)
+    : missing('The member {0} is still running.', name);
+}
+
+/** Says what a controller has not reported yet. */
+function awaitedStatus(object: KubernetesObject, path: string): CheckResult {
+  const subject = describeObject(object);
+  if (path.startsWith('status.loadBalancer.')) return missing('The {0} has no address yet.', subject);
+  if (path === 'status.lastSuccessfulTime') return missing('The {0} has not finished a Job yet.', subject);
+  return missing('The {0} has not reached this state yet.', subject);
 }
 
 function fieldReader({ equals, resource, namespace }: ObjectCheck): SlotReader | undefined {

@@ -60,19 +60,31 @@ function evaluatePods(check: PodsCheck, view: ClusterView, { seen }: StepContext
   const { workload, namespace } = check;
   if (workload && objectsOf(view, workload, namespace).length === 0) return notThere(workload, namespace);
   const pods = countedPods(check, view);
-  const names = (some: readonly Pod[]) => some.map(({ metadata }) => metadata.name).join(', ');
-  if (check.none) return pods.length === 0 ? passed : missing('Still there: {0}', names(pods));
+  if (check.none) return pods.length === 0 ? passed : stillThere(pods);
   const alive = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const remaining = alive.filter(({ metadata }) => seen.includes(metadata.uid));
-  if (check.replaced && remaining.length > 0) return missing('Still there: {0}', names(remaining));
+  if (check.replaced && remaining.length > 0) return stillThere(remaining);
   if (check.replaced && seen.length === 0) return missing('No pod has been replaced yet.');
   if (check.ready === undefined) return passed;
   const ready = alive.filter(isPodReady).length;
   if (ready === Number(check.ready)) return check.node === undefined ? evaluateReplicas(check, view, ready) : passed;
   const waiting = alive.find((pod) => !isPodReady(pod));
-  if (waiting === undefined) return missing('{0} pods are ready. There should be {1}.', ready, check.ready);
+  if (waiting === undefined) return missing('The number of ready pods is {0}. It should be {1}.', ready, check.ready);
   const { name } = waiting.metadata;
-  return missing('{0} pods are ready. There should be {1}. {2}: {3}', ready, check.ready, name, podStatusText(waiting));
+  return missing(
+    'The number of ready pods is {0}, not {1}. The pod {2} has the status {3}.',
+    ready,
+    check.ready,
+    name,
+    podStatusText(waiting),
+  );
+}
+
+function stillThere(pods: readonly Pod[]): CheckResult {
+  const names = pods.map(({ metadata }) => metadata.name).join(', ');
+  return pods.length === 1
+    ? missing('The pod {0} is still there.', names)
+    : missing('The pods {0} are still there.', names);
 }
 
 function countedPods(check: PodsCheck, view: ClusterView): readonly Pod[] {

@@ -181,6 +181,7 @@ export class StepEvaluator implements Disposable {
       project: options.scene.project,
       fileText: (path) => options.reach.readFile?.(path),
       list: (kind, namespace) => watched.list(kind, namespace),
+      refOf: (kind) => watched.refOf(kind),
       lacksObjects: (kind) => watched.lacks(kind),
       isOwnPort: (port) => this.isOwnPort(port),
       awaitedCommand: this.exitCodes.awaitedCommand,

@@ -44,6 +44,10 @@ export class WatchedObjects implements Disposable {
     return this.informers.get(kindKey(kind))?.hasSynced === false;
   }
 
+  refOf(kind: LessonKind): Informer<KubernetesObject>['ref'] | undefined {
+    return this.informers.get(kindKey(kind))?.ref;
+  }
+
   /** Objects without a namespace count as objects of every namespace. */
   list(kind: LessonKind, namespace: string): readonly KubernetesObject[] {
     const key = kindKey(kind);

@@ -1,6 +1,8 @@
 import type { MessageValue } from '../../../../base/index.ts';
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
 import type { CheckResult, LessonResource } from '../../lesson-check.ts';
+import type { ClusterView } from './cluster-view.ts';
+import { nameWithKind } from './object-words.ts';
 
 /** The result of a check that is met. */
 export const passed: CheckResult = { passed: true };
@@ -14,14 +16,17 @@ export function missing(text: string, ...values: readonly MessageValue[]): Check
 }
 
 /** Says that an object does not exist. Names the namespace only for a kind that is known to have one. */
-export function notThere({ resource, name, labelSelector }: LessonResource, namespace: string): CheckResult {
-  if (resource === 'dockercontainers') return missing('There is no container called “{0}” yet.', name ?? '');
+export function notThere(wanted: LessonResource, namespace: string, view?: ClusterView): CheckResult {
+  const { resource, name, labelSelector } = wanted;
   if (resource === 'dockerimages') return missing('The image is not there yet.');
   if (labelSelector !== undefined && resource === 'pods')
     return missing('There are no pods with the label {0} yet.', labelSelector);
-  if (labelSelector !== undefined) return missing('There are no {0} with the label {1} yet.', resource, labelSelector);
-  const object = name === undefined ? resource : `${resource}/${name}`;
-  return Object.values(resourceRefs).some((ref) => ref.resource === resource && ref.namespaced)
+
+  const ref = view?.refOf?.(wanted) ?? Object.values(resourceRefs).find((known) => known.resource === resource);
+  const kind = ref?.kind ?? resource;
+  if (labelSelector !== undefined) return missing('No {0} has the label {1} yet.', kind, labelSelector);
+  const object = name === undefined ? kind : nameWithKind(ref?.kind ?? '', name);
+  return ref?.namespaced
     ? missing('There is no {0} in the namespace {1} yet.', object, namespace)
     : missing('There is no {0} yet.', object);
 }

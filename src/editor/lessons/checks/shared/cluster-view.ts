@@ -14,6 +14,8 @@ import type { Project } from '../../project.ts';
 export interface ClusterView {
   /** All known objects of a resource in a namespace. */
   list(resource: LessonKind, namespace: string): readonly KubernetesObject[];
+  /** What the API server calls a kind, and whether it has namespaces. */
+  refOf?(kind: LessonKind): { readonly kind: string; readonly namespaced: boolean } | undefined;
   /** True if the objects of a kind could not be read yet, because the API server is down. */
   lacksObjects?(kind: LessonKind): boolean;
   /** The lines of a pod's log that have been read so far. */

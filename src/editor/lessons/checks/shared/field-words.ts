@@ -1,11 +1,14 @@
 import { type Message, message } from '../../../../base/index.ts';
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { nameWithKind } from './object-words.ts';
 
 /** The fields that checks often ask for, by the end of their paths. A group in a pattern is a value of the words. */
 const knownFields: readonly (readonly [RegExp, (...parts: readonly string[]) => Message])[] = [
   [/\.(?:labels|matchLabels)\.(.+)$/, (key) => message('the label “{0}”', key)],
   [/\.annotations\.(.+)$/, (key) => message('the annotation “{0}”', key)],
   [/^(?:data|stringData|binaryData)\.(.+)$/, (key) => message('the key “{0}”', key)],
+  [/^spec\.speed$/, () => message('the speed')],
+  [/^spec\.selector\.(.+)$/, (key) => message('the selector’s “{0}”', key)],
   [/^spec\.replicas$/, () => message('the number of replicas')],
   [/^status\.replicas$/, () => message('the number of pods')],
   [/^status\.readyReplicas$/, () => message('the number of ready pods')],
@@ -46,10 +49,11 @@ export function describeDifference(
   found: string | undefined,
   wanted: string,
 ): Message {
+  const subject = nameWithKind(kind ?? '', name);
   const difference =
     found === undefined
-      ? message('{0}: {1} is not there yet. It should be {2}.', name, describeField(path), wanted)
-      : message('{0}: {1} is {2}. It should be {3}.', name, describeField(path), found, wanted);
+      ? message('The {0} does not have {1} yet. It should be {2}.', subject, describeField(path), wanted)
+      : message('In the {0}, {1} is {2}. It should be {3}.', subject, describeField(path), found, wanted);
   const isOwnPodSpec = kind === 'Pod' && ownerReferences === undefined && path.startsWith('spec.');
   if (!isOwnPodSpec) return difference;
   return message('{0} Before you create it again: {1}', difference, `kubectl delete pod ${name} -n ${namespace}`);

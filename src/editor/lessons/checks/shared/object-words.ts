@@ -1,4 +1,5 @@
 import { type Message, message } from '../../../../base/index.ts';
+import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 
 /** The kinds for which the course has a word of its own, in English or in Korean. */
 const wordsByKind: ReadonlyMap<string, (name: string) => Message> = new Map([
@@ -16,6 +17,10 @@ const wordsByKind: ReadonlyMap<string, (name: string) => Message> = new Map([
   ['ConfigMap', (name: string) => message('ConfigMap {0}', name)],
   ['Secret', (name: string) => message('Secret {0}', name)],
   ['ServiceAccount', (name: string) => message('ServiceAccount {0}', name)],
+  ['PersistentVolumeClaim', (name: string) => message('PVC {0}', name)],
+  ['HorizontalPodAutoscaler', (name: string) => message('HPA {0}', name)],
+  ['RaftMember', (name: string) => message('member {0}', name)],
+  ['', (name: string) => message('object {0}', name)],
   ['DockerContainer', (name: string) => message('container {0}', name)],
   ['DockerImage', (name: string) => message('image {0}', name)],
 ]);
@@ -23,3 +28,6 @@ const wordsByKind: ReadonlyMap<string, (name: string) => Message> = new Map([
 /** Names an object for a sentence, without an article: `Deployment kubia`. */
 export const nameWithKind = (kind: string, name: string): Message =>
   wordsByKind.get(kind)?.(name) ?? message('{0}', `${kind} ${name}`);
+
+/** The same for a live object. */
+export const describeObject = ({ kind = '', metadata }: KubernetesObject): Message => nameWithKind(kind, metadata.name);
