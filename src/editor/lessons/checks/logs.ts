@@ -3,7 +3,7 @@ import { restartsOf } from './restarts.ts';
 import { selectorAt } from './shared/check-fields.ts';
 import type { CheckKind, StepContext } from './shared/check-kind.ts';
 import { missing, passed } from './shared/check-result.ts';
-import { type ClusterView, podKind, podsOf } from './shared/cluster-view.ts';
+import { type ClusterView, podKind, podsOf, podsWith } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult } from '../lesson-check.ts';
 
 /**
@@ -41,6 +41,7 @@ export const logsCheck: CheckKind<LogsCheck> = {
     },
   },
   watch: () => [podKind],
+  needs: ({ labelSelector }) => [podsWith(labelSelector)],
   needsPolling: () => true,
   logSearch: (check, view) => ({ pods: podsOf(view, check.namespace, check.labelSelector), text: check.contains }),
   baseline: countLines,

@@ -2,7 +2,7 @@ import type { Pod } from '../../../kubernetes/api/index.ts';
 import { selectorAt } from './shared/check-fields.ts';
 import type { CheckKind } from './shared/check-kind.ts';
 import { missing, passed } from './shared/check-result.ts';
-import { podKind, podsOf } from './shared/cluster-view.ts';
+import { podKind, podsOf, podsWith } from './shared/cluster-view.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 
 /** A container of a pod with the label was restarted, and its pod is still the same. */
@@ -14,6 +14,7 @@ export const restartsCheck: CheckKind<RestartsCheck> = {
   fields: [],
   parse: (place) => ({ labelSelector: selectorAt(place.at('restarts')) }),
   watch: () => [podKind],
+  needs: ({ labelSelector }) => [podsWith(labelSelector)],
   baseline: (check, view) => podsOf(view, check.namespace, check.labelSelector).map(restartKey),
   onRestart: 'resetUnlessAwaited',
   evaluate(check, view, { seen }) {
