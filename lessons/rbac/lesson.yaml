@@ -21,7 +21,7 @@ steps:
       - "kubectl create serviceaccount {{name}}"
       - "kubectl set serviceaccount deployment/robot {{name}}"
       - { run: kubectl exec deployment/robot -- ls /var/run/secrets/kubernetes.io/serviceaccount, hasButton: true }
-      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
+      - kubectl exec deployment/robot -- sh /ask/pods.sh
     options: [unknown, rights]
     right: rights
     objects:
@@ -35,7 +35,7 @@ steps:
     about: roles.rbac.authorization.k8s.io/reader
     commands:
       - kubectl create role reader --verb=get --verb=list --resource=pods
-      - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "kubectl get pods --___=system:serviceaccount:rbac:{{name}}" }
+      - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "kubectl get pods --as=system:serviceaccount:rbac:___" }
     options: [verb, who]
     right: who
     checks:
@@ -61,7 +61,7 @@ steps:
       - "kubectl create rolebinding reads --role=reader --serviceaccount=rbac:{{name}}"
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}}", shown: "" }
       - { run: "kubectl get pods --as=system:serviceaccount:rbac:{{name}} -n rbac-shop", shown: "" }
-      - { run: kubectl exec deployment/robot -- sh /ask/pods.sh, shown: kubectl exec deployment/robot -- ___ /ask/pods.sh }
+      - kubectl exec deployment/robot -- sh /ask/pods.sh
     deletes: [roles.rbac.authorization.k8s.io/reader]
     checks:
       - { id: may, access: list pods, user: "system:serviceaccount:rbac:{{name}}" }
@@ -125,6 +125,7 @@ steps:
     about: rolebindings.rbac.authorization.k8s.io/deploy-bot
     files: [files/deploy-bot.yaml]
     solution: [solutions/deploy-bot.yaml]
+    examples: [solutions/audit-bot.yaml]
     commands:
       - { run: kubectl apply -f files/deploy-bot.yaml, shown: "" }
     checks:

@@ -9,6 +9,7 @@ import {
 import { coverageOf } from '../../../scripts/lesson/coverage.ts';
 import { shuffleOptions } from '../../../src/editor/extension/course/panel/option-order.ts';
 import {
+  examplesOf,
   isBrokenCluster,
   type Lesson,
   listedIn,
@@ -244,6 +245,34 @@ describe('the course', () => {
       expect(unknown).toEqual([]);
     },
   );
+
+  it('leaves no blank for a word that only starts the real command, or for a part of a word', () => {
+    const blanks = allVariants
+      .flatMap(({ steps }) => steps.flatMap(({ commands }) => commands))
+      .filter(({ shown }) => shown.includes('___'));
+    const pointless = blanks.filter(({ run, shown }) => {
+      const [before = '', after = ''] = shown.split('___');
+      const answer = run.slice(before.length, run.length - after.length);
+      return before + answer + after !== run || ['ssh', 'exec', 'sh', 'get'].includes(answer) || /^[\w-]/.test(after);
+    });
+    expect(blanks).not.toEqual([]);
+    expect(pointless).toEqual([]);
+  });
+
+  it('has an earlier example wherever the learner writes a file, and never the solution', () => {
+    for (const [index, lesson] of allVariants.entries())
+      for (const step of lesson.steps.filter(({ type, solution }) => type === 'do' && solution.length > 0)) {
+        const name = `${lesson.id}/${step.id}`;
+        const codeOf = (one: typeof step) =>
+          examplesOf(lesson, one, allVariants.slice(0, index))
+            .map(({ body }) => body)
+            .join();
+        expect(step.body + codeOf(step), name).toMatch(/```|~~~/);
+        for (const example of step.examples ?? []) expect(codeOf({ ...step, examples: [example] }), name).not.toBe('');
+        for (const file of step.solution)
+          expect(codeOf(step), name).not.toContain(readCourseFile(lesson.id, file).trim());
+      }
+  });
 
   it('uses no value or object that only a skipped step names', () => {
     const namesOf = (steps: Lesson['steps']) =>
