@@ -28,7 +28,7 @@ export async function fetchNodeVersion(
     const isNamed = isDistroless || /^\d/.test(reference.tag ?? '');
     const binary = await (isNamed ? packages.fetchNode(version, onProgress) : packages.findNode(version));
     if (typeof binary !== 'object')
-      return insteadText(packages, version, `only a tag such as node:${major} fetches it`);
+      return insteadText(packages, version, serverText('only a tag such as node:{0} fetches it', major));
     if (!binary.canConfine)
       return serverText(
         'Node.js {0} has no permission model to keep programs away from your files. Run only programs that you trust.',

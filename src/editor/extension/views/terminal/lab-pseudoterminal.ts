@@ -61,6 +61,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private lessonOnScreen: string | undefined;
   /** The lab that the shell was started for. */
   private labFolder: string | undefined;
+  private wasOutsideOwnLab = false;
   /** Says where the last shell's unsaved text is. It is shown above the next shell's greeting. */
   private draftNotice: string | undefined;
   private sentHidden = '';
@@ -199,7 +200,11 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.state = 'open';
     if (this.draftNotice !== undefined) this.say(this.draftNotice);
     this.draftNotice = undefined;
-    this.labFolder = window.settings().labFolder;
+    const { labFolder, wayBack } = window.settings();
+    if (this.wasOutsideOwnLab && wayBack === undefined)
+      this.say(window.t('You are back in your own lab, in a new shell.'));
+    this.wasOutsideOwnLab = wayBack !== undefined;
+    this.labFolder = labFolder;
     this.shell = this.spare ?? this.spawnShell();
     this.spare = undefined;
     this.shell.send({ type: 'start', settings: window.settings(), place, size, isTrusted: vscode.workspace.isTrusted });

@@ -85,3 +85,22 @@ it('says again how to get back when it has cleared the screen for another lesson
     { type: 'enter', place: placeOf('second') },
   ]);
 });
+
+it('uses the shell that was started ahead in the next lab, and says when it is back in the user’s lab', () => {
+  const settings = vi.fn().mockReturnValue({ labFolder: 'first', wayBack: 'Close it.' });
+  const pty = new LabPseudoterminal({ ...window, settings, t: String } as never, placeOf('first'));
+  let written = '';
+  pty.onDidWrite((text) => (written += text));
+  pty.open(undefined);
+  pty.setSpareWanted(true);
+  const spare = shells.at(-1);
+
+  settings.mockReturnValue({ labFolder: 'second', wayBack: 'Close it.' });
+  pty.enter(placeOf('second'), true);
+  expect(spare?.send.mock.calls.slice(0, 2).flat()).toMatchObject([{ type: 'warmUp' }, { type: 'start' }]);
+  expect(written).not.toContain('You are back');
+
+  settings.mockReturnValue({ labFolder: 'own' });
+  pty.enter({ workspaceFolders: [], kubeconfig: '' }, true);
+  expect(written).toContain('You are back in your own lab');
+});
