@@ -10,7 +10,7 @@ import {
   waitFor,
   waitForStep,
 } from '../../src/editor/extension/course/player/player.ts';
-import { adviceOf } from '../../src/editor/lessons/index.ts';
+import { adviceOf, commandsBeforeResult } from '../../src/editor/lessons/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { watchForFalseAlarms } from './false-alarms.ts';
 
@@ -40,6 +40,8 @@ export async function takeStep(desk: Desk, script: StepScript, whenDone?: () => 
   const commands = desk.lesson.steps.find(({ id }) => id === step.id)?.commands ?? [];
   for (const [index, { run }] of commands.entries())
     assert(solve || desk.typed?.has(index) !== false, `the script never types "${run}", which the lesson shows`);
+  for (const { run } of commandsBeforeResult(sessions[0].state))
+    assert(solve || desk.typed === undefined, `the result still waits for "${run}"`);
   await whenDone?.();
   for (const session of sessions) {
     const { body, result, picture } = session.state.step;
