@@ -24,6 +24,12 @@ async function besideWelcome(page: Page, step: Step): Promise<void> {
   const { picture } = partsOf(page);
   const welcome = await webviewWith(page, 'button.start:not(:empty)', 180_000);
   await webviewWith(page, '.summary');
+  await step('the welcome page’s button has the focus whenever the page gets it', async () => {
+    await runCommand(page, 'View: Focus Second Editor Group');
+    await welcome.locator('button.start:focus').waitFor({ state: 'detached' });
+    await runCommand(page, 'View: Focus First Editor Group');
+    await welcome.locator('button.start:focus').waitFor();
+  });
   await step('the trees’ headers follow a change of language', async () => {
     const header = (...texts: string[]) => page.locator(`.pane-header[aria-label^="${texts.join(' - ')}"]`).waitFor();
     await page.locator('.activitybar [aria-label^="Drydock"]').first().click();

@@ -37,6 +37,10 @@ const korean = languageButton('ko', '한국어');
 const dot = element('span', { 'aria-hidden': 'true' }, '·');
 const languages = element('div', { class: 'languages', role: 'group' }, english, dot, korean);
 document.body.replaceChildren(element('main', {}, heading, text, buttons, news, languages));
+// When VS Code gives the page the focus, it goes to the body. On a slow computer, that happens after `init`.
+addEventListener('focus', () => {
+  if (document.activeElement === document.body) start.focus({ preventScroll: true });
+});
 
 function onMessage(message: WelcomeHostMessage): void {
   switch (message.type) {
