@@ -58,12 +58,18 @@ export function useReadOn(scroller: Scroller, step: LessonStepView): ReadOn {
       page.style.setProperty('--page-height', `${page.clientHeight}px`); // for the pictures beside a wide reading
       look();
     };
-    const observer = new ResizeObserver(measure);
+    // Measuring changes sizes. Within the observer's call, the browser would report that as an error.
+    let frame = 0;
+    const observer = new ResizeObserver(() => {
+      cancelAnimationFrame(frame);
+      frame = requestAnimationFrame(measure);
+    });
     for (const node of [page, ...page.children]) observer.observe(node);
     page.addEventListener('scroll', look, { passive: true });
     measure();
     return () => {
       observer.disconnect();
+      cancelAnimationFrame(frame);
       page.removeEventListener('scroll', look);
     };
   });
