@@ -93,8 +93,6 @@ async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Pr
         done.push(lesson);
         return opened;
       });
-      const usedLabs = (await runningLessonLabs(code.lab)).filter((one) => !isUnused(lessonLabOf(code.lab, one)));
-      assert.ok(usedLabs.length <= 1, `the labs of ${usedLabs.join(' and ')} still run`);
       assertLabsStay(code.lab, done.slice(0, -1));
       assert.deepEqual(await takeDialogs(), []);
     });
@@ -189,7 +187,10 @@ async function takeLesson(panel: Frame, usersLab: string, home: string, lesson: 
   const labId = lesson.milestone ? '_project' : lesson.id;
   const lab = lesson.emptyMachines ? path.join(storage, 'machines', labId, 'lab') : lessonLabOf(usersLab, labId);
   const cluster = store.add(await connectToLab(lab));
-  assert.deepEqual(await runningLessonLabs(usersLab), lesson.emptyMachines ? [] : [labId]);
+  // The last lesson's lab may still be ending, and the next one's may have started ahead.
+  const isLeftOver = (id: string) => id !== labId && !isUnused(lessonLabOf(usersLab, id));
+  const runsAlone = async () => !(await runningLessonLabs(usersLab)).some(isLeftOver);
+  await until(() => 'the lab of an earlier lesson still runs', runsAlone, inquiryMs);
   await waitForScene(cluster, lesson, folder);
   // The learner reads values and checks in a session of its own, which the page has to agree with.
   const places = { cliPath: path.join(root, 'dist', 'cli.js'), folder, isOwnLab: true, onLog: () => undefined };
