@@ -71,6 +71,7 @@ it('the panel names what was deleted or ruined, and its buttons bring it back', 
     await says('서비스 api가 삭제되었습니다.');
     await picture('damage-service');
     assert.equal(await panel.locator('.advice').count(), 1);
+    assert.equal(await panel.locator('.replayed').count(), 0);
     await reloadWindow(page);
     panel = await webviewWith(page, '.damage');
     await says('서비스 api가 삭제되었습니다.');

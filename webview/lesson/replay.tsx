@@ -84,11 +84,12 @@ function titleOf({ phase, target, reached }: ReplayView): string {
 
 /** Above a step: that it was shown, what the player did, and where the learner's files are. */
 export function ReplayNote({
-  lesson: { step, steps, replay, wayOut },
+  lesson: { step, steps, replay, wayOut, damage = [] },
 }: Pick<ReplayProps, 'lesson'>): JSX.Element | null {
   const wasJustShown = replay?.target.isShown === true;
   const isShown = wasJustShown || (step.isDone && steps.some(({ id, isPlayed }) => id === step.id && isPlayed));
-  if (!isShown && replay === undefined) return null;
+  const isLabReady = replay !== undefined && damage.length === 0;
+  if (!isShown && !isLabReady) return null;
   return (
     <aside class="hint replayed">
       <p>
