@@ -92,7 +92,8 @@ export async function openFile(page: Page, name: string): Promise<void> {
 /** Opens a list with a key, types into it, and chooses the line. Tries again if the list loses the focus. */
 async function pick(page: Page, key: string, text: string, line: string): Promise<void> {
   const timeout = 10_000 * waitFactor();
-  for (let triesLeft = 2; ; triesLeft--) {
+  // A terminal that moves below a lesson changes the focus up to four times.
+  for (let triesLeft = 4; ; triesLeft--) {
     await page.keyboard.press(key);
     try {
       const input = page.locator('.quick-input-widget input').first();

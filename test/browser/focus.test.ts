@@ -25,7 +25,7 @@ async function besideWelcome(page: Page, step: Step): Promise<void> {
   const welcome = await webviewWith(page, 'button.start:not(:empty)', 180_000);
   await webviewWith(page, '.summary');
   await step('the welcome page’s button has the focus whenever the page gets it', async () => {
-    await runCommand(page, 'View: Focus Second Editor Group');
+    await runCommand(page, 'View: Focus Last Editor Group');
     await welcome.locator('button.start:focus').waitFor({ state: 'detached' });
     await runCommand(page, 'View: Focus First Editor Group');
     await welcome.locator('button.start:focus').waitFor();
