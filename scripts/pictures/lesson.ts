@@ -30,7 +30,7 @@ async function rollOut(page: Page, language: 'en' | 'ko'): Promise<void> {
   await goOn(lesson);
   await lesson.locator('h1', { hasText: /set image: deploy a new version|새 버전 배포하기/ }).waitFor();
   await type('clear');
-  await terminal.shows(/^rollout \$$/);
+  await terminal.shows(/^\[.+\] rollout \$$/);
   await type('kubectl set image deployment/kubia kubia=luksa/kubia:v2');
   await terminal.shows('image updated');
   await type('kubectl rollout status deployment/kubia');
