@@ -1,16 +1,15 @@
-import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import { createMutex, type Disposable, Emitter, type Listen, messageOf } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import type { LabSession } from '../connection/session.ts';
-import { readSettings } from '../../settings.ts';
 import { t } from '../../ui/l10n.ts';
 import { type Cluster, type ClusterChange, createCluster } from './cluster-lifecycle.ts';
 import { deleteIdleLab, isLocked } from './lab-folder.ts';
 import { freeMachinesId, isLessonLab, isMachinesLab, projectLabId } from './lab-ids.ts';
 import { labNameOf } from './lab-name.ts';
 import { lingerUnseen } from './linger.ts';
+import { createOwnLabMemory } from './own-lab-memory.ts';
 import { markShown } from './shown-marks.ts';
 import { findPlaces } from './window-lab.ts';
 import { markUsed } from './unused-mark.ts';
@@ -56,8 +55,6 @@ export interface WindowLabs extends Cluster {
 }
 
 const machinesKey = 'drydock.usesEmptyMachines';
-/** True while the user's lab runs, and the window shows another one. */
-const ownRunsBesideKey = 'drydock.ownLabRunsBeside';
 
 /** Begins with the user's own lab, or with the empty machines if the window was closed on them. Starts nothing. */
 export function createWindowLabs(
@@ -74,8 +71,7 @@ export function createWindowLabs(
   const announce = (change: ClusterChange): void => {
     state = change.state;
     if (isLessonLab(exerciseId)) markUsed(folderOf(exerciseId), logError);
-    void vscode.commands.executeCommand('setContext', 'drydock.clusterState', change.state);
-    void vscode.commands.executeCommand('setContext', 'drydock.emptyMachines', isMachinesLab(exerciseId));
+    setContextKeys(change, exerciseId);
     changes.fire(change);
   };
   const create = (id?: string, title?: string): Cluster => {
@@ -109,19 +105,7 @@ export function createWindowLabs(
     lingering = undefined;
     return taken?.lab;
   };
-  const rememberOwnLab = (): void => {
-    const runsBeside = current !== own && (own.state === 'starting' || own.state === 'running');
-    if (!isOver) void context.workspaceState.update(ownRunsBesideKey, runsBeside || undefined);
-  };
-  own.onDidChange(rememberOwnLab);
-  /** A reload ends the user's lab. It starts before the lab that it ran beside, so that it gets its ports back. */
-  const resumeOwnLab = (): void => {
-    const wasCutOff = own.state === 'stopped' && context.workspaceState.get(ownRunsBesideKey) === true;
-    const isWanted = current === own || wasCutOff;
-    if (!isWanted || !readSettings().mayAutoStart || existsSync(findPlaces(context, log).stopMark)) return;
-    const started = own.start().catch(logError);
-    if (current !== own) void mutex(() => started);
-  };
+  const ownMemory = createOwnLabMemory(context, log, { own, isShown: () => current === own, isOver: () => isOver });
   const show = (id: string | undefined, lab: Cluster): void => {
     exerciseId = id;
     current = lab;
@@ -129,8 +113,7 @@ export function createWindowLabs(
     mark = isLessonLab(id) ? markShown(folderOf(id), logError) : undefined;
     void context.workspaceState.update(machinesKey, id === freeMachinesId || undefined);
     announce({ state: lab === own || lab.state !== 'stopped' ? lab.state : 'starting' });
-    resumeOwnLab();
-    rememberOwnLab();
+    void ownMemory.resume();
   };
   /** Nothing in this window can start the lab until `next` has ended. */
   const stopAnd = (id: string, next?: () => Promise<void>): Promise<void> => {
@@ -148,7 +131,7 @@ export function createWindowLabs(
   const launch = (how: 'start' | 'restart' | 'reset'): Promise<LabSession> => {
     const lab = current;
     if (lab === own) return own[how]();
-    resumeOwnLab(); // a window may begin with the empty machines
+    void mutex(ownMemory.resume); // the user's lab gets its ports back first
     return mutex(() => (lab === current && !isOver ? lab[how]() : Promise.reject(new vscode.CancellationError())));
   };
   return {
@@ -227,4 +210,9 @@ export function createWindowLabs(
 /** An exercise's title may be a clue, and the project's lab belongs to many lessons. */
 function fullNameOf(id: string | undefined, title: string | undefined): string {
   return title !== undefined && isLessonLab(id) && id !== projectLabId ? `${labNameOf(id)} (${title})` : labNameOf(id);
+}
+
+function setContextKeys(change: ClusterChange, exerciseId: string | undefined): void {
+  void vscode.commands.executeCommand('setContext', 'drydock.clusterState', change.state);
+  void vscode.commands.executeCommand('setContext', 'drydock.emptyMachines', isMachinesLab(exerciseId));
 }
