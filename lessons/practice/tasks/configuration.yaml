@@ -8,25 +8,25 @@
   start: &app [{ make: "Deployment {{name}}" }]
   title: { en: A ConfigMap as variables, ko: 컨피그맵을 환경 변수로 }
   text:
-    en: "Create a ConfigMap `{{name}}-settings` with `COLOR={{colour}}` and `PAGE_SIZE={{size}}`. The Deployment `{{name}}` has to take both from there, as environment variables of the same names."
-    ko: "`COLOR={{colour}}`, `PAGE_SIZE={{size}}` 값을 담은 컨피그맵 `{{name}}-settings`를 만드세요. 디플로이먼트 `{{name}}`이(가) 두 값을 여기에서 같은 이름의 환경 변수로 받아야 합니다."
+    en: "Create a ConfigMap `{{name}}-settings` with `COLOUR={{colour}}` and `PAGE_SIZE={{size}}`. The Deployment `{{name}}` has to take both from there, as environment variables of the same names."
+    ko: "`COLOUR={{colour}}`, `PAGE_SIZE={{size}}` 값을 담은 컨피그맵 `{{name}}-settings`를 만드세요. 디플로이먼트 `{{name}}`이(가) 두 값을 여기에서 같은 이름의 환경 변수로 받아야 합니다."
   checks:
     - id: map
       object: configmaps/{{name}}-settings
-      equals: { data.COLOR: "{{colour}}", data.PAGE_SIZE: "{{size}}" }
+      equals: { data.COLOUR: "{{colour}}", data.PAGE_SIZE: "{{size}}" }
       text: { en: The ConfigMap has both values, ko: 컨피그맵에 두 값이 있습니다 }
     - id: spec
       cel: >-
         [object.spec.template.spec.containers[0]].all(c, c.envFrom.exists(e, e.configMapRef.name == '{{name}}-settings')
-        || ['COLOR', 'PAGE_SIZE'].all(key, c.env.exists(e, e.name == key && e.valueFrom.configMapKeyRef.name == '{{name}}-settings')))
+        || ['COLOUR', 'PAGE_SIZE'].all(key, c.env.exists(e, e.name == key && e.valueFrom.configMapKeyRef.name == '{{name}}-settings')))
       of: deployments.apps/{{name}}
       text: { en: "`{{name}}` refers to it", ko: "`{{name}}`이(가) 컨피그맵을 참조합니다" }
-      unmet: { en: "COLOR or PAGE_SIZE does not come from {{name}}-settings.", ko: "COLOR나 PAGE_SIZE를 {{name}}-settings에서 가져오지 않습니다." }
+      unmet: { en: "COLOUR or PAGE_SIZE does not come from {{name}}-settings.", ko: "COLOUR나 PAGE_SIZE를 {{name}}-settings에서 가져오지 않습니다." }
     - id: inside
-      env: COLOR
+      env: COLOUR
       from: app={{name}}
       is: "{{colour}}"
-      text: { en: "Its pod has `COLOR={{colour}}`", ko: "파드에 `COLOR={{colour}}` 변수가 있습니다" }
+      text: { en: "Its pod has `COLOUR={{colour}}`", ko: "파드에 `COLOUR={{colour}}` 변수가 있습니다" }
     - id: size
       env: PAGE_SIZE
       from: app={{name}}
@@ -39,12 +39,12 @@
     en: "Variables are read when a container starts. After a change of the ConfigMap, use `kubectl rollout restart`."
     ko: "환경 변수는 컨테이너가 시작할 때 읽습니다. 컨피그맵을 바꾼 뒤에는 `kubectl rollout restart`를 쓰세요."
   solution:
-    - &settings kubectl create configmap {{name}}-settings --from-literal=COLOR={{colour}} --from-literal=PAGE_SIZE={{size}}
+    - &settings kubectl create configmap {{name}}-settings --from-literal=COLOUR={{colour}} --from-literal=PAGE_SIZE={{size}}
     - kubectl set env deployment/{{name}} --from=configmap/{{name}}-settings
   otherSolution:
     - *settings
     - { edit: "deployment {{name}}", set: { container.envFrom: [{ configMapRef: { name: "{{name}}-settings" } }] } }
-  shortCut: [*settings, "kubectl set env deployment/{{name}} COLOR={{colour}} PAGE_SIZE={{size}}"]
+  shortCut: [*settings, "kubectl set env deployment/{{name}} COLOUR={{colour}} PAGE_SIZE={{size}}"]
 
 - id: configmap-as-file
   cka: cka-scheduling
