@@ -41,18 +41,19 @@ await part('schema', generateSchema); // the types and the tests need it
 const background = checkInBackground();
 const { runnable, blocked } = await planEditorTests();
 for (const { skips, failures } of blocked) console.log(...skips, ...failures);
-const inVsCode = runnable.filter(({ need }) => need !== 'browser');
-const download = inVsCode.length > 0 && downloadVsCode().catch(console.error);
+const withNeed = (wanted: EditorNeed): EditorTest[] => runnable.filter(({ need }) => need === wanted);
+const download = runnable.some(({ need }) => need !== 'browser') && downloadVsCode().catch(console.error);
 console.log('Building and packaging the extension …');
 await part('build and package', async () => {
   await packageVsix();
   process.env['DRYDOCK_TEST_DIST'] = path.join(root, 'dist'); // tests copy these bundles, and build none
 });
+// The panels open no port of the computer, so they may run beside the lessons.
+const panels = testEditor(withNeed('browser'));
 await vitest('foreground');
 await download;
-// The tests in VS Code often wait, and the panels need no VS Code, so they share the cores.
-await Promise.all([testEditor(runnable.filter(({ need }) => need === 'browser')), testEditor(inVsCode)]);
-await background;
+// The tests in VS Code often wait. Of the two kinds, only the walks use fixed ports.
+await Promise.all([panels, testEditor(withNeed('window')), testEditor(withNeed('extension host')), background]);
 
 await saveCpuTimes();
 const [seconds, cpuSeconds] = [process.uptime(), readCpuMs() / 1000].map(Math.round);
