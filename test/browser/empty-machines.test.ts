@@ -31,7 +31,7 @@ it('a learner sets up empty machines', async ({ walk }) => {
     await runCommand(page, 'Drydock: Build a Cluster with kubeadm');
     await untilStatus('no cluster yet');
     await (await webviewWith(page, '.part.is-api.absent')).locator('.node.absent').nth(2).waitFor();
-    await webviewWith(page, `.summary:text-is("${inKorean('No running pods')}")`);
+    await webviewWith(page, `.summary:text-is("${inKorean('No pods of yours')}")`);
     await terminal.enter('kubectl get nodes');
     await terminal.shows('kubeadm init');
     await picture('machines-empty');

@@ -123,7 +123,7 @@ export function createTools(actions: ToolsActions): Tools {
       ({ ready } = state);
       const shown =
         state.pods === 0
-          ? translate('No running pods')
+          ? translate('No pods of yours')
           : translate('{0} of {1} pods ready', numberText(state.ready), numberText(state.pods));
       const text = state.hiddenPods === 0 ? shown : `${shown} · ${translate('{0} hidden', state.hiddenPods)}`;
       if (summary.textContent !== text) summary.textContent = text;
