@@ -3,6 +3,7 @@ import type { Browser } from 'playwright-core';
 import type { GraphItem, PodItem } from '../../src/editor/graph/index.ts';
 import { shopFlow, shopItems } from '../editor/graph/close-scenes.ts';
 import { pod, service, slice } from '../editor/graph/items.ts';
+import { canaryItems, serviceItems, slotItems, threeNodes } from '../editor/graph/release-scenes.ts';
 import { flawsOfCloseUp } from './graph-close-up.ts';
 import { type GraphPage, openGraphPage } from './graph-page.ts';
 import { settle } from './objects-page.ts';
@@ -13,6 +14,7 @@ export async function checkSeveralApps(browser: Browser): Promise<void> {
   await panel.page.emulateMedia({ reducedMotion: 'reduce' });
   await panel.show({ items });
   for (const check of [checkCalledService, checkToolbar, checkOneAppUpClose, checkChangeOfLab]) await check(panel);
+  await checkSharedRow(browser);
   assert.deepEqual(panel.problems, []);
   await panel.page.context().close();
 }
@@ -78,6 +80,33 @@ async function checkOneAppUpClose({ page, post }: GraphPage): Promise<void> {
     await leave();
     assert.deepEqual(await counts(), [2, 0]);
   }
+}
+
+/** A row of several workloads is not called one object, and a Service with fewer pods is not on its line. */
+async function checkSharedRow(browser: Browser): Promise<void> {
+  const { page, show, problems } = await openGraphPage(browser, { width: 800, height: 440 });
+  const spoken = () => page.getByRole('rowheader').getAttribute('aria-label');
+  await show({ items: canaryItems() });
+  await page.locator('.row.card').waitFor();
+  assert.equal(await page.locator('.text .kind').textContent(), '2 Deployments');
+  assert.deepEqual(await page.locator('.workload, .own-count, .reach').allTextContents(), [
+    '→ only to shop-green',
+    ...['shop-green', '3/3', 'shop-trial', '1/1'],
+  ]);
+  assert.equal(await page.locator('.row circle.tip').count(), 1);
+  assert.equal(
+    await spoken(),
+    'shop, 2 Deployments, 4 of 4 ready, Deployment shop-green: 3 of 3 ready, Deployment shop-trial: 1 of 1 ready, ' +
+      'Service shop-preview: only to shop-green',
+  );
+
+  const mixed = [...slotItems('blue', 0), ...slotItems('green', 2, 'StatefulSet')];
+  await show({ items: [...threeNodes, ...mixed, ...serviceItems('shop', { app: 'shop' }, mixed)] });
+  await page.locator('.text .kind', { hasText: '2 workloads' }).waitFor();
+  const names = await page.locator('.workload').allTextContents();
+  assert.deepEqual(names, ['StatefulSet shop-green', 'Deployment shop-blue']);
+  assert.deepEqual(problems, []);
+  await page.context().close();
 }
 
 /** The list of empty machines never ends. */

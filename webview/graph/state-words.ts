@@ -6,6 +6,7 @@ import {
   type PodLook,
   type Task,
   wantedOf,
+  workloadKinds,
 } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 
@@ -76,6 +77,18 @@ export const numberText = (value: number): string => String(value).replace(/\B(?
 export const podsText = (count: number): string =>
   count === 1 ? translate('1 pod') : translate('{0} pods', numberText(count));
 
+/** The plural of each of these is its name and an s. */
+const regularKinds: ReadonlySet<string> = new Set([...workloadKinds, 'Pod']);
+
+/** What a row is: `Deployment`, or for several workloads `2 Deployments` or `3 workloads`. '' for a Service alone. */
+export function kindText({ kind, workloads }: Pick<App, 'kind' | 'workloads'>): string {
+  const [first, second] = workloads;
+  if (first === undefined || second === undefined) return kind;
+  return regularKinds.has(first.kind) && workloads.every((each) => each.kind === first.kind)
+    ? translate('{0} {1}s', workloads.length, first.kind)
+    : translate('{0} workloads', workloads.length);
+}
+
 /** What a row says beside its name: `Deployment · 2/3`. */
 export function countText(app: App, { ready, pods, done }: AppCount, withKind: boolean): string {
   if (app.workloads.length === 0) return '';
@@ -83,7 +96,7 @@ export function countText(app: App, { ready, pods, done }: AppCount, withKind: b
   if (task !== undefined) return withKind ? `${app.kind} · ${taskText(task)}` : taskText(task);
   const wanted = wantedOf(app) ?? pods;
   const count = wanted === 0 && (app.wanted === undefined || done > 0) ? '' : `${ready}/${wanted}`;
-  return [withKind ? app.kind : '', count, done > 0 ? translate('{0} done', done) : '']
+  return [withKind ? kindText(app) : '', count, done > 0 ? translate('{0} done', done) : '']
     .filter((text) => text !== '')
     .join(' · ');
 }

@@ -124,6 +124,9 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .text b.whole { flex: none; max-width: 50%; }
 .text span { overflow: hidden; text-overflow: ellipsis; }
 .text .kind { flex: none; margin-right: -3px; overflow: visible; }
+.text .workload, .text .reach { color: var(--vscode-foreground); font-size: 11px; }
+.text .own-count { flex: none; color: var(--vscode-foreground); }
+.text .detail { flex-shrink: 100000; }
 .text .rate { margin-left: auto; overflow: visible; }
 /* Here labels lie across the columns, so they cover the lines between them. */
 .narrow .row:not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }

@@ -1,4 +1,4 @@
-import type { App } from './app.ts';
+import type { App, Workload } from './app.ts';
 import type { Cell } from './pod-set.ts';
 
 /** Says whether nobody hears from a node. */
@@ -36,6 +36,17 @@ export function wantedOf({ wanted, sets }: App): number | undefined {
   if (wanted === undefined) return undefined;
   const cells = sets.flatMap(({ workload, pods }) => (workload.kind === 'Pod' ? [...pods.cells.values()] : []));
   return cells.reduce((rest, { done }) => rest - done, wanted);
+}
+
+/** The part of an app that belongs to some of its workloads, so that it can be counted alone. */
+export function narrowApp(app: App, workloads: readonly Workload[]): App {
+  const isWantedKnown = workloads.every(({ wanted }) => wanted !== undefined);
+  return {
+    ...app,
+    workloads,
+    wanted: isWantedKnown ? workloads.reduce((sum, { wanted = 0 }) => sum + wanted, 0) : undefined,
+    sets: app.sets.filter(({ workload }) => workloads.includes(workload)),
+  };
 }
 
 /** Counts an app's pods on some nodes, and those of them that are broken. Nobody knows of pods on lost nodes. */

@@ -6,7 +6,8 @@ import { type AppCount, countApp } from './count-app.ts';
 import type { ServiceItem } from './graph-item.ts';
 import { holdLevel, type LevelChoice } from './level-hold.ts';
 import { type Grid, gridOf } from './node-columns.ts';
-import { type Level, type LineState, type RowShape, shapeRow } from './row-shape.ts';
+import { type Level, type LineState, type RowShape, shapeRow, type StateOfLine } from './row-shape.ts';
+import { servicesOnRail } from './service-reach.ts';
 
 /** The height of a namespace's name above its apps. */
 const headingHeight = 24;
@@ -87,7 +88,7 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
       isClose: level === 'close',
       ...(wishes.closeUp && fitCloseUp(wishes.closeUp, nodes, width, hasWaiting)),
     });
-  const stateOf = (service: ServiceItem, app: App) => lineState(census, service, app);
+  const stateOf = createStateOfLine(census);
 
   const hasHeadings = new Set(apps.map(({ namespace }) => namespace).filter((name) => name !== '')).size > 1;
   const unfolded = apps.filter((app) => isFolded?.(app) !== true);
@@ -140,6 +141,18 @@ function withOwnRows(apps: readonly App[], ownRows: readonly App[]): readonly Ap
   const all = [...apps];
   for (const row of ownRows) all.splice(all.findLastIndex(({ namespace }) => namespace <= row.namespace) + 1, 0, row);
   return all;
+}
+
+/** Says how lines look, for one plan. It compares the Services of each app only once. */
+function createStateOfLine(census: Census): StateOfLine {
+  const rails = new Map<App, ReadonlySet<ServiceItem>>();
+  return (service, app) => {
+    const state = lineState(census, service, app);
+    if (state === 'dead') return state;
+    const rail = rails.get(app) ?? servicesOnRail(app, census.traffic);
+    rails.set(app, rail);
+    return rail.has(service) ? state : 'apart';
+  };
 }
 
 /** How the line of a Service looks. While its pods start, it does not yet lead nowhere. */

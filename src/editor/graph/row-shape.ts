@@ -1,4 +1,4 @@
-import type { App, AppSet } from './app.ts';
+import type { App, AppSet, Workload } from './app.ts';
 import { type CloseRow, layOutCloseRow } from './close/lay-out-row.ts';
 import { type Column, type Grid, namesOf } from './node-columns.ts';
 import type { ServiceItem } from './graph-item.ts';
@@ -7,8 +7,11 @@ import { unusedClaimsOf } from './unused-claims.ts';
 /** How much is shown of a pod: its insides, its name and state, its name, a square, or only how many there are. */
 export type Level = 'close' | 'card' | 'chip' | 'mark' | 'cell';
 
-/** How a Service's line looks: it leads to ready pods, it waits for pods that start, or it leads nowhere. */
-export type LineState = 'live' | 'idle' | 'dead';
+/**
+ * How a Service's line looks: it leads to ready pods, it waits for pods that start, or it leads nowhere. A Service stands
+ * apart if its pods are not those of the row's request line.
+ */
+export type LineState = 'live' | 'idle' | 'dead' | 'apart';
 
 export interface ServiceLine {
   readonly service: ServiceItem;
@@ -24,6 +27,14 @@ export interface Band {
   readonly isOld: boolean;
 }
 
+/** A line of text that says whose pods a band has, or that names a workload without pods. */
+export interface BandLabel {
+  /** Several only for the band that pods without a controller and CronJobs share. */
+  readonly workloads: readonly Workload[];
+  readonly band: Band | undefined;
+  readonly y: number;
+}
+
 /** The heights inside a row, from its top. Except at the close level, they follow from counts alone. */
 export interface RowShape {
   readonly level: Level;
@@ -31,6 +42,7 @@ export interface RowShape {
   readonly lines: readonly ServiceLine[];
   readonly nameY: number;
   readonly bands: readonly Band[];
+  readonly labels: readonly BandLabel[];
   /** Where the request line runs, if there is one. */
   readonly railY: number | undefined;
   /** Where its autoscaler and the settings and volumes of its pods stand, if there are any. */
@@ -81,10 +93,12 @@ export type StateOfLine = (service: ServiceItem, app: App) => LineState;
 
 /** At most this many Services of one app have lines of their own. */
 const linesMax = 4;
+const labelHeight = 18;
 
 /** Computes a row's heights. cellHeight is the height of rows at the level of cells. */
 export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLine, cellHeight: number): RowShape {
-  if (level === 'cell') return { level, height: cellHeight, lines: [], nameY: 0, bands: [], railY: undefined };
+  if (level === 'cell')
+    return { level, height: cellHeight, lines: [], nameY: 0, bands: [], labels: [], railY: undefined };
   if (level === 'close') return shapeCloseRow(app, grid, stateOf);
   const isTight = level === 'mark';
   let y = isTight ? 6 : 9;
@@ -93,35 +107,70 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
   if (isTight) nameY = grid.isWide ? y - 4 : y - 2;
   else {
     const services = inOrder(app, stateOf);
+    // In a narrow row the name shares the first line, unless that must say where its Service leads.
+    if (!grid.isWide && services[0]?.state === 'apart') y += 20;
     services.forEach(({ service, state }, index) => {
       lines.push({ service, state, y });
       y += grid.isWide ? 21 : index === services.length - 1 ? 24 : 20;
     });
   }
   if (!grid.isWide && (lines.length === 0 || isTight)) y += isTight ? 17 : 21;
-  const hasPods = app.sets.some(({ pods }) => pods.count > 0);
-  const live = together(app.sets.filter(({ pods }) => pods.count > 0));
-  const bands: Band[] = [];
-  if (grid.isWide && !isTight) nameY = y + (level === 'card' && live.length === 1 ? 9 : 3);
-  live.forEach((sets, index) => {
-    const isOld = live.some((others, at) => at < index && others[0]?.workload === sets[0]?.workload);
-    const height = heightOf(sets, level, grid);
-    bands.push({ sets, y, height, isOld });
-    // Beside the first part stand the app's name and the part's own line.
-    const textHeight = !grid.isWide ? 0 : isTight ? 11 : live.length > 1 ? (index === 0 ? 38 : 20) : 20;
-    y += Math.max(height, textHeight) + (index < live.length - 1 ? (isTight ? 3 : 6) : 0);
-  });
-  if (!hasPods)
-    y += grid.isWide ? (app.workloads.length > 0 ? (isTight ? 11 : 20) : isTight ? 11 : -4) : isTight ? 0 : 2;
-  const last = lines.findLast(({ state }) => state !== 'dead');
+  const { bands, labels, bottom } = placeBands(app, level, grid, y);
+  if (grid.isWide && !isTight) nameY = y + (level === 'card' && bands.length === 1 && labels.length === 0 ? 9 : 3);
+  const last = lines.findLast(isOnRail);
   return {
     level,
-    ...(isTight ? { height: y + 7 } : placeFootnotes(app, y + 4, 6)),
+    ...(isTight ? { height: bottom + 7 } : placeFootnotes(app, bottom + 4, 6)),
     lines,
     nameY,
     bands,
-    railY: last === undefined ? undefined : last.y + (grid.isWide ? 9 : 19),
+    labels,
+    railY: last === undefined ? undefined : tipYOf(last, grid),
   };
+}
+
+/** True for a Service from which the row's request line starts. */
+export const isOnRail = ({ state }: Pick<ServiceLine, 'state'>): boolean => state === 'live' || state === 'idle';
+
+/** The height at which requests leave a Service: beside its text, or below it in a narrow row. */
+export const tipYOf = ({ y }: ServiceLine, { isWide }: Grid): number => y + (isWide ? 9 : 19);
+
+/** Places a row's bands and their labels, from top on. Labels stand beside their bands, or above them in a narrow row. */
+function placeBands(
+  app: App,
+  level: keyof typeof podSizes,
+  grid: Grid,
+  top: number,
+): Pick<RowShape, 'bands' | 'labels'> & { readonly bottom: number } {
+  const isTight = level === 'mark';
+  const live = together(app.sets.filter(({ pods }) => pods.count > 0));
+  const namesWorkloads = !isTight && app.workloads.length > 1 && app.kind !== 'Pod';
+  const hasLabels = namesWorkloads || (grid.isWide && !isTight && live.length > 1);
+  const bands: Band[] = [];
+  const labels: BandLabel[] = [];
+  let y = top;
+
+  live.forEach((sets, index) => {
+    if (hasLabels && !grid.isWide) y += labelHeight;
+    const isOld = live.some((others, at) => at < index && others[0]?.workload === sets[0]?.workload);
+    const band = { sets, y, height: heightOf(sets, level, grid), isOld };
+    bands.push(band);
+    // Beside the first part stand the app's name and the part's own line.
+    const labelY = y + (!grid.isWide ? -labelHeight : index === 0 ? 20 : 3);
+    if (hasLabels) labels.push({ workloads: [...new Set(sets.map(({ workload }) => workload))], band, y: labelY });
+    const textHeight = !grid.isWide ? 0 : isTight ? 11 : hasLabels && index === 0 ? 38 : 20;
+    y += Math.max(band.height, textHeight) + (index < live.length - 1 ? (isTight ? 3 : 6) : 0);
+  });
+  if (live.length === 0)
+    y += grid.isWide ? (app.workloads.length > 0 ? (isTight ? 11 : 20) : isTight ? 11 : -4) : isTight ? 0 : 2;
+
+  const labelled = new Set(labels.flatMap(({ workloads }) => workloads));
+  for (const workload of namesWorkloads ? app.workloads : []) {
+    if (labelled.has(workload)) continue;
+    labels.push({ workloads: [workload], band: undefined, y: y + 2 });
+    y += labelHeight + 2;
+  }
+  return { bands, labels, bottom: y };
 }
 
 function shapeCloseRow(app: App, grid: Grid, stateOf: StateOfLine): RowShape {
@@ -134,6 +183,7 @@ function shapeCloseRow(app: App, grid: Grid, stateOf: StateOfLine): RowShape {
     lines: services.map(({ service, y }) => ({ service, state: stateOf(service, app), y })),
     nameY,
     bands: podsBottom > podsY ? [{ sets: app.sets, y: podsY, height: podsBottom - podsY, isOld: false }] : [],
+    labels: [],
     railY: undefined,
     close,
   };
@@ -159,15 +209,19 @@ function placeFootnotes(
   };
 }
 
-/** Services that lead to pods come first, and share the request line. If lines are short, those that lead nowhere get them. */
+/**
+ * Services that stand apart come first, where no branch of the request line crosses their text. Then come those that
+ * share the line. If lines are short, those that lead nowhere get them.
+ */
 function inOrder(
   app: App,
   stateOf: StateOfLine,
 ): readonly { readonly service: ServiceItem; readonly state: LineState }[] {
   const all = app.services.map((service) => ({ service, state: stateOf(service, app) }));
-  const working = all.filter(({ state }) => state !== 'dead');
+  const working = [...all.filter(isOnRail), ...all.filter(({ state }) => state === 'apart')];
   const dead = all.filter(({ state }) => state === 'dead');
-  return [...working.slice(0, Math.max(1, linesMax - dead.length)), ...dead].slice(0, linesMax);
+  const shown = working.slice(0, Math.max(1, linesMax - dead.length));
+  return [...shown.filter((line) => !isOnRail(line)), ...shown.filter(isOnRail), ...dead].slice(0, linesMax);
 }
 
 /** Joins pods that stand alone, each a set of its own. Joins the Jobs of CronJobs too: they are no old and new version. */

@@ -7,8 +7,8 @@ const keyOf = ({ namespace = '', name }: Name): string => `${namespace}/${name}`
 export class Traffic {
   /** For each pod: how many EndpointSlices send it requests. */
   private readonly taps = new Map<string, number>();
-  /** For each Service: how many pods it sends requests to, and how often that has changed. */
-  private readonly behind = new Map<string, { ready: number; version: number }>();
+  /** For each Service: how many pods it sends requests to, which ones, and how often that has changed. */
+  private readonly behind = new Map<string, { ready: number; readonly taps: Map<string, number>; version: number }>();
   /** For each Service: how many requests it gets each second. */
   private readonly rates = new Map<string, number>();
   /** For each pod: how many requests Services have sent it. */
@@ -23,6 +23,18 @@ export class Traffic {
   /** True if a Service sends requests to the pod now. */
   isServed(pod: PodItem): boolean {
     return (this.taps.get(keyOf(pod)) ?? 0) > 0;
+  }
+
+  /** True if this Service sends requests to the pod now. */
+  sendsTo(service: Name, pod: Name): boolean {
+    return this.behind.get(keyOf(service))?.taps.has(keyOf(pod)) === true;
+  }
+
+  /** True if two Services send requests to the same pods now. */
+  haveSamePods(a: Name, b: Name): boolean {
+    const [first, second] = [a, b].map((service) => this.behind.get(keyOf(service))?.taps);
+    if (first === second) return true;
+    return (first?.size ?? 0) === (second?.size ?? 0) && [...(first?.keys() ?? [])].every((pod) => second?.has(pod));
   }
 
   /** How many pods a Service sends requests to now. */
@@ -55,15 +67,17 @@ export class Traffic {
       const { namespace = '', service, endpoints } = slice;
       const key = `${namespace}/${service}`;
       let behind = this.behind.get(key);
-      if (behind === undefined) this.behind.set(key, (behind = { ready: 0, version: 0 }));
+      if (behind === undefined) this.behind.set(key, (behind = { ready: 0, taps: new Map(), version: 0 }));
       behind.version++;
       for (const [pod, isReady] of endpoints) {
         if (!isReady) continue;
         behind.ready += by;
         const tap = `${namespace}/${pod}`;
-        const count = (this.taps.get(tap) ?? 0) + by;
-        if (count === 0) this.taps.delete(tap);
-        else this.taps.set(tap, count);
+        for (const taps of [this.taps, behind.taps]) {
+          const count = (taps.get(tap) ?? 0) + by;
+          if (count === 0) taps.delete(tap);
+          else taps.set(tap, count);
+        }
       }
     }
   }

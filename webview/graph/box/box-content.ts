@@ -6,6 +6,7 @@ import { translate } from '../../shared/translate.ts';
 import { offersCloseUp } from '../close/close-up.ts';
 import { kindLinks, lessonLinks } from '../lesson-links.ts';
 import { podRef } from '../object-key.ts';
+import { workloadProgressTexts } from '../rows/shared-row-text.ts';
 import type { Scene } from '../scene.ts';
 import { countText, mayHaveLog, stateWord, taskOf } from '../state-words.ts';
 
@@ -154,7 +155,8 @@ function nodeRepairs(node: string | undefined, scene: Scene): readonly BoxButton
     : ofReason(reason, scene).buttons.filter((_, index) => index !== reason.describeIndex);
 }
 
-function sentencesOf({ services: [service] }: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'bold' | 'text'> {
+function sentencesOf({ services }: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'bold' | 'text'> {
+  const service = services.find((each) => census.traffic.sendsTo(each, pod.item)) ?? services[0];
   const { item } = pod;
   const { name, node = '' } = item;
   const look = census.lookOf(pod);
@@ -210,15 +212,20 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     name: object?.name ?? '',
     namespace: object?.namespace ?? '',
   });
+  // The labels and the buttons are those of the first workload, so a row of several says which one that is.
+  const ofMain = (text: string): string => (app.workloads.length > 1 ? `${text} (${main?.name})` : text);
   const act = (text: string, action: GraphAction, object = main): BoxButton => ({
-    text,
+    text: ofMain(text),
     ...(action === 'scale' || action === 'delete' ? { changes: true } : {}),
     run: () => scene.post({ type: 'action', action, ref: ref(object) }),
   });
   const canScale = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(workload?.kind ?? '');
   const count = countText(app, countApp(app, scene.census.isLost), true);
   const readiness = taskOf(app) === undefined ? `${count} ${translate('ready')}` : count;
-  const state = workload === undefined ? translate('This Service has no pods.') : readiness;
+  const state =
+    workload === undefined
+      ? translate('This Service has no pods.')
+      : [readiness, ...workloadProgressTexts(app, scene)].join(' · ');
   const advice = scene.reasons.adviceOf(app, scene.census);
   const fixes = advice === undefined || advice.describeIndex === 0 ? [] : ofReason(advice, scene).buttons.slice(0, 1);
   return {
@@ -227,7 +234,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     text: advice === undefined ? state : `${state} · ${advice.sentence} ${advice.more ?? ''}`.trimEnd(),
     proofs: [
       ...(advice?.proof === undefined ? [] : [advice.proof]),
-      ...(workload === undefined ? [] : [code(translate('Labels'), labelText(workload.labels))]),
+      ...(workload === undefined ? [] : [code(ofMain(translate('Labels')), labelText(workload.labels))]),
       ...(service?.selector === undefined
         ? []
         : [code(translate('{0} selects', `Service ${service.name}`), labelText(service.selector))]),

@@ -4,6 +4,7 @@ import {
   type CloseService,
   countApp,
   margin,
+  narrowApp,
   type PlannedRow,
   type ServiceItem,
   type Workload,
@@ -56,10 +57,9 @@ export function serviceDetailsText({ details, ports, selector, namespace }: Serv
 
 function workloadTitle(workload: Workload, app: App, scene: Scene): readonly Child[] {
   const { census, marks } = scene;
-  const sets = app.sets.filter((set) => set.workload === workload);
-  const own: App = { ...app, workloads: [workload], wanted: workload.wanted, sets };
+  const own = narrowApp(app, [workload]);
   const count = countApp(own, census.isLost);
-  const revision = revisionText(sets, scene);
+  const revision = revisionText(own.sets, scene);
   const task = taskOf(own);
   const isShort = task ? task.state === 'failed' : count.broken > 0 && count.ready < (own.wanted ?? count.pods);
   return [

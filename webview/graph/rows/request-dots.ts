@@ -1,4 +1,11 @@
-import { type Census, type PlacedPod, type PlannedRow, routeToPod, wayTo } from '../../../src/editor/graph/index.ts';
+import {
+  type Census,
+  type PlacedPod,
+  type PlannedRow,
+  routeToPod,
+  tipYOf,
+  wayTo,
+} from '../../../src/editor/graph/index.ts';
 import { element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import type { Scene } from '../scene.ts';
@@ -42,15 +49,17 @@ export function createRequests(): Requests {
       }
       known = new Map(flows.map(({ uid, count }) => [uid, count]));
       for (const { row, root, placed } of isStill() || document.hidden ? [] : rows) {
-        const { railY, close } = row.shape;
+        const { railY, close, lines } = row.shape;
         for (const { namespace, name } of row.app.services) {
           const next = waiting.get(`${namespace}/${name}`)?.[0];
           if (next === undefined) continue;
           const place = placed.find(({ pod: { item } }) => `${item.namespace}/${item.name}` === next);
           if (place === undefined) continue;
           const box = close?.services.find(({ service }) => service.name === name);
+          const apart = lines.find(({ service, state }) => service.name === name && state === 'apart');
+          const startY = apart === undefined ? railY : tipYOf(apart, plan.grid);
           const points =
-            close && box ? routeToPod(box, place, close) : railY !== undefined && wayTo(place, railY, plan.grid);
+            close && box ? routeToPod(box, place, close) : startY !== undefined && wayTo(place, startY, plan.grid);
           if (points) fly(root, points, place.pod.item.uid, this.isSlow ? slowFactor : 1);
         }
       }

@@ -1,6 +1,10 @@
 import {
   type App,
+  type BandLabel,
+  countApp,
+  narrowApp,
   type PlannedRow,
+  railStart,
   type ServiceItem,
   type ServiceLine,
   unusedClaimsOf,
@@ -12,9 +16,10 @@ import { closeUpButtonSize, offersCloseUp } from '../close/close-up.ts';
 import { revisionText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
-import { countText, taskOf, withShortHash } from '../state-words.ts';
+import { countText, kindText, taskOf, withShortHash } from '../state-words.ts';
 import { failuresOf, failureText } from './failure-text.ts';
 import { policyText } from './policy-text.ts';
+import { reachText, workloadsName } from './shared-row-text.ts';
 
 /** The texts of a row: its Services, its name, what it uses, and during an update what is new and what is old. */
 export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
@@ -41,13 +46,19 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       0,
       shape.lines.findIndex(({ service }) => service.name === name),
     );
+  const isNameInLine = !grid.isWide && shape.lines[0]?.y === shape.nameY;
   shape.lines.forEach((line, index) => {
-    const name = !grid.isWide && index === 0 && hasName ? nameOf(row, scene) : [];
+    const name = isNameInLine && index === 0 && hasName ? nameOf(row, scene) : [];
     const unnamedCount = index === 0 ? app.services.length - shape.lines.length : 0;
     const calls = failuresOf(app, scene).filter(({ service }) => lineIndexOf(service) === index);
-    put(line.y, 'line', ...name, ...serviceOf(line, app, scene, unnamedCount), failed(failureText(calls)));
+    const reach = line.state === 'apart' && reachMark(line.service, app, scene);
+    const service = serviceOf(line, app, scene, unnamedCount);
+    put(line.y, 'line', ...name, ...service, !grid.isWide && reach, failed(failureText(calls)));
+    if (!grid.isWide || !reach) return;
+    const left = railStart(grid) - 4;
+    setPixels(put(line.y, 'line', reach), { left, width: grid.width - left - 12 });
   });
-  if (hasName && (grid.isWide || shape.lines.length === 0)) {
+  if (hasName && !isNameInLine) {
     const dead = isTight && shape.lines.length === 0 && app.workloads.length === 0;
     put(
       shape.nameY,
@@ -57,23 +68,33 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       shape.lines.length === 0 && failed(isTight && grid.isWide ? '✕' : failure),
     );
   }
-  if (grid.isWide && !isTight && shape.bands.length > 1) {
-    shape.bands.forEach(({ y, isOld, sets }, index) => {
-      const image = imageOf(sets);
-      const isOne = app.workloads.length === 1;
-      const label = isOne
-        ? isOld
-          ? translate('old · {0}', image)
-          : translate('new · {0}', image)
-        : `${sets[0]?.workload.name} · ${image}`;
-      put(
-        y + (index === 0 ? 20 : 3),
-        'gen',
-        element('span', {}, [label, revisionText(sets, scene)].filter(Boolean).join(' · ')),
-      );
-    });
-  }
+  for (const label of shape.labels) put(label.y, 'gen', ...bandLabelOf(label, row, scene));
   return [...texts, ...footnotesOf(row, scene)];
+}
+
+/** `→ only to shop-green`. It stands for the line of a Service that does not share the row's. */
+function reachMark(service: ServiceItem, app: App, scene: Scene): HTMLElement {
+  const text = reachText(service, app, scene) || nowhereText(app, scene.reasons);
+  return element('span', { class: 'reach' }, text === '' ? '' : `→ ${text}`);
+}
+
+/** `new · nginx:1.27 · revision 2`, or in a row of several workloads `shop-green 3/3 · nginx:1.27`. */
+function bandLabelOf({ workloads, band }: BandLabel, { app, shape }: PlannedRow, scene: Scene): readonly Child[] {
+  const sets = band?.sets ?? [];
+  const image = workloads.length === 1 ? imageOf(sets) : '';
+  const version = band?.isOld ? translate('old · {0}', image) : translate('new · {0}', image);
+  if (app.workloads.length === 1)
+    return [element('span', {}, [version, revisionText(sets, scene)].filter(Boolean).join(' · '))];
+
+  const part = narrowApp(app, workloads);
+  const isUpdating = shape.bands.some((other) => other.isOld && other.sets[0]?.workload === workloads[0]);
+  const detail = isUpdating ? version : image;
+  return [
+    element('span', { class: 'workload' }, workloadsName(workloads, app)),
+    !band?.isOld &&
+      element('span', { class: 'own-count' }, countText(part, countApp(part, scene.census.isLost), false)),
+    detail !== '' && element('span', { class: 'detail' }, `· ${detail}`),
+  ];
 }
 
 /** The lines below a row's pods: its autoscaler, what it uses, and its NetworkPolicies. */
@@ -139,15 +160,16 @@ function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reas
   // A wide row has little room for text, and the empty places of its pods say “refused”.
   const words = [own?.short ?? countText(app, count, false), grid.isWide ? '' : (refused?.short ?? '')];
   if (!grid.isWide) words.push(updateText(shape.bands));
+  const kind = kindText(app);
   const state = words.filter((word) => word !== '').join(' · ');
   return [
     element('b', { class: app.kind === 'Node' ? 'app whole' : 'app', title: app.name }, app.name),
     ...app.workloads.flatMap((workload) => numberOf(workload, marks)),
-    ...(app.kind === '' ? [] : [element('span', { class: 'k kind' }, app.kind)]),
+    ...(kind === '' ? [] : [element('span', { class: 'k kind' }, kind)]),
     element(
       'span',
       { class: isShort || own?.health === 'error' ? 'k bad' : refused || own?.health === 'warning' ? 'k warn' : 'k' },
-      app.kind === '' || state === '' ? state : ` · ${state}`,
+      kind === '' || state === '' ? state : ` · ${state}`,
     ),
     // A node's row has no pod to click, and beside a lesson its box stays closed.
     ...(own !== undefined && app.kind === 'Node' ? [element('span', { class: 'k why' }, translate('Why?'))] : []),

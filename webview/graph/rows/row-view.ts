@@ -1,10 +1,12 @@
 import {
+  isOnRail,
   placeMissing,
   type PlacedPod,
   placeSubject,
   type PlannedRow,
   railPath,
   railStart,
+  tipYOf,
   wantedOf,
 } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
@@ -16,12 +18,13 @@ import { serviceLines, shareLabels } from '../close/service-lines.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
 import { cellText } from '../screen-reader-texts.ts';
-import { progressText } from '../state-words.ts';
+import { kindText, progressText } from '../state-words.ts';
 import { createCells, drawCells } from './cells.ts';
 import { failuresOf, failureText } from './failure-text.ts';
 import { policyText } from './policy-text.ts';
 import { createRowPods } from './row-pods.ts';
 import { autoscalerText, nowhereText, rowText, unusedClaimsText, usesText } from './row-text.ts';
+import { reachText, workloadProgressTexts } from './shared-row-text.ts';
 
 /** With more columns, only the cell that has the focus is an element. */
 const spotsMax = 30;
@@ -169,9 +172,14 @@ const isLit = ({ app }: PlannedRow, { lit }: Scene): boolean =>
 /** What a screen reader says of the row's name. */
 function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
   const more = [
+    ...workloadProgressTexts(app, scene),
     ...(shape.close?.services ?? []).map(
       ({ service }) => `Service ${service.name} ${serviceDetailsText(service, scene)}`,
     ),
+    ...shape.lines
+      .filter(({ state }) => state === 'apart')
+      .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app, scene.reasons)])
+      .map(([name, reach]) => (reach === '' ? '' : `Service ${name}: ${reach}`)),
     failureText(failuresOf(app, scene)),
     shape.close && app.workloads.length === 1 ? revisionText(app.sets, scene) : '',
     autoscalerText(app),
@@ -181,7 +189,7 @@ function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
   ];
   return [
     app.name,
-    app.kind === '' ? 'Service' : app.kind,
+    kindText(app) || 'Service',
     scene.reasons.ofOwnRow(app)?.short ?? progressText(app, count),
     scene.reasons.ofMissingPods(app)?.short ?? [],
     more.filter((text) => text !== ''),
@@ -237,10 +245,13 @@ function drawWires(
   const { grid } = plan;
   const start = railStart(grid);
   if (shape.railY !== undefined) {
-    const served = placed.filter(({ pod }) => census.traffic.isServed(pod.item) && census.lookOf(pod) === 'ready');
-    const failed = served.filter(({ pod }) =>
-      failing.get(app.id)?.some((call) => call.pod === pod.item.name && call.service !== ''),
-    );
+    const onRail = shape.lines.filter(isOnRail);
+    const apart = new Set(shape.lines.flatMap(({ service, state }) => (state === 'apart' ? service.name : [])));
+    const served = placed
+      .filter(({ pod }) => census.lookOf(pod) === 'ready')
+      .filter(({ pod }) => onRail.some(({ service }) => census.traffic.sendsTo(service, pod.item)));
+    const calls = failing.get(app.id)?.filter(({ service }) => service !== '' && !apart.has(service)) ?? [];
+    const failed = served.filter(({ pod }) => calls.some((call) => call.pod === pod.item.name));
     const working = served.filter((place) => !failed.includes(place));
     if (failed.length > 0) parts.push(svg('path', { class: 'rail failing', d: railPath(failed, shape.railY, grid) }));
     for (const { x, y, height } of failed)
@@ -248,14 +259,14 @@ function drawWires(
     parts.push(svg('path', { class: 'rail', d: railPath(working, shape.railY, grid) }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: shape.railY, r: 3 }));
   }
-  for (const { state, y } of shape.lines) {
-    const at = y + (grid.isWide ? 9 : 19);
-    if (grid.isWide && at < (shape.railY ?? 0))
+  for (const line of shape.lines) {
+    const at = tipYOf(line, grid);
+    if (grid.isWide && isOnRail(line) && at < (shape.railY ?? 0))
       parts.push(
         svg('path', { class: 'rail', d: `M${start} ${at}V${shape.railY}` }),
         svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }),
       );
-    if (state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
+    if (line.state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
     parts.push(svg('path', { class: 'dead', d: `M${start} ${at}h52` }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }));
     parts.push(svg('path', { class: 'cross', d: `M${start + 58} ${at - 4}l8 8m0 -8l-8 8` }));
