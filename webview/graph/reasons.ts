@@ -1,6 +1,6 @@
-import { isPlaceholderNote } from '../../src/kubernetes/health/index.ts';
+import { areOtherUids, isPlaceholderNote, ReasonIndex } from '../../src/kubernetes/health/index.ts';
 import { type App, type Census, kindsInGraph, type PodItem } from '../../src/editor/graph/index.ts';
-import type { GraphReason, GraphReasons } from '../../src/editor/protocol/index.ts';
+import type { GraphReason, GraphReasons, ObjectRef } from '../../src/editor/protocol/index.ts';
 import { objectKey } from './object-key.ts';
 
 /** A problem, and where the graph shows it. */
@@ -16,7 +16,7 @@ export interface Trouble {
 export class Reasons {
   private all: readonly GraphReason[] = [];
   private advice: readonly GraphReason[] = [];
-  private readonly byPod = new Map<string, GraphReason>();
+  private byPod = new ReasonIndex<GraphReason>();
   private readonly byKey = new Map<string, GraphReason>();
   private byApp = new Map<string, GraphReason>();
   /** The first problem of an app's pods. */
@@ -36,15 +36,11 @@ export class Reasons {
     this.all = reasons.filter(({ isAdvice }) => isAdvice !== true);
     this.advice = reasons.filter(({ isAdvice }) => isAdvice === true);
     this.count = problemCount;
-    this.byPod.clear();
     this.byKey.clear();
-    for (const note of this.advice.filter(isPlaceholderNote).filter(isAboutPod))
-      for (const pod of podsOf(note)) this.byPod.set(objectKey(pod), note);
-    for (const reason of this.all) {
-      this.byKey.set(keyOf(reason), reason);
-      if (!isAboutPod(reason)) continue;
-      for (const pod of podsOf(reason)) this.byPod.set(objectKey(pod), reason);
-    }
+    for (const reason of this.all) this.byKey.set(keyOf(reason), reason);
+
+    const ofPods = [...this.advice.filter(isPlaceholderNote), ...this.all].filter(isAboutPod).toReversed();
+    this.byPod = new ReasonIndex(ofPods.flatMap((reason) => objectsOf(reason).map((pod) => [pod, reason] as const)));
   }
 
   /** Finds the place of each reason in a cluster. Call this before a picture is drawn. */
@@ -60,11 +56,14 @@ export class Reasons {
         troubles.push({ reason, app: undefined, about: key });
         continue;
       }
+      const objects = objectsOf(reason).filter((object) => !isReplaced(object, census));
+      if (objects.length === 0) continue;
+
       let app = census.appOf(reason.object);
       const hasNoRow = sideKinds.has(reason.object.kind) || !kindsInGraph.includes(reason.object.kind);
       if (app === undefined && (reason.isRefused === true || hasNoRow))
         rows.set(key, (app = this.rows.get(key) ?? ownRowOf(reason)));
-      const pods = isAboutPod(reason) ? podsOf(reason) : [];
+      const pods = isAboutPod(reason) ? objects : [];
       const uid = pods.map((pod) => census.uidOf(pod)).find((found) => found !== undefined);
       const found = uid === undefined ? byApp : byAppOfPod;
       if (app !== undefined && !found.has(app.id)) found.set(app.id, reason);
@@ -90,7 +89,7 @@ export class Reasons {
   }
 
   ofPod(pod: PodItem): GraphReason | undefined {
-    return this.byPod.size === 0 ? undefined : this.byPod.get(objectKey(pod));
+    return this.byPod.of(pod);
   }
 
   /** The reason of one of an app's controllers or Services. about: its key, if one was chosen. */
@@ -106,7 +105,7 @@ export class Reasons {
 
   /** The first advice about an app's controllers, Services or pods. */
   adviceOf({ id }: App, census: Census): GraphReason | undefined {
-    return this.advice.find(({ object }) => census.appOf(object)?.id === id);
+    return this.advice.find(({ object }) => census.appOf(object)?.id === id && !isReplaced(object, census));
   }
 
   /** Why an app may not have all its pods. */
@@ -132,7 +131,15 @@ const sideKinds: ReadonlySet<string> = new Set([
 const refusedPods: ReadonlySet<string> = new Set(['refused', 'refused-quota']);
 const keyOf = ({ id, object }: Pick<GraphReason, 'id' | 'object'>): string => `${id}/${objectKey(object)}`;
 const isAboutPod = ({ object, isRefused }: GraphReason): boolean => object.kind === 'Pod' && isRefused !== true;
-const podsOf = ({ object, alike = [] }: GraphReason) => [object, ...alike];
+const objectsOf = ({ object, alike = [] }: GraphReason) => [object, ...alike];
+
+/** True if another object has this name now. Reasons come a little later than the objects that they are about. */
+function isReplaced(object: ObjectRef, census: Census): boolean {
+  if (object.kind === 'Pod') return areOtherUids(object.uid, census.uidOf(object));
+  const { workloads = [], services = [] } = census.appOf(object) ?? {};
+  const namesake = [...workloads, ...services].find(({ kind, name }) => kind === object.kind && name === object.name);
+  return areOtherUids(object.uid, namesake?.uid);
+}
 
 /** A row for an object that belongs to no app. */
 export function ownRowOf(reason: Pick<GraphReason, 'id' | 'object'>): App {

@@ -1,6 +1,7 @@
 export * from './find-reasons.ts';
 export { inLog, inManifest } from './proofs.ts';
 export * from './reason.ts';
+export * from './reason-index.ts';
 export { stateOf } from './state.ts';
 export * from './log-facts.ts';
 export { untrustedFoldersOf } from './rules/trust.ts';

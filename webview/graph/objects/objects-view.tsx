@@ -4,6 +4,7 @@ import {
   drawnKinds,
   keyOfKind,
   keyOfObject,
+  nameObject,
   type ObjectItem,
   ObjectSet,
   quietMs,
@@ -17,6 +18,7 @@ import type {
   ObjectRef,
   TypedSelector,
 } from '../../../src/editor/protocol/index.ts';
+import { ReasonIndex } from '../../../src/kubernetes/health/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { ofReason } from '../box/box-content.ts';
 import type { ViewContext, ViewPart } from '../panel-part.ts';
@@ -39,11 +41,11 @@ class ObjectsView implements ViewPart {
   /** Undefined until the first list is complete. */
   private set: ObjectSet | undefined;
   private isSetPast = false;
-  /** By uid: the list that is arriving. The old picture stays until it is complete. */
+  /** By uid: the list that is arriving. The old picture stays until it is complete, with the new states. */
   private arriving: Map<string, ObjectItem> | undefined;
   private limits: DiagramLimits | undefined;
   private reasons: readonly GraphReason[] = [];
-  private reasonsByKey: ReadonlyMap<string, GraphReason> | undefined;
+  private reasonIndex = new ReasonIndex<GraphReason>();
   private point: GraphPoint | undefined;
   private selected: ObjectRef | undefined;
   private typedSelector: TypedSelector | undefined;
@@ -109,7 +111,8 @@ class ObjectsView implements ViewPart {
         this.typedSelector = message;
         break;
       case 'reasons':
-        [this.reasons, this.reasonsByKey] = [message.reasons, undefined];
+        this.reasons = message.reasons;
+        this.reasonIndex = indexReasons(message.reasons);
         this.observeCalls();
         break;
       case 'point':
@@ -138,7 +141,12 @@ class ObjectsView implements ViewPart {
     }
     for (const uid of deleted) this.arriving.delete(uid);
     for (const item of upserted) this.arriving.set(item.uid, item);
-    if (more) return false;
+    if (more) {
+      // The old picture may be from before the panel was hidden, and the slowest list takes seconds.
+      const isOldPresent = this.set !== undefined && !this.isSetPast && revision === undefined;
+      if (isOldPresent) this.set?.updateStates(upserted);
+      return isOldPresent;
+    }
     this.set = new ObjectSet([...this.arriving.values()]);
     this.isSetPast = revision !== undefined;
     this.arriving = undefined;
@@ -208,16 +216,24 @@ class ObjectsView implements ViewPart {
 
   /** A stack has the reason of the first of its objects that has one. */
   private reasonOf({ items }: Box): GraphReason | undefined {
-    this.reasonsByKey ??= new Map(
-      this.reasons
-        .toReversed() // of several reasons of an object, the first one counts
-        .flatMap((reason) =>
-          [reason.object, ...(reason.alike ?? [])].map((ref) => [keyOfObject(ref), reason] as const),
-        ),
-    );
-    const byKey = this.reasonsByKey;
-    return byKey.size === 0 ? undefined : byKey.get(items.find(({ key }) => byKey.has(key))?.key ?? '');
+    for (const item of items) {
+      const reason = this.reasonIndex.of(item);
+      if (reason !== undefined) return reason;
+    }
+    return undefined;
   }
+}
+
+/** A refused manifest may give a namespace to a kind that has none, so its object is named as a box is. */
+function indexReasons(reasons: readonly GraphReason[]): ReasonIndex<GraphReason> {
+  return new ReasonIndex(
+    reasons.flatMap((reason) =>
+      [reason.object, ...(reason.alike ?? [])].map(
+        ({ apiVersion, kind, namespace, name, uid }) =>
+          [{ ...nameObject(kind, namespace, name, apiVersion), uid }, reason] as const,
+      ),
+    ),
+  );
 }
 
 function noticesOf({ forbidden, tooMany }: DiagramLimits): readonly string[] {

@@ -66,6 +66,18 @@ export class ObjectSet {
     for (const item of upserted) this.upsert(item);
   }
 
+  /**
+   * Takes only the states from a part of a newer list. A pod becomes the one that has its name now. Boxes and lines
+   * wait for the whole list, because a part would show references as broken.
+   */
+  updateStates(items: readonly ObjectItem[]): void {
+    for (const { key, uid, health, state, run } of items) {
+      const before = this.byKey.get(key)?.item;
+      // An owner keeps its uid, because what it owns in this picture refers to it.
+      if (before !== undefined) this.upsert({ ...before, health, state, ...(run && { uid, run }) });
+    }
+  }
+
   /** Forgets the deleted objects whose time is over, except those with a key in `held`. True if others still wait. */
   sweep(nowMs: number, held: ReadonlySet<string>): boolean {
     let isWaiting = false;

@@ -4,7 +4,8 @@ import type { ObjectItem } from './object-item.ts';
 
 /**
  * The boxes of what workloads without pods would make. They show the pod template, so that a Service or a ConfigMap
- * stands beside its app before the first pod comes and after the last one has gone.
+ * stands beside its app before the first pod comes and after the last one has gone. A Deployment or CronJob
+ * never owns a pod, so it gets a planned ReplicaSet or Job while it has none.
  */
 export function plannedBoxes(boxes: readonly Box[], { isPreview, isListed }: DiagramOptions): readonly Box[] {
   /** By the owner's uid. */
@@ -25,8 +26,9 @@ export function plannedBoxes(boxes: readonly Box[], { isPreview, isListed }: Dia
     const between = item.kind === 'Deployment' ? 'ReplicaSet' : item.kind === 'CronJob' ? 'Job' : undefined;
     const canSee = (kind: string): boolean => isListed(nameObject(kind, item.namespace, ''));
     if (!isPreview && !(canSee('Pod') && canSee(between ?? 'Pod'))) return []; // it may have pods
-    const middle = isPreview && between !== undefined ? [madeBy(item, between)] : [];
-    const pod = madeBy(middle[0] ?? newestChild.get(item.uid)?.items[0] ?? item, 'Pod');
+    const child = newestChild.get(item.uid)?.items[0];
+    const middle = between !== undefined && child === undefined ? [madeBy(item, between)] : [];
+    const pod = madeBy(middle[0] ?? child ?? item, 'Pod');
     return [...middle, pod, ...(isPreview ? claimsOf(item) : [])].map((planned) => boxOfItem(planned, order));
   });
 }

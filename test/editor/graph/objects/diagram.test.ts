@@ -169,6 +169,33 @@ describe('the boxes', () => {
       ]
     `);
   });
+
+  it.each([
+    ['CronJob', 'report', 'Job'],
+    ['Deployment', 'web', 'ReplicaSet'],
+  ])('hang the planned pod of the %s %s on a planned %s until there is one', (kind, name, between) => {
+    const frames = framesOf(shop.filter((item) => item.kind === kind));
+    expect(linesOf(frames).filter((line) => line.includes(' owns '))).toEqual([
+      `${kind} ${name} owns ${between} ${name}-… (planned): metadata.ownerReferences`,
+      `${between} ${name}-… (planned) owns Pod ${name}-… (planned): metadata.ownerReferences`,
+    ]);
+    for (const width of [510, 790]) expect(flawsOf(layoutOf(frames, width))).toEqual([]);
+  });
+
+  it('of an old picture show the state of a pod that was made again, before the new list is complete', () => {
+    const alone = shop.find(({ name }) => name === 'alone') as ObjectItem;
+    const crashed = { ...alone, run: { state: 'broken', status: 'CrashLoopBackOff', restarts: 2 } } as const;
+    const set = new ObjectSet(shop.map((item) => (item === alone ? crashed : item)));
+    const before = buildFrames(set, usual);
+
+    const run = { state: 'ready', status: 'Running', restarts: 0 } as const;
+    const stranger = { ...alone, ...nameObject('Pod', 'shop', 'stranger'), uid: 'stranger' };
+    set.updateStates([{ ...alone, uid: 'second', run, pod: undefined }, stranger]);
+    const after = buildFrames(set, usual);
+    const drawn = after.flatMap(({ boxes }) => boxes).find(({ key }) => key === alone.key);
+    expect(drawn?.items).toEqual([{ ...alone, uid: 'second', run }]);
+    expect(linesOf(after)).toEqual(linesOf(before));
+  });
 });
 
 describe('the layout', () => {

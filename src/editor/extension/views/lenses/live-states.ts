@@ -62,7 +62,7 @@ export function createLiveStates(
         void check.update({ session, resource, object, text, readBody: () => readBody(row) });
       }
       const state = stateOf(object, resource.kind);
-      const reason = reasons.of(ref);
+      const reason = reasons.of({ ...ref, uid: object.metadata.uid });
       return {
         health: state.health,
         text: state.text === '' ? t('in the cluster') : sayState(state, t),

@@ -1,6 +1,12 @@
-import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
+import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
-import { type Fix, isProblem, type Reason, isPlaceholderNote } from '../../../../kubernetes/health/index.ts';
+import {
+  type Fix,
+  isProblem,
+  type Reason,
+  ReasonIndex,
+  isPlaceholderNote,
+} from '../../../../kubernetes/health/index.ts';
 import { createReasonKeeper, logQuery, type ReasonKeeper } from '../../../../kubernetes/health/keeper/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import { followCustomKind } from '../../cluster/connection/follow-custom-kind.ts';
@@ -26,8 +32,11 @@ export interface Reasons extends Disposable {
   readonly onDidChange: Listen<void>;
   /** The reasons that count as problems. Two Services in front of the same crashed pod are no problems of their own. */
   readonly problems: readonly Reason[];
-  /** The reason of one object. For a pod, also one that it shares with others. For a Deployment, also one of its pods. */
-  of(ref: Pick<ObjectRef, 'apiVersion' | 'kind' | 'namespace' | 'name'>): Reason | undefined;
+  /**
+   * The reason of one object. For a pod, also one that it shares with others. For a Deployment, also one of its pods.
+   * Give the uid if it is known, or the reason may be that of an earlier object of the same name.
+   */
+  of(ref: ObjectRef): Reason | undefined;
   /** A reason that was found elsewhere, without what the open lesson keeps back. */
   asShown(reason: Reason): Reason;
   /** The hidden cause that `hide` has set. */
@@ -62,7 +71,7 @@ export function createReasons(
   let session: ClusterSession | undefined;
   let keeper: ReasonKeeper | undefined;
   let timer: Disposable | undefined;
-  let byObject: ReadonlyMap<string, Reason> = new Map();
+  let byObject = new ReasonIndex<Reason>();
   let hiddenCause: HiddenCause | undefined;
   let keptDown: readonly string[] = [];
   let scope: LessonScope | undefined;
@@ -88,25 +97,25 @@ export function createReasons(
       });
   };
   const tell = () => {
-    const reasons = current().toReversed(); // of several reasons of an object, the first one counts
+    const reasons = current();
     const byPod = reasons.flatMap((reason) =>
-      reason.writtenAs === undefined ? [] : [[refKey(reason.writtenAs), reason] as const],
+      reason.writtenAs === undefined ? [] : [[reason.writtenAs, reason] as const],
     );
     const own = reasons.flatMap((reason) =>
-      [reason.object, ...(reason.alike ?? [])].map((object) => [refKey(object), reason] as const),
+      [reason.object, ...(reason.alike ?? [])].map((object) => [object, reason] as const),
     );
     // Advice about a Deployment must not hide the crash of its pod.
-    const entries = [...byPod, ...own];
-    byObject = new Map([
-      ...entries,
-      ...entries.filter(([, reason]) => isPlaceholderNote(reason)),
+    const entries = [...own, ...byPod];
+    byObject = new ReasonIndex([
       ...entries.filter(([, { advice, health }]) => advice === undefined || health !== 'none'),
+      ...entries.filter(([, reason]) => isPlaceholderNote(reason)),
+      ...entries,
     ]);
     changes.fire();
   };
   const follow = () => {
     if (!isWanted || cluster.session === session) return;
-    const hadReasons = byObject.size > 0;
+    const hadReasons = !byObject.isEmpty;
     session = cluster.session;
     timer?.dispose();
     keeper?.dispose();
@@ -148,7 +157,7 @@ export function createReasons(
     },
     of(ref) {
       want();
-      return byObject.get(refKey(ref));
+      return byObject.of(ref);
     },
     get hiddenCause() {
       return cluster.other === undefined ? hiddenCause : undefined;
