@@ -7,6 +7,10 @@ quota:
     - { do: [kubectl create quota ten --hard=pods=12], meets: quota, undo: [kubectl delete quota ten] }
 twelve:
   values: { name: shop }
+  wrong:
+    - do: ["kubectl create deployment {{name}} --image=httpd --replicas=12", { passed: failed }]
+      meets: image
+      undo: ["kubectl delete deployment {{name}} --cascade=foreground"]
   sees: ["is forbidden: exceeded quota: ten, requested: pods=1, used: pods=10"]
 mend:
   wrong:

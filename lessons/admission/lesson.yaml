@@ -62,6 +62,10 @@ steps:
     checks:
       - { id: wanted, object: "deployments.apps/{{name}}", equals: { spec.replicas: 12 } }
       - { id: failed, event: FailedCreate, contains: exceeded quota }
+    keeps:
+      - id: image
+        cel: objects.all(d, d.metadata.name != '{{name}}' || d.spec.template.spec.containers.exists(c, c.image.matches('(^|/)nginx([:@]|$)')))
+        of: deployments.apps
     mistakes:
       - { id: sums, cel: "objects.exists(q, q.spec.hard.exists(key, key.matches('cpu|memory')))", of: resourcequotas }
     covers: [admission-no-more]

@@ -47,6 +47,9 @@ own:
         - drydock ssh node-3 sysctl -w net.ipv4.ip_forward=1
         - *join
       meets: failed
+    - do: [drydock ssh node-3 "cp /etc/fstab fstab; sed -i /swap/d /etc/fstab"]
+      meets: swap
+      undo: [drydock ssh node-3 mv fstab /etc/fstab]
     - do: [drydock ssh node-3 "swapoff -a; systemctl restart kubelet", { passed: ready }]
       meets: swap
       undo: [drydock ssh node-3 kubeadm reset -f, kubectl delete node node-3]

@@ -76,7 +76,7 @@ steps:
       - exit
     checks:
       - { id: unused, ssh: node-1, exec: grep -q ^/ /proc/swaps || echo none, contains: none }
-      - { id: saved, ssh: node-1, exec: &noSwap "grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
+      - { id: saved, ssh: node-1, exec: "grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
   - id: init
     type: do
     problems: [node-no-network, pending]
@@ -158,7 +158,7 @@ steps:
       - { id: cgroup, ssh: node-3, exec: *cgroup, contains: "true" }
       - { id: forwards, ssh: node-3, exec: *forwards, contains: ip_forward }
       - { id: module, ssh: node-3, exec: *module, contains: netfilter }
-      - { id: swap, ssh: node-3, exec: *noSwap, contains: none }
+      - { id: swap, ssh: node-3, exec: "grep -q ^/ /proc/swaps || grep -q '^[^#]*swap' /etc/fstab || echo none", contains: none }
       - { id: ready, condition: Ready, of: nodes/node-3 }
     mistakes:
       - { id: failed, object: nodeconfigs.lab.drydock.dev/node-3, equals: { status.kubelet.state: Failed } }

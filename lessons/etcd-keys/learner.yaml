@@ -9,8 +9,12 @@ value:
 watch:
   values: { bread: bagel }
   wrong:
-    - do: [kubectl create configmap menu --from-literal=today=bagel]
-      meets: watching
+    - { do: [kubectl create configmap menu --from-literal=today=bagel], meets: watching }
+    - do: # the watch starts too late to print the PUT
+        - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }
+        - { passed: watching }
+        - kubectl get configmap menu
+      meets: created
       undo: [kubectl delete configmap menu]
   instead:
     - { run: etcdctl watch /registry/configmaps/bakery --prefix, keepsRunning: true }

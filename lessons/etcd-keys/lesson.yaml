@@ -49,7 +49,7 @@ steps:
     right: create
     checks:
       - { id: watching, etcd: watch --prefix /registry/configmaps }
-      - { id: created, object: configmaps/menu, equals: { data.today: "{{bread}}" } }
+      - { id: created, object: configmaps/menu, equals: { data.today: "{{bread}}" }, after: watching, inOrder: true }
       - { id: read, request: { command: kubectl get, resource: configmaps, namespace: bakery } }
     covers: [watch, written-etcd]
   - id: ttl

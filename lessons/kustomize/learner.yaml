@@ -20,10 +20,14 @@ image-and-replicas:
     - { file: *dev, replace: "labels:", with: "images: [{ name: nginx, newTag: '1.28' }]\nreplicas: [{ name: web, count: 2 }]\nlabels:" }
   sees: [deployment.apps/dev-web configured, service/dev-web unchanged]
 patch:
+  wrong:
+    - do: [{ file: &patch files/dev/debug.yaml, replace: website, with: dev-web }]
+      meets: prefixed
+      undo: [{ file: *patch, from: *patch }]
   first:
     - { file: *dev, replace: "labels:", with: "patches:\n  - path: debug.yaml\nlabels:" }
     - { run: kubectl apply -k files/dev, until: failed to find unique target for patch }
-    - { file: files/dev/debug.yaml, replace: website, with: web }
+    - { file: *patch, replace: website, with: web }
 generator:
   first: [{ file: *dev, replace: Testing, with: Aloha }]
   sees: [configmap/dev-settings-, deployment.apps/dev-web configured]
@@ -33,6 +37,10 @@ own:
         - { file: &prod files/prod/kustomization.yaml, from: solutions/prod.yaml, replace: "    includeSelectors: true\n", with: "" }
         - kubectl apply -k files/prod
       meets: selector
+    - do:
+        - { file: *prod, from: solutions/prod.yaml }
+        - { run: kubectl apply -k files/prod, until: field is immutable }
+      meets: immutable
       undo: [kubectl delete -k files/prod]
     - do:
         - { file: *prod, from: solutions/prod.yaml, replace: "namePrefix: prod-\n", with: "" }

@@ -50,6 +50,8 @@ steps:
     checks:
       - { id: listed, file: files/dev/kustomization.yaml, contains: debug.yaml }
       - { id: debug, env: LOG_LEVEL, from: env=dev, is: debug }
+    mistakes:
+      - { id: prefixed, file: files/dev/debug.yaml, contains: dev-web }
   - id: generator
     type: do
     about: deployments.apps/dev-web
@@ -88,6 +90,10 @@ steps:
       - { id: prefix, absent: deployments.apps/web }
     mistakes:
       - { id: selector, cel: "object.spec.selector.?env.orValue('') != 'prod'", of: services/prod-web }
+      - id: immutable
+        cel: object.spec.selector.matchLabels.?env.orValue('') != 'prod' && others[0].spec.selector.env == 'prod'
+        of: deployments.apps/prod-web
+        with: services/prod-web
   - id: kustomize-or-helm
     type: read
   - id: recap

@@ -5,6 +5,10 @@ bind:
   sees: [Successfully assigned scheduler/big to node-3, default-scheduler]
 score:
   values: { name: mine }
+  wrong:
+    - do: [kubectl uncordon node-2, "kubectl run {{name}} --image=httpd"]
+      meets: image
+      undo: ["kubectl delete pod {{name}}", kubectl cordon node-2]
   sees: [node-2=]
 picky:
   sees:

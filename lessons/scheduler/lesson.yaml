@@ -53,6 +53,10 @@ steps:
     checks:
       - { id: open, object: nodes/node-2, equals: { spec.unschedulable: false } }
       - { id: winner, answer: "pods/{{name}}", path: spec.nodeName }
+    keeps:
+      - id: image
+        cel: objects.all(p, p.metadata.name != '{{name}}' || p.spec.containers.exists(c, c.image.matches('(^|/)nginx([:@]|$)')))
+        of: pods
   - id: picky
     type: observe
     problems: [pending-selector]

@@ -60,6 +60,12 @@ write:
       meets: service
       undo: [kubectl delete -f files/db.yaml]
     - do:
+        - { file: files/db.yaml, from: solutions/db.yaml, replace: "redis:7", with: redis }
+        - kubectl apply -f files/db.yaml
+        - { passed: reached }
+      meets: image
+      undo: [kubectl delete -f files/db.yaml]
+    - do:
         - { file: files/db.yaml, from: solutions/db.yaml, replace: "clusterIP: None", with: "type: ClusterIP" }
         - kubectl apply -f files/db.yaml
       meets: address

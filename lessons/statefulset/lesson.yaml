@@ -111,6 +111,9 @@ steps:
       - { id: reached, after: ready, exec: redis-cli -h db-1.db ping, from: statefulset.kubernetes.io/pod-name=db-0, contains: PONG }
     keeps:
       - { id: service, after: ready, cel: "object.spec.serviceName == 'db'", of: statefulsets.apps/db }
+      - id: image
+        cel: objects.all(s, s.metadata.name != 'db' || s.spec.template.spec.containers.exists(c, c.image.contains('redis:7')))
+        of: statefulsets.apps
       - id: writable
         after: claims
         cel: object.spec.volumeClaimTemplates.all(t, t.spec.accessModes != ['ReadOnlyMany'])
@@ -122,7 +125,6 @@ steps:
         cel: "!has(object.spec.selector) || object.spec.selector.exists(key, others[0].spec.template.metadata.labels[?key].orValue('') != object.spec.selector[key])"
         of: services/db
         with: statefulsets.apps/db
-      - { id: image, cel: "!object.spec.template.spec.containers.exists(c, c.image.contains('redis:7'))", of: statefulsets.apps/db }
       - { id: probe, cel: "object.spec.template.spec.containers.exists(c, c.readinessProbe.tcpSocket.port == 80)", of: statefulsets.apps/db }
       - id: size
         cel: "!object.spec.?volumeClaimTemplates.orValue([]).exists(t, quantity(t.spec.resources.requests.storage).compareTo(quantity('1Gi')) == 0)"

@@ -8,6 +8,15 @@ outside:
     - { passed: door }
     - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", until: 502 Bad Gateway }
 backend:
+  wrong:
+    - do:
+        - kubectl create deployment backend --image=luksa/kubia:v1 --replicas=3
+        - { passed: endpoints }
+        - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", until: This is v1 }
+      meets: other-image
+      undo:
+        - kubectl delete deployment backend
+        - { run: kubectl get pods -l app=backend, until: No resources found }
   instead:
     - kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3
     - { passed: endpoints }
@@ -24,6 +33,7 @@ helm:
     - helm template shop ./files/chart --set replicas=2
     - helm install shop ./files/chart --set replicas=2
     - { passed: two }
+    - kubectl get service shop-frontend
     - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", until: This is v2 running in pod shop-backend- }
 rollback:
   sees: ["STATUS: deployed", Rollback to 1]

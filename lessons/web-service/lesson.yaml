@@ -47,8 +47,11 @@ steps:
       - { run: kubectl create deployment backend --image=luksa/kubia:v2 --replicas=3, shown: "" }
       - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", hasButton: true }
     checks:
+      - { id: image, object: deployments.apps/backend, equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2" } }
       - { id: endpoints, endpoints: backend, of: deployments.apps/backend, all: true, ready: 3, port: 80 }
       - { id: asked, logs: app=backend, contains: Received request, grows: true }
+    mistakes:
+      - { id: other-image, cel: "!object.spec.template.spec.containers[0].image.endsWith('luksa/kubia:v2')", of: deployments.apps/backend }
     covers: [web-service]
   - id: tiers
     type: read
@@ -61,6 +64,7 @@ steps:
     commands:
       - helm template shop ./files/chart --set replicas=2
       - helm install shop ./files/chart --set replicas=2
+      - { run: kubectl get service shop-frontend, shown: "" }
       - { run: "curl http://localhost:{{shop.spec.ports.0.nodePort}}", shown: "" }
     objects:
       - { id: shop, object: services/shop-frontend }

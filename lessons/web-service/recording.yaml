@@ -1,14 +1,14 @@
 # Written by "npm run lesson -- record". To trim or mark, edit output.yaml.
 values:
   door: frontend
-  door.spec.ports.0.nodePort: "30174"
-  front: frontend-74b56cf687-5hf7c
+  door.spec.ports.0.nodePort: "32279"
+  front: frontend-74b56cf687-sx7ck
   good: sh.helm.release.v1.shop.v1
   good.metadata.labels.version: "1"
   shop: shop-frontend
-  shop.spec.ports.0.nodePort: "30557"
+  shop.spec.ports.0.nodePort: "32576"
   working: sh.helm.release.v1.shop.v1
-  working.metadata.uid: e59b8323-bb42-4a27-a463-6405a1911fce
+  working.metadata.uid: d09b2bde-abfa-46b7-ae4c-090517a7b887
 steps:
   frontend:
     - run: kubectl create service clusterip backend --tcp=80:8080
@@ -40,7 +40,7 @@ steps:
         | deployment.apps/backend created
     - run: curl http://localhost:{{door.spec.ports.0.nodePort}}
       output: |
-        | This is v2 running in pod backend-c989f8d45-z2m2t
+        | This is v2 running in pod backend-c989f8d45-xbp2t
   helm:
     - run: helm template shop ./files/chart --set replicas=2
       rule: e86040
@@ -55,17 +55,21 @@ steps:
     - run: helm install shop ./files/chart --set replicas=2
       output: |
         | NAME: shop
-        | LAST DEPLOYED: Sat Jan  2 06:15:46 2027
+        | LAST DEPLOYED: Mon Jan  4 02:22:01 2027
         | NAMESPACE: web-service
         | STATUS: deployed
         | REVISION: 1
         | DESCRIPTION: Install complete
         | TEST SUITE: None
         | NOTES:
-        | To see the port of the entrance: kubectl get service shop-frontend
+        | To find the front end's node port, run: kubectl get service shop-frontend
+    - run: kubectl get service shop-frontend
+      output: |
+        | NAME            TYPE       CLUSTER-IP    EXTERNAL-IP   PORT(S)        AGE
+        | shop-frontend   NodePort   10.111.74.6   <none>        80:32576/TCP   4s
     - run: curl http://localhost:{{shop.spec.ports.0.nodePort}}
       output: |
-        | This is v2 running in pod shop-backend-644f9b7d9b-7dcww
+        | This is v2 running in pod shop-backend-644f9b7d9b-th55x
   rollback:
     - run: helm upgrade shop ./files/chart --reuse-values --set tag=v9
       rule: f2b762
@@ -73,7 +77,7 @@ steps:
         ~
         | Release "shop" has been upgraded. Happy Helming!
         | NAME: shop
-        | LAST DEPLOYED: Sat Jan  2 06:15:54 2027
+        | LAST DEPLOYED: Mon Jan  4 02:22:12 2027
         | NAMESPACE: web-service
         > STATUS: deployed
         | REVISION: 2
@@ -83,14 +87,14 @@ steps:
       rule: d6809e
       output: |
         | NAME                             READY   STATUS             RESTARTS   AGE
-        | backend-c989f8d45-qbz4x          1/1     Running            0          21s
-        | backend-c989f8d45-qv44d          1/1     Running            0          21s
-        | backend-c989f8d45-z2m2t          1/1     Running            0          21s
-        | frontend-74b56cf687-5hf7c        1/1     Running            0          31s
-        | shop-backend-644f9b7d9b-7bhcj    1/1     Running            0          11s
-        | shop-backend-644f9b7d9b-7dcww    1/1     Running            0          11s
-        > shop-backend-6f7b9ccfc9-wb2nk    0/1     ImagePullBackOff   0          3s
-        | shop-frontend-5c5f44f495-dvs6t   1/1     Running            0          11s
+        | backend-c989f8d45-kbqcm          1/1     Running            0          24s
+        | backend-c989f8d45-nnhxh          1/1     Running            0          24s
+        | backend-c989f8d45-xbp2t          1/1     Running            0          24s
+        | frontend-74b56cf687-sx7ck        1/1     Running            0          34s
+        | shop-backend-644f9b7d9b-kmfsx    1/1     Running            0          14s
+        | shop-backend-644f9b7d9b-th55x    1/1     Running            0          14s
+        > shop-backend-6f7b9ccfc9-mv5qp    0/1     ImagePullBackOff   0          3s
+        | shop-frontend-5c5f44f495-n25lk   1/1     Running            0          14s
     - run: helm rollback shop {{good.metadata.labels.version}}
       output: |
         | Rollback was a success! Happy Helming!
@@ -98,6 +102,6 @@ steps:
       rule: 0f9e67
       output: |
         | REVISION	UPDATED                 	STATUS    	CHART     	APP VERSION	DESCRIPTION
-        | 1       	Sat Jan  2 06:15:46 2027	superseded	shop-0.1.0	           	Install complete
-        | 2       	Sat Jan  2 06:15:54 2027	superseded	shop-0.1.0	           	Upgrade complete
-        > 3       	Sat Jan  2 06:16:00 2027	deployed  	shop-0.1.0	           	Rollback to 1
+        | 1       	Mon Jan  4 02:22:01 2027	superseded	shop-0.1.0	           	Install complete
+        | 2       	Mon Jan  4 02:22:12 2027	superseded	shop-0.1.0	           	Upgrade complete
+        > 3       	Mon Jan  4 02:22:18 2027	deployed  	shop-0.1.0	           	Rollback to 1

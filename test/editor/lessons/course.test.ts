@@ -188,6 +188,26 @@ describe('the course', () => {
     expect(unhelpful).toEqual(['first-app/old-command', 'admission/refused']);
   });
 
+  it('checks the image of each command that the learner has to write', () => {
+    const imageFlag = /--image=(\S+)/;
+    const withoutProse = (key: string, value: unknown) => {
+      if (['text', 'unmet', 'ifEarly'].includes(key)) return '';
+      return value instanceof Map ? [...value] : value;
+    };
+    const unchecked = allVariants.flatMap(({ id, steps }) =>
+      steps.flatMap((step) => {
+        const checked = JSON.stringify([step.checks, step.invariants], withoutProse);
+        return step.commands
+          .filter(({ shown }) => !imageFlag.test(shown))
+          .flatMap(({ run }) => imageFlag.exec(run)?.[1] ?? [])
+          .filter((image) => !checked.includes(image))
+          .map(() => `${id}/${step.id}`);
+      }),
+    );
+    // The API server rejects this pod, so no check can read it.
+    expect(unchecked).toEqual(['security-context/enforce']);
+  });
+
   it('lets the learner type what is new, and gives less help each time', () => {
     const { core, variants } = readCourse('en');
     const kubernetesAt = course.findIndex(({ id }) => id === 'first-app'); // who knows Docker begins here
