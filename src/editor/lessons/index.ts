@@ -100,3 +100,4 @@ export { commonKinds } from './damage/inventory.ts';
 export { describeDamage, isMisleading } from './damage/describe-damage.ts';
 export { filesNeededBy, findFileDamage, type FileDamage } from './damage/file-damage.ts';
 export type { Damage } from './damage/find-damage.ts';
+export { nameWithKind } from './checks/shared/object-words.ts';

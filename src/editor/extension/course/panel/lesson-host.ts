@@ -287,6 +287,7 @@ export class LessonHost {
       summary: this.summaries.get(lesson),
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: live?.unappliedFiles.names,
+      immutableChanges: live?.unappliedFiles.immutableChanges,
       files: live?.files,
       driftedFiles: live?.unappliedFiles.drifted,
       isInLessonLab: isLessonLab(labId),

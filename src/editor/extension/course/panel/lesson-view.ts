@@ -28,6 +28,7 @@ import {
   type LessonSummary,
   listedIn,
   mayOpen,
+  nameWithKind,
   needsEarlierLab,
   prerequisitesOf,
   newStepsOf,
@@ -50,6 +51,7 @@ import { shuffleOptions } from './option-order.ts';
 import { SceneError } from '../scene/scene-error.ts';
 import type { FileGuard } from '../scene/file-guard.ts';
 import { sayDeleted, toDamageViews } from './damage-view.ts';
+import type { ImmutableChange } from './unapplied-files.ts';
 
 /** The question with which a text ends. */
 const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
@@ -69,6 +71,7 @@ export interface LessonViewOptions {
   readonly summary?: LessonSummary | undefined;
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
+  readonly immutableChanges?: readonly ImmutableChange[] | undefined;
   readonly driftedFiles?: readonly DriftedFile[] | undefined;
   readonly isInLessonLab?: boolean;
   readonly files?: FileGuard | undefined;
@@ -192,13 +195,11 @@ function obstacleOf(
       };
 }
 
-function toStepView(
-  state: LessonState,
-  { allButtons, lessons, glossary, terminalNotice, seed, unappliedFiles = [], driftedFiles = [] }: LessonViewOptions,
-): LessonStepView {
+function toStepView(state: LessonState, options: LessonViewOptions): LessonStepView {
+  const { allButtons, lessons, glossary, terminalNotice, seed, driftedFiles = [] } = options;
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
-  const checks = withUnappliedNotice(checkViews(state, isDone), state.damage ? [] : unappliedFiles);
+  const checks = withNotice(checkViews(state, isDone), state.damage ? undefined : unappliedNotice(options));
   const awaitsCommands = areQuestionsWaiting(state);
   const gap = gapText(gapOf(step, progress), awaitsCommands);
   // Without a row for what else holds the step up, the list would look complete.
@@ -297,12 +298,35 @@ const isHalfway = ({ lesson, step, results }: LessonState): boolean =>
 const toPictureView = (picture: LessonPicture): PictureView => drawPicture(picture, currentLanguage().language);
 
 /** The notice goes to the first unmet check, because the checks stay in sight while the step scrolls. */
-function withUnappliedNotice(checks: readonly LessonCheckView[], files: readonly string[]): readonly LessonCheckView[] {
+function withNotice(checks: readonly LessonCheckView[], notice: string | undefined): readonly LessonCheckView[] {
   const first = checks.find(({ isPassed }) => !isPassed);
-  if (first === undefined || files.length === 0) return checks;
-  const missing =
-    `${t('Some saved changes are not applied yet: {0}.', files.join(', '))} ${first.missing ?? ''}`.trim();
+  if (first === undefined || notice === undefined) return checks;
+  const missing = `${notice} ${first.missing ?? ''}`.trim();
   return checks.map((check) => (check === first ? { ...check, missing } : check));
+}
+
+function unappliedNotice({ unappliedFiles = [], immutableChanges = [] }: LessonViewOptions): string | undefined {
+  const [change] = immutableChanges;
+  if (change !== undefined) return immutableNotice(change);
+  if (unappliedFiles.length === 0) return undefined;
+  return t('Some saved changes are not applied yet: {0}.', unappliedFiles.join(', '));
+}
+
+/** Offers no ready command for a deletion that can lose data. */
+function immutableNotice({ file, kind, name, namespace, holdsData }: ImmutableChange): string {
+  const object = say(nameWithKind(kind, name), t);
+  if (holdsData)
+    return t(
+      '{0} changes an immutable field of the {1}: undo the change if you need its data, or else delete it and apply the file again.',
+      file,
+      object,
+    );
+  return t(
+    '{0} changes an immutable field of the {1}: if the file is right, run “{2}” and apply it again.',
+    file,
+    object,
+    `kubectl delete ${kind.toLowerCase()} ${name}${namespace === undefined ? '' : ` -n ${namespace}`}`,
+  );
 }
 
 const driftNotice = ({ file, object, field }: DriftedFile): string =>

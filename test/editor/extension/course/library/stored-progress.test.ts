@@ -66,6 +66,25 @@ it('tells of an unapplied file at the first unmet check', async () => {
   ]);
 });
 
+it.each([
+  [{ kind: 'Job', holdsData: false }, 'Job a: if the file is right, run “kubectl delete job a” and apply it again.'],
+  [
+    { kind: 'Pod', namespace: 'b', holdsData: false },
+    'pod a: if the file is right, run “kubectl delete pod a -n b” and apply it again.',
+  ],
+  [
+    { kind: 'PersistentVolumeClaim', holdsData: true },
+    'PVC a: undo the change if you need its data, or else delete it and apply the file again.',
+  ],
+])('tells the way on if a file changes an immutable field of %j', async (change, advice) => {
+  const { state } = await open('jobs', { shownStep: 'job' });
+  const step = state.lesson.steps.find(({ checks }) => checks.length > 1) ?? expect.unreachable();
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const files = { unappliedFiles: ['a.yaml'], immutableChanges: [{ file: 'a.yaml', name: 'a', ...change }] };
+  const view = toLessonView({ ...state, step, results: new Map() }, { ...options, ...files });
+  expect(view.step.checks[0]?.missing).toBe(`a.yaml changes an immutable field of the ${advice}`);
+});
+
 it('warns of a file that differs from the cluster, also in a finished step', async () => {
   const { state } = await open('jobs', { shownStep: 'job' });
   const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };

@@ -117,3 +117,51 @@ it('names a milestone’s file whose object was changed only in the cluster, als
   expect(files.drifted).toEqual([]);
   await lab.stop();
 });
+
+it('names the object whose immutable field a saved file changes, and whether it holds data', async () => {
+  const lab = await startNodeLab({ nodes: 1 });
+  const direct = simulatedSession(lab);
+  // An apply sends its patch as text, which only the HTTP server parses.
+  const request: typeof direct.transport.request = (sent) =>
+    direct.transport.request(typeof sent.body === 'string' ? { ...sent, body: JSON.parse(sent.body) } : sent);
+  const session = { ...direct, transport: { ...direct.transport, request } };
+  const step = { id: 'edit', files: ['files/a.yaml'], commands: [{ run: 'kubectl apply -f files/a.yaml' }] };
+  const state = { lesson: { namespace }, step, progress: { doneSteps: [] }, scene: 'set' };
+  const metadata = { name: 'a' };
+  const podSpec = { restartPolicy: 'Never', containers: [{ name: 'a', image: 'nginx' }] };
+  const object = (kind: string, spec: object, apiVersion = 'v1') => ({ apiVersion, kind, metadata, spec });
+  const job = (spec: object) =>
+    object('Job', { completions: 2, parallelism: 0, template: { spec: podSpec }, ...spec }, 'batch/v1');
+  const pod = (spec: object) => object('Pod', { ...podSpec, ...spec });
+  const claim = (mode: string) =>
+    object('PersistentVolumeClaim', { accessModes: [mode], resources: { requests: { storage: '1Gi' } } });
+  for (const body of [job({}), pod({}), claim('ReadWriteOnce')])
+    await lab.passUntil(
+      sendManifest(session, { resource: resourceRefs[body.kind as 'Job'], namespace, body: body as never }, {}),
+    );
+  let saved = '';
+  const files = new UnappliedFiles({
+    session,
+    state: () => state as unknown as LessonState,
+    readSaved: async () => saved,
+    readOriginal: async () => '',
+    onChange: () => undefined,
+  });
+  onTestFinished(() => files.dispose());
+  const save = async (...bodies: readonly object[]) => {
+    saved = bodies.map((body) => JSON.stringify(body)).join('\n---\n');
+    await lab.passUntil(session.clock.sleep(5000));
+    expect(files.names).toEqual(['a.yaml']);
+    return files.immutableChanges;
+  };
+  const change = (kind: string, holdsData: boolean) => [{ file: 'a.yaml', kind, name: 'a', holdsData }];
+
+  expect(await save(job({ parallelism: 2 }))).toEqual([]);
+  expect(await save(job({ completions: 6, parallelism: -1 }))).toEqual([]);
+  expect(await save(pod({ restartPolicy: 'Always' }))).toEqual(change('Pod', false));
+  expect(await save(claim('ReadWriteMany'))).toEqual(change('PersistentVolumeClaim', true));
+  expect(await save(manifest('new'), job({ completions: 6 }))).toEqual(change('Job', false));
+  await lab.passUntil(lab.client.resource(resourceRefs.Job).delete({ namespace, name: 'a' }));
+  expect(await save(job({ completions: 6 }))).toEqual([]);
+  await lab.stop();
+});
