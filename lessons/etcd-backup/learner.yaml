@@ -25,6 +25,11 @@ unpack:
 switch:
   wrong:
     - { do: [kubectl create secret generic payment -n bookshop], meets: path, undo: [kubectl delete secret payment -n bookshop] }
+    - do:
+        - drydock ssh node-1 "sed -i '/path:/s#lib/etcd#lib/etcd-restore#' /etc/kubernetes/manifests/etcd.yaml"
+        - { run: drydock ssh node-1 "crictl ps -a --name etcd", until: Exited }
+      meets: typo
+      undo: [drydock repair-nodes, { run: kubectl get namespaces, until: bookshop }]
   instead:
     - drydock ssh node-1
     - "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml"

@@ -110,8 +110,18 @@ steps:
       - exit
       - { run: kubectl get secrets -n bookshop, shown: "" }
     checks:
-      - { id: path, ssh: node-1, exec: grep -w path /etc/kubernetes/manifests/etcd.yaml, contains: /var/lib/etcd-restored }
+      - id: path
+        ssh: node-1
+        exec: "grep -E 'path: +.?/var/lib/etcd-restored/?([^-_./a-zA-Z0-9]|$)' /etc/kubernetes/manifests/etcd.yaml"
+        contains: /var/lib/etcd-restored
       - { id: back, after: path, object: secrets/payment, namespace: bookshop, equals: { metadata.uid: "{{payment.metadata.uid}}" } }
+    mistakes:
+      - id: typo
+        ssh: node-1
+        exec: >-
+          cd /etc/kubernetes/manifests && test -s etcd.yaml &&
+          ! grep -qE 'path: +.?/var/lib/etcd(-restored)?/?([^-_./a-zA-Z0-9]|$)' etcd.yaml && echo other
+        contains: other
   - id: recap
     type: recap
     questions:

@@ -8,6 +8,17 @@ job:
   values: { digits: "30" }
   wrong:
     - { do: [kubectl run pi --image=perl:5.34.0], meets: bare, undo: [kubectl delete pod pi] }
+    - do:
+        - kubectl create job pi --image=perl:5.34.0 -- perl -wle pi
+        - { run: kubectl logs job/pi, until: this is not Perl }
+      meets: failed
+      undo: [kubectl delete job pi --cascade=foreground]
+    # The log that was read above is not this Job's.
+    - do:
+        - kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle "print bpi({{digits}})"
+        - { passed: complete }
+      meets: read
+      undo: [kubectl delete job pi --cascade=foreground]
   instead:
     - kubectl delete deployment forever
     - kubectl create job pi --image=perl:5.34.0 -- perl -Mbignum=bpi -wle "print bpi({{digits}})"
@@ -17,6 +28,11 @@ job:
 parallel:
   wrong:
     - { do: [kubectl apply -f files/render.yaml], meets: early, undo: [kubectl delete job render] }
+    - do:
+        - { file: files/render.yaml, replace: "completions: 1", with: "completions: 2" }
+        - kubectl apply -f files/render.yaml
+      meets: early
+      undo: [kubectl delete job render, { file: files/render.yaml, from: files/render.yaml }]
   first:
     - { file: files/render.yaml, replace: "completions: 1", with: "completions: 6" }
     - { file: files/render.yaml, replace: "parallelism: 1", with: "parallelism: 2" }

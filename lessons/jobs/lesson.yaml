@@ -40,9 +40,10 @@ steps:
     checks:
       - { id: gone, absent: deployments.apps/forever }
       - { id: complete, condition: Complete, of: jobs.batch/pi }
-      - { id: read, request: { command: kubectl logs, resource: jobs, name: pi }, after: complete }
+      - { id: read, request: { command: kubectl logs, resource: jobs, name: pi, sinceDeletion: true }, after: complete }
     mistakes:
       - { id: bare, object: pods/pi }
+      - { id: failed, cel: "object.status.failed > 0 && !has(object.status.completionTime)", of: jobs.batch/pi }
   - id: parallel
     type: do
     about: jobs.batch/render
@@ -53,7 +54,7 @@ steps:
       - { id: numbers, object: jobs.batch/render, equals: { spec.completions: 6, spec.parallelism: 2 } }
       - { id: six, object: jobs.batch/render, equals: { status.succeeded: 6 }, after: numbers }
     mistakes:
-      - { id: early, object: jobs.batch/render, equals: { spec.completions: 1 } }
+      - { id: early, cel: "object.spec.?completions.orValue(0) != 6", of: jobs.batch/render }
     covers: [batch-more-pods]
   - id: failing
     type: observe

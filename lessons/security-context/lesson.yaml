@@ -89,7 +89,10 @@ steps:
         of: namespaces/security-context
       - { id: tried, request: { verb: create, resource: pods, namespace: security-context, code: 403 } }
     mistakes:
-      - { id: early, object: pods/test }
+      - id: early
+        cel: "!others.exists(n, n.metadata.labels.exists(k, k == 'pod-security.kubernetes.io/enforce' && n.metadata.labels[k] == 'restricted'))"
+        of: pods/test
+        with: namespaces/security-context
   - id: write
     type: do
     view: objects

@@ -25,6 +25,8 @@ export interface RequestCheck extends BaseCheck {
   readonly mayFail: boolean;
   /** Listing the namespace's events with kubectl counts too. */
   readonly orEvents?: boolean;
+  /** Requests from before the named object's last deletion don't count, because they were about another object. */
+  readonly sinceDeletion?: boolean;
 }
 
 /** The fields of a check's `request`. */
@@ -39,6 +41,7 @@ export const requestFields = [
   'code',
   'mayFail',
   'orEvents',
+  'sinceDeletion',
 ];
 
 /** A typed line may be a whole script. */
@@ -60,6 +63,7 @@ export const requestCheck: CheckKind<RequestCheck> = {
       code: request.has('code') ? Number(numberAt(request.at('code'))) : undefined,
       mayFail: request.at('mayFail').flag(),
       ...(request.at('orEvents').flag() && { orEvents: true }),
+      ...(request.at('sinceDeletion').flag() && { sinceDeletion: true }),
     };
   },
   poll: async (check, { client, requests }) => requests.set(check.id, await listRequests(client, check)),
@@ -117,13 +121,26 @@ export const ownersCheck = 'check field managers';
  * looks, they are of all namespaces.
  */
 export async function listRequests(client: Client, check: RequestCheck): Promise<readonly RequestTrace[]> {
-  const own = await listMatching(client, onlyLooks(check) ? { ...check, inNamespace: undefined } : check);
+  const all = await listMatching(client, onlyLooks(check) ? { ...check, inNamespace: undefined } : check);
+  const own = check.sinceDeletion ? await sinceLastDeletion(client, check, all) : all;
   if (!check.orEvents) return own;
   const events = (await listMatching(client, { user: check.user, resource: 'events', verb: 'list' })).filter(
     ({ spec: { command = '', namespace } }) =>
       /^kubectl (get|events)$/.test(command) && [undefined, check.inNamespace ?? check.namespace].includes(namespace),
   );
   return [...own, ...events].toSorted((a, b) => Number(a.metadata.name) - Number(b.metadata.name));
+}
+
+async function sinceLastDeletion(
+  client: Client,
+  { resource, name, namespace, inNamespace = namespace }: RequestCheck,
+  requests: readonly RequestTrace[],
+): Promise<readonly RequestTrace[]> {
+  const deletion = (await listMatching(client, { verb: 'delete', resource, name })).findLast(
+    ({ spec, status }) => status.code < 300 && !spec.dryRun && (spec.namespace ?? inNamespace) === inNamespace,
+  );
+  // A trace's name is its serial number.
+  return requests.filter(({ metadata }) => !deletion || Number(metadata.name) > Number(deletion.metadata.name));
 }
 
 const onlyLooks = ({ command = '', resource }: RequestCheck): boolean =>
