@@ -11,6 +11,7 @@ const mayUseNode = [
   'src/images/python/',
   'src/add-ons/grafana/pages/page-script.ts',
   'src/add-ons/shared/web-page/sessions.ts',
+  'src/platform/browser/',
   'src/platform/real/',
   'src/control-plane/etcd/door/',
   'src/control-plane/etcd/wire/',
@@ -38,6 +39,7 @@ const mayUseNode = [
   'src/editor/extension/',
   'src/editor/language/server.ts',
   'src/editor/language/tool-files/node/',
+  'src/editor/web/',
   'test/',
   'scripts/',
 ];
