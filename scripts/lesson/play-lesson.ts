@@ -9,7 +9,7 @@ import {
 import { createLessonReach } from '../../src/editor/extension/course/scene/lesson-reach.ts';
 import { copyProjectFiles } from '../../src/editor/extension/course/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
-import { startShellProcess } from '../../src/editor/extension/views/terminal/shell-process.ts';
+import { startShellProcess } from '../../src/editor/extension/runtime/shell-process.ts';
 import {
   flawsOfDiagrams,
   isBrokenCluster,
@@ -119,7 +119,10 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
 
 /** How to start the learner's lab terminals, on the lab's clock. */
 export async function shellOptionsOf(lab: Lab, { cliPath }: LabOptions['program']): Promise<LabShellOptions> {
-  const start = lab.time === 'real' ? startShellProcess : (await import('./shell-in-process.ts')).startShellInProcess;
+  const start =
+    lab.time === 'real'
+      ? startShellProcess
+      : (await import('../../src/editor/web/shell-in-process.ts')).startShellInProcess;
   const settings = { labFolder: lab.folder, ownFolder: path.join(lab.home, 'terminal'), language: 'en' } as const;
   return { start, waiter, cliPath, settings, environment: learnerEnvironment(lab.home) };
 }

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../scripts/lesson/course.ts';
 import { playLesson } from '../../scripts/lesson/play-lesson.ts';
 import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
-import { runDrydock } from '../../src/editor/extension/cluster/lab/cluster-process.ts';
+import { runDrydock } from '../../src/editor/extension/runtime/cluster-process.ts';
 import { copyProjectFiles, readReference } from '../../src/editor/extension/course/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
 import { setCordon, trialLabel } from '../../src/editor/extension/cluster/lab/trial-leftovers.ts';

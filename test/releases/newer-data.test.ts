@@ -1,7 +1,7 @@
 import { mkdir, mkdtemp, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { NewerLabError } from '../../src/editor/extension/cluster/lab/cluster-process.ts';
+import { NewerLabError } from '../../src/editor/extension/runtime/cluster-process.ts';
 import { openOrSalvageLab } from '../../src/editor/extension/cluster/lab/salvage-lab.ts';
 import { formatProgressFile, NewerLessonError, parseProgressFile, readLesson } from '../../src/editor/lessons/index.ts';
 import { spawnLab } from '../support/spawned-lab.ts';

@@ -16,6 +16,7 @@ const layers = {
 /** A file may import from its own place in this list, and from those before it. Types count too. */
 const order = [
   '.',
+  'runtime',
   'ui',
   ...Object.entries(layers).flatMap(([layer, folders]) => folders.split(' ').map((folder) => `${layer}/${folder}`)),
   'parts.ts',

@@ -74,6 +74,7 @@ const parts: Readonly<Record<string, string>> = {
   'editor/practice': 'lessons api',
   'editor/protocol': 'graph messages health api',
   'editor/traces': 'graph health api client',
+  'editor/web': '',
   webview: 'protocol health graph dashboard',
 };
 
@@ -81,6 +82,9 @@ const parts: Readonly<Record<string, string>> = {
 export const sourceFolders = [...new Set([...Object.keys(wings), ...Object.keys(parts)])].filter(
   (folder) => folder !== 'webview',
 );
+
+/** In a browser tab, one thread runs what are separate programs on the desktop. So this part may import any file. */
+const webEntry = 'editor/web';
 
 const isIn = (file: string, folder: string): boolean => file.replace(/^src\//, '').startsWith(`${folder}/`);
 const partOf = (file: string) => Object.keys(parts).findLast((part) => isIn(file, part));
@@ -92,10 +96,13 @@ const layerOf = (file: string): number => (isIn(file, 'linux/kernel') ? 0 : isIn
 export function wrongImports({ path, imports }: Pick<SourceFile, 'path' | 'imports'>): string[] {
   const from = partOf(path);
   if (from === undefined) return [`${path} is in no part`];
+  if (from === webEntry) return [];
   const [wing = ''] = from.split('/');
   const allowed = ['base', 'formats', ...(parts[from] ?? '').split(' ')];
   return imports.flatMap(({ target }) => {
     if (target === undefined || /\.(json|css)$/.test(target)) return [];
+    if (isIn(target, 'platform/browser') && !isIn(path, 'platform/browser'))
+      return [`${path} imports ${target}, which is only for a browser`];
     const to = partOf(target);
     if (to === from)
       return from === 'linux' && layerOf(target) > layerOf(path)

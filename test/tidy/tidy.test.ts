@@ -64,6 +64,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
       'src/images/apps/welcome-page.ts', // its script runs in the learner's browser
       'src/add-ons/argo-cd/page/assets.ts', // and so does this one
       'src/editor/language/server.ts',
+      'src/editor/web/',
     ],
     instead: 'world.clock.schedule()',
   },
@@ -97,6 +98,11 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     call: /\bMarkdownString\((?!\s*withoutMarkdownLinks\()|\bappendMarkdown\(|\bMarkupKind\.Markdown\b/,
     allowed: ['src/editor/language/lsp-forms.ts', 'src/editor/extension/ui/command-link.ts'],
     instead: 'withoutMarkdownLinks or toMarkdown',
+  },
+  {
+    call: /\bUri\.file\(|\basExternalUri\(/,
+    allowed: ['src/editor/extension/ui/local-files.ts', 'src/editor/extension/ui/open-lab-page.ts'],
+    instead: 'fileUri and openLabPage, which also work in a browser tab,',
   },
   { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },
   { call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/, allowed: [], instead: 'sharing the frozen object' },
@@ -200,7 +206,8 @@ describe('the code keeps to its own rules', () => {
   it('imports vscode only in the extension', () => {
     const wrong = sources.filter(
       (source) =>
-        !source.path.startsWith('src/editor/extension/') && source.imports.some((item) => item.specifier === 'vscode'),
+        !/^src\/editor\/(extension|web)\//.test(source.path) &&
+        source.imports.some((item) => item.specifier === 'vscode'),
     );
     expect(wrong.map((source) => source.path)).toEqual([]);
   });

@@ -7,7 +7,7 @@ import { lessonsFolder, readLessonAt, readLessons } from '../../../scripts/lesso
 import { withLab } from '../../../scripts/lesson/lab.ts';
 import { learnerEnvironment } from '../../../scripts/lesson/terminal.ts';
 import { PlayerTerminals } from '../../../src/editor/extension/course/player/player-terminals.ts';
-import { startShellInProcess } from '../../../scripts/lesson/shell-in-process.ts';
+import { startShellInProcess } from '../../../src/editor/web/shell-in-process.ts';
 import { waiter } from '../../../scripts/lesson/until.ts';
 import { createLessonScene, type SceneOwnership } from '../../../src/editor/extension/course/scene/lesson-scene.ts';
 import { listOutsideItems } from '../../../src/editor/extension/course/scene/outside-items.ts';

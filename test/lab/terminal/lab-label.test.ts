@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { startShellInProcess } from '../../../scripts/lesson/shell-in-process.ts';
+import { startShellInProcess } from '../../../src/editor/web/shell-in-process.ts';
 import type { ShellEvent, ShellSettings } from '../../../src/formats/messages/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

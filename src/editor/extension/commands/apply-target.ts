@@ -1,5 +1,5 @@
 import path from 'node:path';
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import { isFinished, type Lesson } from '../../lessons/index.ts';
 import { isLessonLab, labIdOf } from '../cluster/lab/lab-ids.ts';
 import { labNameOf } from '../cluster/lab/lab-name.ts';
@@ -8,6 +8,7 @@ import { projectFolder } from '../course/project/project-folder.ts';
 import { ask } from '../ui/ask.ts';
 import { t } from '../ui/l10n.ts';
 import { firstAppFile } from '../course/welcome/first-app.ts';
+import { fileUri } from '../ui/local-files.ts';
 
 type Tools = Pick<Parts, 'context' | 'cluster' | 'chosen' | 'library' | 'lessonPanel'>;
 
@@ -51,7 +52,7 @@ export function createLabQuestion(tools: Tools): (files: readonly vscode.Uri[]) 
 
 /** For the project's files, it is the first milestone that is not finished. The welcome page's app is the user's own. */
 async function findLessonOf({ context, library, lessonPanel }: Tools, file: vscode.Uri): Promise<Lesson | undefined> {
-  const isIn = (folder: string): boolean => file.toString().startsWith(`${vscode.Uri.file(folder)}/`);
+  const isIn = (folder: string): boolean => file.toString().startsWith(`${fileUri(folder)}/`);
   if (![context.globalStorageUri.fsPath, projectFolder()].some(isIn)) return undefined; // without reading the lessons
   const owners = (await library.lessons()).filter((lesson) => isIn(library.folderPathOf(lesson)));
   const open = owners.find(({ id }) => id === lessonPanel.lessonId);

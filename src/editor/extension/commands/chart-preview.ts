@@ -9,16 +9,17 @@ import { t } from '../ui/l10n.ts';
 import { findChartFolder } from '../editing/tool-files/chart-folder.ts';
 import { toolOfDocument } from '../editing/tool-files/tool-documents.ts';
 import { previewLink } from '../editing/tool-files/preview-link.ts';
+import { isLocalFile, localFilesLike } from '../ui/local-files.ts';
 
 /** Templates whose names begin with _ have no output of their own. */
-const templates = { scheme: 'file', pattern: '**/templates/**/{[!_]*.yaml,[!_]*.yml,NOTES.txt}' };
-const kustomizations = { scheme: 'file', pattern: '**/{kustomization.yaml,kustomization.yml,Kustomization}' };
+const templates = () => localFilesLike('**/templates/**/{[!_]*.yaml,[!_]*.yml,NOTES.txt}');
+const kustomizations = () => localFilesLike('**/{kustomization.yaml,kustomization.yml,Kustomization}');
 /** A preview follows when the user has not typed for so long. */
 const pauseMs = 200;
 
 /** The line above a template of a Helm chart, and above a kustomization: Show Rendered Manifest. */
 export function createChartLenses(): Disposable {
-  return vscode.languages.registerCodeLensProvider([templates, kustomizations], {
+  return vscode.languages.registerCodeLensProvider([templates(), kustomizations()], {
     provideCodeLenses: async (document) =>
       (await captionsOf(document))
         ? [new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), previewLink(document.uri))]
@@ -35,9 +36,9 @@ export function chartCommands({ keep, language, texts }: Parts): Pick<Commands, 
         for (const { uri } of vscode.workspace.textDocuments) if (previews.has(uri.toString())) texts.refresh(uri);
       }),
     ).soon;
-    keep(vscode.workspace.onDidChangeTextDocument(({ document }) => document.uri.scheme === 'file' && refreshSoon()));
+    keep(vscode.workspace.onDidChangeTextDocument(({ document }) => isLocalFile(document.uri) && refreshSoon()));
     // The server sends the problems of a chart again when one of its files has changed on the disk.
-    keep(language.onDidCheck(({ scheme }) => scheme === 'file' && refreshSoon()));
+    keep(language.onDidCheck((uri) => isLocalFile(uri) && refreshSoon()));
   };
   return {
     async 'drydock.showRendered'([given]) {
@@ -72,13 +73,13 @@ export function chartCommands({ keep, language, texts }: Parts): Pick<Commands, 
 async function captionsOf(
   document: vscode.TextDocument,
 ): Promise<Record<'rendered' | 'empty' | 'failed', string> | undefined> {
-  if (vscode.languages.match(templates, document) && (await findChartFolder(document.uri)))
+  if (vscode.languages.match(templates(), document) && (await findChartFolder(document.uri)))
     return {
       rendered: t('Rendered with `values.yaml`, as `helm template` does it.'),
       empty: t('With these values, the template renders nothing.'),
       failed: t('The template has an error. Below is its last output.'),
     };
-  if (!vscode.languages.match(kustomizations, document) || toolOfDocument(document) === undefined) return undefined;
+  if (!vscode.languages.match(kustomizations(), document) || toolOfDocument(document) === undefined) return undefined;
   return {
     rendered: t('Built as `kubectl kustomize` does it. `kubectl apply -k` applies it.'),
     empty: t('The kustomization has no objects.'),

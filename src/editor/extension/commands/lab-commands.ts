@@ -19,7 +19,7 @@ import { t } from '../ui/l10n.ts';
 import { tell, withProgress } from '../ui/short-notices.ts';
 import { whySourcesOf } from '../views/why/why-sources.ts';
 import { backUp, restoreFile, restoreRevision, type RunDrydock } from '../cluster/lab/backup.ts';
-import { runDrydock } from '../cluster/lab/cluster-process.ts';
+import { runtime } from '../runtime/runtime.ts';
 import { emptyAfterAsking, openEmptyMachines } from './empty-machines.ts';
 import { askForTrust } from '../cluster/lab/folder-trust.ts';
 import { isMachinesLab } from '../cluster/lab/lab-ids.ts';
@@ -45,7 +45,7 @@ export function labCommands({
 }: Parts) {
   const drydock: RunDrydock = (args) =>
     withLab(({ kubeconfigPath }) =>
-      runDrydock({ ...findPlaces(context, log, cluster.exerciseId), kubeconfigPath }, args),
+      runtime().runTool({ ...findPlaces(context, log, cluster.exerciseId), kubeconfigPath }, args),
     );
   return {
     'drydock.startCluster': ready,

@@ -8,24 +8,22 @@ import { readUserText, saveUnlessMisread } from '../ui/user-text.ts';
 import { runWorkflowProgram } from '../views/workflows/workflow-process.ts';
 import { createWorkflowView, type WorkflowView } from '../views/workflows/workflow-view.ts';
 import { showWarning } from '../ui/notifications.ts';
+import { localFilesLike } from '../ui/local-files.ts';
 
 const pattern = '**/.github/workflows/*.{yml,yaml}';
 
 /** The line above a workflow of GitHub Actions: Run in the lab. */
 export function createWorkflowLenses(): Disposable {
-  return vscode.languages.registerCodeLensProvider(
-    { scheme: 'file', pattern },
-    {
-      provideCodeLenses: ({ uri }) => [
-        new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
-          title: `$(play)\u00a0${t('Run in the lab')}`,
-          tooltip: t('Runs the jobs in containers of the lab. Nothing goes to GitHub.'),
-          command: 'drydock.runWorkflow',
-          arguments: [uri],
-        }),
-      ],
-    },
-  );
+  return vscode.languages.registerCodeLensProvider(localFilesLike(pattern), {
+    provideCodeLenses: ({ uri }) => [
+      new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
+        title: `$(play)\u00a0${t('Run in the lab')}`,
+        tooltip: t('Runs the jobs in containers of the lab. Nothing goes to GitHub.'),
+        command: 'drydock.runWorkflow',
+        arguments: [uri],
+      }),
+    ],
+  });
 }
 
 /** Run Workflow in the Lab. Its view exists from the first run on. */
@@ -57,7 +55,7 @@ function askForTrust(): void {
 /** The workflow in the editor, or else one of the workspace. */
 async function pickWorkflow(): Promise<vscode.Uri | undefined> {
   const open = vscode.window.activeTextEditor?.document;
-  if (open !== undefined && vscode.languages.match({ scheme: 'file', pattern }, open) > 0) return open.uri;
+  if (open !== undefined && vscode.languages.match(localFilesLike(pattern), open) > 0) return open.uri;
   const found = await vscode.workspace.findFiles(pattern, '**/node_modules/**', 100);
   if (found.length === 0)
     throw new Error(t('There is no workflow here. Write one in {0}.', '.github/workflows/ci.yml'));

@@ -20,7 +20,7 @@ import {
   type MessageSocket,
   UpgradeRefused,
 } from '../../../../tools/shared/index.ts';
-import { createHttp2Client } from './http2-client.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { JsonLines } from './json-lines.ts';
 import type { ClusterCredentials } from './kubeconfig.ts';
 
@@ -57,7 +57,7 @@ const userAgent = { 'user-agent': 'drydock-vscode' };
 
 /** Creates the transport to a lab. */
 export function createHttpsTransport(credentials: ClusterCredentials): HttpsTransport {
-  return transportOver(createHttp2Client(credentials));
+  return transportOver(runtime().connectToLab(credentials));
 }
 
 /** Speaks Kubernetes' API through a client that has the credentials. Disposes the client at its end. */

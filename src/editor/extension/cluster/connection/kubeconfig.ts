@@ -7,18 +7,10 @@ import {
   labUserName,
   parseKubeconfig,
 } from '../../../../tools/shared/index.ts';
+import type { ServerCredentials } from '../../runtime/http2-client.ts';
 
 /** The server and certificates of a kubeconfig's context, for a TLS connection. */
-export interface ClusterCredentials {
-  /** e.g. https://127.0.0.1:6443 */
-  readonly server: string;
-  /** PEM. */
-  readonly certificateAuthority?: string;
-  /** PEM. */
-  readonly clientCertificate?: string;
-  /** PEM. */
-  readonly clientKey?: string;
-  readonly token?: string;
+export interface ClusterCredentials extends ServerCredentials {
   /** The namespace of the context. */
   readonly namespace: string;
   readonly context: string;

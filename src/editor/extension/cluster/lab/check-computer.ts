@@ -5,7 +5,7 @@ import { editorColumn } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';
 import { withProgress } from '../../ui/short-notices.ts';
-import { childEnvironment } from './cluster-process.ts';
+import { childEnvironment } from '../../runtime/cluster-process.ts';
 import { showInformation } from '../../ui/notifications.ts';
 
 /** The doctor gives up on each check after 30 seconds. */

@@ -15,7 +15,7 @@ import { removeFileSync, rm } from '../../../../platform/real/systems/index.ts';
 import { createBackoff } from '../connection/backoff.ts';
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../../ui/l10n.ts';
-import type { ClusterProcess } from './cluster-process.ts';
+import type { ClusterProcess } from '../../runtime/cluster-process.ts';
 import { recordFailedStop, showFailedStop, showRecordedFailedStop } from './failed-stop.ts';
 import { noteTrustGranted } from './folder-trust.ts';
 import { endJoinedLab, joinLab, type OpenLab } from './open-lab.ts';

@@ -14,6 +14,7 @@ import { type ClusterCredentials, parseCredentials, readKubeconfigText } from '.
 import type { LabSession } from '../connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /**
  * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
@@ -163,7 +164,7 @@ export async function askForTrust(missing: MissingTrust, client: Client | undefi
       ? waiting[0]?.spec.path
       : await vscode.window.showQuickPick(waiting.map(({ spec }) => spec.path ?? ''));
   if (picked !== undefined && picked !== '')
-    await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(picked), { forceNewWindow: true });
+    await vscode.commands.executeCommand('vscode.openFolder', fileUri(picked), { forceNewWindow: true });
 }
 
 /** Offers once to trust this window's folder, when programs wait for it. */

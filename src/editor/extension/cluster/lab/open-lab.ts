@@ -1,7 +1,8 @@
 import { isAlive, lockHolder, realClock } from '../../../../platform/real/index.ts';
 import { readLabAuthority } from '../../../../tools/shared/index.ts';
 import { type LabSession, connectSession } from '../connection/session.ts';
-import { type ClusterProcess, type ClusterProcessOptions, startClusterProcess } from './cluster-process.ts';
+import type { ClusterProcess, ClusterProcessOptions } from '../../runtime/cluster-process.ts';
+import { runtime } from '../../runtime/runtime.ts';
 
 /** Where a lab is. */
 export type LabPlaces = Pick<ClusterProcessOptions, 'dataDir' | 'kubeconfigPath' | 'onLog'>;
@@ -35,7 +36,7 @@ export async function openLab(
 ): Promise<OpenLab> {
   const running = await joinLab(options);
   if (running !== undefined) return running;
-  const owned = startClusterProcess(options);
+  const owned = runtime().startLab(options);
   onStart(owned);
   let holderPid: number | undefined;
   let isOver = false;

@@ -1,4 +1,4 @@
-import { type ClusterProcess, type ClusterProcessOptions, DamagedLabError } from './cluster-process.ts';
+import { type ClusterProcess, type ClusterProcessOptions, DamagedLabError } from '../../runtime/cluster-process.ts';
 import { type OpenLab, openLab } from './open-lab.ts';
 
 /** Opens a lab. If its data is damaged, asks the user, and then opens it with everything that can be read. */

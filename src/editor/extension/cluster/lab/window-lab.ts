@@ -13,12 +13,12 @@ import {
   type ClusterProcessOptions,
   type DamagedLabError,
   NewerLabError,
-  readFolderKubeconfig,
-} from './cluster-process.ts';
+} from '../../runtime/cluster-process.ts';
 import { windowKubeconfig } from './folder-trust.ts';
 import { isLessonLab, isMachinesLab } from './lab-ids.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
+import { runtime } from '../../runtime/runtime.ts';
 
 const readyMsMax = 20_000;
 
@@ -97,7 +97,7 @@ async function withWindowRights(admin: LabSession, places: WindowPlaces): Promis
   let isKept = false;
   try {
     const kubeconfig = await windowKubeconfig(admin, (folder) =>
-      readFolderKubeconfig(places.cliPath, places.dataDir, folder),
+      runtime().readFolderKubeconfig(places.cliPath, places.dataDir, folder),
     );
     isKept = kubeconfig === admin.kubeconfigPath;
     return isKept ? admin : await connectSession(kubeconfig, readyMsMax, places.onLog);

@@ -8,6 +8,7 @@ import { cp } from '../../../../platform/real/systems/index.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { askText } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** Files that are saved together are read once. */
 const quietMs = 150;
@@ -59,7 +60,7 @@ export async function createWorkspaceLesson(
   await cp(path.join(extensionPath, 'media', templateName), path.join(parent, id), { recursive: true });
   const structure = path.join(parent, id, 'lesson.yaml');
   await writeFile(structure, (await readFile(structure, 'utf8')).replaceAll(templateName, id));
-  await vscode.window.showTextDocument(vscode.Uri.file(structure), {
+  await vscode.window.showTextDocument(fileUri(structure), {
     preview: false,
     viewColumn: vscode.ViewColumn.One,
   });

@@ -32,6 +32,7 @@ import { clearLesson } from '../workplace/lesson-labs.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import type { LessonPanel } from '../panel/lesson-panel.ts';
 import { formatSummaries } from './summary-markdown.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** The progress of the whole course is about a twentieth of this. */
 export const progressFileBytesMax = 2 * 1024 * 1024;
@@ -151,4 +152,4 @@ export async function saveAs(name: string, text: string): Promise<vscode.Uri | u
 }
 
 /** Where dialogs for files begin. */
-export const usualFolder = (): vscode.Uri => vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
+export const usualFolder = (): vscode.Uri => vscode.workspace.workspaceFolders?.[0]?.uri ?? fileUri(homedir());

@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
 import { backupFolder } from '../scene/lesson-files.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 const backupFilesMax = 1000;
 
 /** Lets the user choose one of the files that resets and replays have saved, the latest first, and opens it. */
 export async function openBackupFile(folder: string, viewColumn: vscode.ViewColumn): Promise<void> {
-  const backups = vscode.Uri.joinPath(vscode.Uri.file(folder), backupFolder);
+  const backups = vscode.Uri.joinPath(fileUri(folder), backupFolder);
   const files = await vscode.workspace.findFiles(
     new vscode.RelativePattern(backups, '**'),
     '**/.git/**',

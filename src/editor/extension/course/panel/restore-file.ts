@@ -1,6 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import type { FileGuard } from '../scene/file-guard.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** *Restore this file*. An editor's unsaved text goes into the backup too. `show` makes the file the active editor. */
 export async function restoreFile(
@@ -13,7 +14,7 @@ export async function restoreFile(
   const unsavedText = findUnsavedDocument(folder, file)?.getText();
   if (!(await guard.restore(file, unsavedText))) return;
 
-  const uri = vscode.Uri.file(path.join(folder, file));
+  const uri = fileUri(path.join(folder, file));
   await show(uri);
   const document = vscode.window.activeTextEditor?.document;
   if (document?.uri.toString() !== uri.toString()) return;
@@ -23,6 +24,6 @@ export async function restoreFile(
 
 /** The document of a lesson's file, if it has unsaved changes. */
 export function findUnsavedDocument(folder: string, file: string): vscode.TextDocument | undefined {
-  const wanted = vscode.Uri.file(path.join(folder, file)).toString();
+  const wanted = fileUri(path.join(folder, file)).toString();
   return vscode.workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.toString() === wanted);
 }

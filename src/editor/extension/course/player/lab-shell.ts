@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
-import type { ShellProcess, startShellProcess } from '../../views/terminal/shell-process.ts';
+import type { ShellProcess, startShellProcess } from '../../runtime/shell-process.ts';
 import type { ShellEvent, ShellPlace, ShellSettings } from '../../../../formats/messages/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { applyEdit, type Command } from './learner-script.ts';

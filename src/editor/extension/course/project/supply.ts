@@ -6,7 +6,7 @@ import type { KubernetesObject, ResourceRef } from '../../../../kubernetes/api/i
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { byLesson, milestoneId, readSceneManifests } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
-import { runDrydock } from '../../cluster/lab/cluster-process.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { sendManifest, wasAppliedFrom } from '../../cluster/apply/send-manifest.ts';
 import { readReference, supplyFile, withdrawFiles } from './project-files.ts';
 
@@ -51,7 +51,9 @@ export async function buildImages(session: LabSession, cliPath: string, lessonsF
   for (const { tag, context, flags } of images) {
     if (await unlessGone(client.resource(dockerImages).get({ name: `machine:${tag}` }))) continue;
     const folder = path.join(lessonsFolder, milestoneId(1), 'files', context);
-    await runDrydock(lab, ['docker', 'build', '-t', tag, ...flags, folder], { DRYDOCK_LOAD_INTO_NODES: 'minikube' });
+    await runtime().runTool(lab, ['docker', 'build', '-t', tag, ...flags, folder], {
+      DRYDOCK_LOAD_INTO_NODES: 'minikube',
+    });
   }
 }
 

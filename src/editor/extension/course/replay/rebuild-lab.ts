@@ -8,7 +8,7 @@ import { findPlaces } from '../../cluster/lab/window-lab.ts';
 import { deleteSecondCluster, leaveUsersLab } from '../workplace/lesson-labs.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, saveAllLessonFiles } from '../workplace/lesson-workplace.ts';
-import { startShellProcess } from '../../views/terminal/shell-process.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { currentLanguage } from '../../ui/l10n.ts';
 import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from '../player/learner-script.ts';
 import { replayLanguage, replayLesson } from '../player/replay-lesson.ts';
@@ -101,7 +101,7 @@ async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly Step
   const scene = library.sceneOf(lesson, lab, true);
   try {
     const shell = {
-      start: startShellProcess,
+      start: runtime().startShell,
       cliPath,
       environment: shellEnvironment(lesson),
       labFolder: dataDir,

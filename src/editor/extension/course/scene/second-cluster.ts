@@ -3,7 +3,7 @@ import { rm } from '../../../../platform/real/systems/index.ts';
 import { saveLabEntries } from '../../../../tools/shared/index.ts';
 import { withName } from '../../cluster/connection/kubeconfig.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
-import { readFolderKubeconfig } from '../../cluster/lab/cluster-process.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { type OpenLab, openLab } from '../../cluster/lab/open-lab.ts';
 import { secondKubeconfigIn } from './lesson-files.ts';
 
@@ -41,7 +41,11 @@ export function createSecondCluster(name: string, { cliPath, folder, onLog }: Se
         () => undefined,
       );
       // With the rights of a folder that is never trusted, so that this cluster is no way around the folder's trust.
-      await saveLabEntries(contextFile, withName(await readFolderKubeconfig(cliPath, dataDir, name), name), onLog);
+      await saveLabEntries(
+        contextFile,
+        withName(await runtime().readFolderKubeconfig(cliPath, dataDir, name), name),
+        onLog,
+      );
     },
     async stop() {
       lab?.session.dispose();

@@ -19,6 +19,7 @@ import type { Reporter } from '../../ui/report-errors.ts';
 import type { Reasons } from '../../views/why/reasons.ts';
 import { firstAppFile, firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
 import { makeRoomForGraph } from './room-for-graph.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 const { lessonId: firstLesson, path: manifest } = firstAppFile;
 
@@ -93,7 +94,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
         return library.lessons(); // parsed while the learner looks at the app, because a lesson comes next
       case 'openManifest':
         await library.lessons(); // registers the lesson's folder, so that Apply keeps this file out of other clusters
-        return void (await vscode.window.showTextDocument(vscode.Uri.file(await manifestFile()), {
+        return void (await vscode.window.showTextDocument(fileUri(await manifestFile()), {
           ...(panel.viewColumn === undefined ? {} : { viewColumn: panel.viewColumn }),
         }));
       case 'next':

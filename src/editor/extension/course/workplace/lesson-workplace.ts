@@ -13,6 +13,7 @@ import { lessonKubeconfig, terminalFolderOf } from '../scene/lesson-files.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import { withRepositoryPath } from '../scene/lesson-repository.ts';
 import type { WindowLayout } from '../layout/window-layout.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** The solutions of exercises use this name. */
 const scratchFile = 'task.yaml';
@@ -63,7 +64,7 @@ export async function saveLessonFiles({ library }: Workplace, lesson: Lesson): P
 
 /** Saves every changed file in a lesson's folder, so that a backup has it. Rejects if one stays unsaved. */
 export async function saveAllLessonFiles({ library }: Workplace, lesson: Lesson): Promise<void> {
-  const folder = `${vscode.Uri.file(library.folderPathOf(lesson))}/`;
+  const folder = `${fileUri(library.folderPathOf(lesson))}/`;
   for (const document of vscode.workspace.textDocuments) {
     if (!document.isDirty || !document.uri.toString().startsWith(folder)) continue;
     await saveUnlessMisread(document);
@@ -81,7 +82,7 @@ export async function openLessonFile(
 ): Promise<void> {
   if (!filesOf(lesson).includes(file.path)) throw new ProtocolError('the lesson has no such file');
   const folder = await library.folderOf(lesson);
-  const document = await vscode.workspace.openTextDocument(vscode.Uri.file(path.join(folder, file.path)));
+  const document = await vscode.workspace.openTextDocument(fileUri(path.join(folder, file.path)));
   const wasInSight = vscode.window.visibleTextEditors.some((editor) => editor.document === document);
   const { editor, selection } = await layout.showFile(() => showAtMark(document, file.lineWith ?? '___', viewColumn));
   if (selection === undefined) return;
@@ -110,7 +111,7 @@ export async function openScratchFile(
 ): Promise<void> {
   const file = path.join(await library.folderOf(lesson), scratchFile);
   await writeFile(file, '', { flag: 'a' });
-  await layout.showFile(() => vscode.window.showTextDocument(vscode.Uri.file(file), { viewColumn, preview: false }));
+  await layout.showFile(() => vscode.window.showTextDocument(fileUri(file), { viewColumn, preview: false }));
 }
 
 /** Writes a summary's file into the terminal's folder, and returns its URI. An existing file is kept as it is. */
@@ -121,13 +122,13 @@ export async function createSummaryFile(
 ): Promise<vscode.Uri> {
   const file = path.join(terminalFolderOf(lesson, await library.folderOf(lesson)), name);
   if (!existsSync(file)) await writeFile(file, withRepositoryPath(`${content}\n`, path.dirname(file)));
-  return vscode.Uri.file(file);
+  return fileUri(file);
 }
 
 /** Closes the saved files of a lesson. Once its namespace is gone, the editor would mark them as wrong. */
 export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, lesson: Lesson): Promise<void> {
   const own = await urisOf(library, lesson);
-  const folder = vscode.Uri.file(path.join(await library.folderOf(lesson), path.sep)).toString();
+  const folder = fileUri(path.join(await library.folderOf(lesson), path.sep)).toString();
   // The project's folder outlives its milestones.
   const isOwn = (uri: string): boolean => (lesson.milestone ? own.includes(uri) : uri.startsWith(folder));
   const tabs = vscode.window.tabGroups.all
@@ -150,7 +151,7 @@ export const showsOneOf = (files: readonly string[]): boolean =>
 
 async function urisOf(library: LessonLibrary, lesson: Lesson): Promise<readonly string[]> {
   const folder = await library.folderOf(lesson);
-  return [...filesOf(lesson), scratchFile].map((file) => vscode.Uri.file(path.join(folder, file)).toString());
+  return [...filesOf(lesson), scratchFile].map((file) => fileUri(path.join(folder, file)).toString());
 }
 
 const filesOf = ({ steps }: Lesson) => steps.flatMap(({ files }) => files);

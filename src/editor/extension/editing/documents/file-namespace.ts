@@ -1,11 +1,12 @@
 import * as vscode from 'vscode';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** By the URI of the learner's copy of each lesson. */
 const ofFolders = new Map<string, () => string>();
 
 /** Makes the editor put the manifests of a lesson where its terminal puts them. */
 export function setFolderNamespace(folder: string, namespace: () => string): void {
-  ofFolders.set(`${vscode.Uri.file(folder).toString()}/`, namespace);
+  ofFolders.set(`${fileUri(folder).toString()}/`, namespace);
 }
 
 /** The namespace for the manifests of a file that name none. Undefined: that of the kubeconfig. */

@@ -1,5 +1,4 @@
-import * as path from 'node:path';
-import type { LanguageClient } from 'vscode-languageclient/node';
+import type { BaseLanguageClient as LanguageClient } from 'vscode-languageclient';
 import * as vscode from 'vscode';
 import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../../base/index.ts';
@@ -31,6 +30,8 @@ import type { LanguageAnswers } from './language-answers.ts';
 import { createStructureProviders } from './structure-providers.ts';
 import { setPatches } from '../tool-files/patches.ts';
 import { onUnwatchedChange } from '../tool-files/tool-documents.ts';
+import { runtime } from '../../runtime/runtime.ts';
+import { localFilesLike } from '../../ui/local-files.ts';
 
 /** The connection to the language server. YAML is only parsed in that server's process. */
 export interface LanguageService extends Disposable, Pick<EditorHelp, 'onDidCheck'> {
@@ -74,30 +75,23 @@ export function createLanguageService(
 
   const start = (): Promise<LanguageClient> => {
     started ??= (async () => {
-      // Loaded only if there is YAML, because it is a quarter of the bundle.
-      const { LanguageClient: Client, State, TransportKind } = await import('vscode-languageclient/node');
-      const module = path.join(extensionPath, 'dist', 'language-server.js');
-      client = new Client(
-        'drydock',
-        'Drydock',
-        { run: { module, transport: TransportKind.ipc }, debug: { module, transport: TransportKind.ipc } },
-        {
-          documentSelector: [
-            { language: 'yaml' },
-            { language: 'dockercompose' },
-            { language: 'helm' },
-            { scheme: 'file', pattern: '**/templates/**/{_*.tpl,NOTES.txt}' },
-          ],
-          outputChannel: log,
-          initializationOptions: (): LanguageServerOptions => currentLanguage(),
-          synchronize: {
-            fileEvents: vscode.workspace.createFileSystemWatcher(
-              '{**/*.yaml,**/*.yml,**/Kustomization,**/*.env,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
-            ),
-          },
-          middleware: help.middleware,
+      client = await runtime().createLanguageClient(extensionPath, {
+        documentSelector: [
+          { language: 'yaml' },
+          { language: 'dockercompose' },
+          { language: 'helm' },
+          localFilesLike('**/templates/**/{_*.tpl,NOTES.txt}'),
+        ],
+        outputChannel: log,
+        initializationOptions: (): LanguageServerOptions => currentLanguage(),
+        synchronize: {
+          fileEvents: vscode.workspace.createFileSystemWatcher(
+            '{**/*.yaml,**/*.yml,**/Kustomization,**/*.env,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
+          ),
         },
-      );
+        middleware: help.middleware,
+      });
+      const { State } = await import('vscode-languageclient');
       client.onRequest(questions.dryRun, answers.dryRun);
       client.onRequest(questions.liveObjects, answers.liveObjects);
       client.onRequest(questions.selectPods, answers.selectPods);

@@ -7,6 +7,7 @@ import { editorText, readSmallFile } from '../../ui/user-text.ts';
 import { appliedFileOf } from './applied-files.ts';
 import { foldersOfNamespace, namespaceOfFile } from '../documents/file-namespace.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';
+import { isLocalFile } from '../../ui/local-files.ts';
 
 /** At most this many files of a folder are searched, and none that is longer. */
 const filesMax = 500;
@@ -68,7 +69,7 @@ async function search(
 
 const openFiles = (): readonly vscode.Uri[] =>
   vscode.workspace.textDocuments
-    .filter(({ languageId, uri }) => languageId === 'yaml' && (uri.scheme === 'file' || uri.scheme === 'untitled'))
+    .filter(({ languageId, uri }) => languageId === 'yaml' && (isLocalFile(uri) || uri.scheme === 'untitled'))
     .map(({ uri }) => uri);
 
 async function filesLike(pattern: vscode.GlobPattern): Promise<readonly vscode.Uri[]> {

@@ -12,6 +12,7 @@ import { tell } from '../../ui/short-notices.ts';
 import { createBrowserUrls } from './browser-url.ts';
 import { pickPod, podsBehind } from './pick-pod.ts';
 import { type PortForward, startPortForward } from './port-forward.ts';
+import { openLabPage } from '../../ui/open-lab-page.ts';
 
 /** All running port-forwards. */
 export interface Forwards extends Disposable {
@@ -67,7 +68,7 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
     urls.dispose();
   };
   const openInBrowser = async (address: string) => {
-    await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(await urls.urlOf(address))));
+    await openLabPage(await urls.urlOf(address));
   };
   return {
     openInBrowser,

@@ -14,6 +14,7 @@ import { findProject, type Project } from './find-project.ts';
 import { containerImagesOf, manifestOfLive, podTemplateOf } from '../../cluster/apply/portable-object.ts';
 import { isInLesson, listProjectFiles, type ProjectFile, parseProjectFile } from './project-files.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
+import { isLocalFile } from '../../ui/local-files.ts';
 
 /** What the user wants to run: an object of the lab, or the URI of a file or folder. A link can carry it as JSON. */
 export type Subject = ObjectRef | string;
@@ -70,7 +71,7 @@ async function readSource({ language }: Tools, uri: vscode.Uri): Promise<Source>
     throw new Error(t('A Dockerfile only builds an image. Add a manifest or a Compose file that runs it.'));
 
   const manifests = (await pickManifests(language, [uri])).filter((file) => !isInLesson(file.uri.fsPath));
-  if (manifests.length === 0 && workspace === undefined && uri.scheme === 'file')
+  if (manifests.length === 0 && workspace === undefined && isLocalFile(uri))
     throw new Error(t('Open the folder of your project first.'));
   const broken = manifests.find(({ manifest }) => manifest.body === undefined);
   if (broken !== undefined) throw new Error(`${fileName}: ${broken.manifest.problem ?? t('The YAML does not parse.')}`);
@@ -79,7 +80,7 @@ async function readSource({ language }: Tools, uri: vscode.Uri): Promise<Source>
 
 /** Undefined outside the open folders, since the user has trusted only those. */
 async function readWorkspace(uri: vscode.Uri | undefined): Promise<Source['workspace']> {
-  if (uri?.scheme !== 'file') return undefined;
+  if (uri === undefined || !isLocalFile(uri)) return undefined;
   const root = vscode.workspace.workspaceFolders?.find((folder) => isIn(folder.uri.fsPath, uri.fsPath))?.uri.fsPath;
   return root === undefined ? undefined : { root, files: await listProjectFiles(root, uri.fsPath) };
 }

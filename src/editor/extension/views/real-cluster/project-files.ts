@@ -1,6 +1,5 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import * as vscode from 'vscode';
 import { readYaml, YamlError } from '../../../../formats/index.ts';
 import { type FileTool, toolOfFile } from '../../../language/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
@@ -8,6 +7,7 @@ import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { t } from '../../ui/l10n.ts';
 import { showWarning } from '../../ui/notifications.ts';
 import { readSmallFile } from '../../ui/user-text.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** A file that says how to build or run an app. */
 export interface ProjectFile {
@@ -44,7 +44,7 @@ export async function listProjectFiles(root: string, wanted: string): Promise<re
       if (entry.isDirectory() && (!foreignFolder.test(entry.name) || isIn(file, wanted))) folders.push(file);
       const isRead = /\.(ya?ml|json)$|^Kustomization$/.test(entry.name) || dockerfileName.test(entry.name);
       if (!entry.isFile() || !isRead) continue;
-      const text = (await readSmallFile(vscode.Uri.file(file), fileBytesMax)) ?? '';
+      const text = (await readSmallFile(fileUri(file), fileBytesMax)) ?? '';
       const type = typeOfFile(file, text);
       if (type !== undefined) found.push({ type, file, folder, text });
     }
@@ -56,7 +56,7 @@ function typeOfFile(file: string, text: string): ProjectFile['type'] | undefined
   const name = path.basename(file);
   if (name === 'Chart.yaml') return 'chart';
   if (dockerfileName.test(name)) return 'dockerfile';
-  return toolOfFile(vscode.Uri.file(file).path, () => text) ?? (hasHeader(text) ? 'manifests' : undefined);
+  return toolOfFile(fileUri(file).path, () => text) ?? (hasHeader(text) ? 'manifests' : undefined);
 }
 
 /** Also true if one of its three keys is missing or misspelled, so that the preview can name the file. */
@@ -66,7 +66,7 @@ function hasHeader(text: string): boolean {
 }
 
 /** True for the learner's copy of a lesson, and for all that is in it. */
-export const isInLesson = (place: string): boolean => isOfLesson(vscode.Uri.file(path.join(place, 'any')));
+export const isInLesson = (place: string): boolean => isOfLesson(fileUri(path.join(place, 'any')));
 
 /** Undefined for broken YAML, which the file's own tool reports. */
 export function parseProjectFile({ text }: ProjectFile): unknown {

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { refKey } from '../../../../kubernetes/api/index.ts';
 import { labelsAt, valueAt } from '../../../graph/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import { childEnvironment } from '../../cluster/lab/cluster-process.ts';
+import { childEnvironment } from '../../runtime/cluster-process.ts';
 import { type ManifestInFile, refOfFile } from '../../editing/manifests/manifest-in-file.ts';
 import { readManifests } from '../../editing/manifests/read-manifests.ts';
 import { readNetworkVariables } from '../../settings.ts';
@@ -14,6 +14,7 @@ import type { Project } from './find-project.ts';
 import type { Source } from './find-source.ts';
 import { parseProjectFile } from './project-files.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** The objects of a source. */
 export interface Contents {
@@ -62,7 +63,7 @@ async function readFolder(
   const owners = new Map<string, string>();
   const manifests: ManifestInFile[] = [];
   const leftOut = new Set<string>();
-  for (const uri of files.map((file) => vscode.Uri.file(file))) {
+  for (const uri of files.map((file) => fileUri(file))) {
     const name = vscode.workspace.asRelativePath(uri);
     const found = await readManifests(language, uri);
     for (const { reason } of found.skipped) leftOut.add(`${name}: ${reason}`);
@@ -120,7 +121,7 @@ function render(
     KUBECONFIG: kubeconfigs.join(path.delimiter),
   };
   const options = { cwd: folder, env, maxBuffer: renderedBytesMax, windowsHide: true };
-  const name = vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file));
+  const name = vscode.workspace.asRelativePath(fileUri(files[0].file));
   return withCancellableProgress(
     t('Rendering {0}', name),
     (_, token) =>

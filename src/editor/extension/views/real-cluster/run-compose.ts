@@ -12,6 +12,7 @@ import { type Command, findRealProgram, realEnvironment } from './real-programs.
 import { commandText, inRunTerminal } from './run-terminal.ts';
 import { dockerInstallUrl } from './setup-guide.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 type Tools = Pick<RealClusterTools, 'forwards' | 'report'>;
 
@@ -28,7 +29,7 @@ export async function runCompose(tools: Tools, { folder, files }: Project): Prom
   const flags = files.map(({ file }) => `--file=${pathArgument(folder, file)}`);
   const compose = (...args: readonly string[]): Command => ['docker', 'compose', ...flags, ...args];
   const up = compose('up', '--build', '--detach');
-  const name = withoutControls(vscode.workspace.asRelativePath(vscode.Uri.file(files[0].file)));
+  const name = withoutControls(vscode.workspace.asRelativePath(fileUri(files[0].file)));
   const notes = [
     commandText(up),
     dockerHostNote(),

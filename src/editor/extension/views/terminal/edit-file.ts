@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { columnForText } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { withProgress } from '../../ui/short-notices.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /**
  * Opens a file that a terminal has named, or shows a folder in the Explorer. With `waits`, resolves only when the file's
@@ -11,8 +12,8 @@ import { withProgress } from '../../ui/short-notices.ts';
  */
 export async function openForEditing(file: string, waits: boolean): Promise<void> {
   const found = await stat(file).catch(() => undefined);
-  if (found?.isDirectory()) return vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(file));
-  const uri = vscode.Uri.file(file);
+  if (found?.isDirectory()) return vscode.commands.executeCommand('revealInExplorer', fileUri(file));
+  const uri = fileUri(file);
   if (found === undefined) await vscode.workspace.fs.writeFile(uri, new Uint8Array());
   if (!waits)
     return vscode.commands.executeCommand('vscode.open', uri, { preview: false, viewColumn: columnForText(uri) });

@@ -13,7 +13,7 @@ import type {
 import type { RequestOffers } from '../why/request-offers.ts';
 import { CommandQueue } from './command-queue.ts';
 import type { EditingTerminal, RemoteEdits } from './remote-edits.ts';
-import { type ShellEnd, type ShellProcess, startShellProcess } from './shell-process.ts';
+import type { ShellEnd, ShellProcess, ShellProcessOptions } from '../../runtime/shell-process.ts';
 import type { CommandEvent } from './terminal-tab.ts';
 
 /** Undoes what a full-screen program may have left: the other screen, a hidden cursor, colours, bracketed paste. */
@@ -27,6 +27,7 @@ export interface LabTerminalWindow {
   readonly environment: NodeJS.ProcessEnv;
   readonly log: Pick<vscode.LogOutputChannel, 'error'>;
   readonly offers?: RequestOffers | undefined;
+  startShell(options: ShellProcessOptions): ShellProcess;
   settings(): ShellSettings;
   unsavedFiles(): readonly UnsavedFile[];
   /** The window's translator, which knows the language of the settings. */
@@ -215,7 +216,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   private spawnShell(): ShellProcess {
     const { window } = this;
-    const shell: ShellProcess = startShellProcess({
+    const shell: ShellProcess = window.startShell({
       cliPath: window.cliPath,
       environment: window.environment,
       onEvent: (event) => this.receive(event),

@@ -6,7 +6,7 @@ import type { ShellPlace } from '../../../../formats/messages/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
 import { lessonNameOf } from '../../../lessons/index.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
-import { childEnvironment } from '../../cluster/lab/cluster-process.ts';
+import { childEnvironment } from '../../runtime/cluster-process.ts';
 import { windowKubeconfigPath } from '../../cluster/lab/folder-trust.ts';
 import { describeOtherLab } from '../../cluster/lab/lab-name.ts';
 import { findPlaces } from '../../cluster/lab/window-lab.ts';
@@ -22,6 +22,8 @@ import { createTerminal, reportRows } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
 import { performAction } from './window-actions.ts';
+import { isLocalFile } from '../../ui/local-files.ts';
+import { runtime } from '../../runtime/runtime.ts';
 
 /** What lab terminals need of the extension. */
 export interface LabTerminalsOptions extends Pick<LabTerminalWindow, 'onCommand' | 'openConsole' | 'offers'> {
@@ -52,7 +54,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   };
   const toShellPlace = ({ lesson, closedLesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
-      uri.scheme === 'file' ? uri.fsPath : [],
+      isLocalFile(uri) ? uri.fsPath : [],
     ),
     ...(lesson === undefined ? {} : { lesson: { ...lesson, id: lessonNameOf(lesson.id) } }),
     ...(closedLesson === undefined ? {} : { closedLesson: { ...closedLesson, id: lessonNameOf(closedLesson.id) } }),
@@ -137,6 +139,7 @@ function describeWindow({
     cliPath: findPlaces(context, log, cluster.exerciseId).cliPath,
     environment: { ...childEnvironment(), ...readNetworkVariables() },
     log,
+    startShell: runtime().startShell,
     settings: () => ({
       labFolder: findPlaces(context, log, cluster.exerciseId).dataDir,
       ownFolder: path.join(context.globalStorageUri.fsPath, 'terminal', 'own'),

@@ -10,6 +10,7 @@ import { rm } from '../../../../platform/real/systems/index.ts';
 import { editorColumn } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { showError, showWarning } from '../../ui/notifications.ts';
+import { fileUri } from '../../ui/local-files.ts';
 
 /** An empty file with this suffix says that the user may not have seen the notification, because the window closed. */
 const unseenSuffix = '~unseen';
@@ -57,7 +58,7 @@ async function announce(file: string): Promise<void> {
   // A marker that stays only repeats the notification.
   realClock.schedule(seenAfterMs, () => void rm(file + unseenSuffix, { force: true }).catch(() => undefined));
   if ((await showWarning(describe(file), t('Open the copy'))) !== undefined)
-    await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file), {
+    await vscode.commands.executeCommand('vscode.open', fileUri(file), {
       preview: false,
       viewColumn: editorColumn(),
     });

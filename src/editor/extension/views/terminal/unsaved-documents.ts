@@ -6,6 +6,7 @@ import { t } from '../../ui/l10n.ts';
 import { showWarning } from '../../ui/notifications.ts';
 import { saveUnlessMisread } from '../../ui/user-text.ts';
 import { filesNamedBy } from './named-files.ts';
+import { isLocalFile } from '../../ui/local-files.ts';
 
 /** The files on disk that have unsaved changes in this window. */
 export function listUnsavedFiles(): readonly UnsavedFile[] {
@@ -51,4 +52,4 @@ export async function warnOfUnsavedFiles({ commandLine, cwd }: vscode.TerminalSh
 }
 
 const dirtyDocuments = (): readonly vscode.TextDocument[] =>
-  vscode.workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file');
+  vscode.workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && isLocalFile(uri));

@@ -3,6 +3,7 @@ import type { WindowAction } from '../../../../formats/messages/index.ts';
 import { resetAfterAsking } from '../../cluster/lab/reset-lab.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import { saveFile } from './unsaved-documents.ts';
+import { openLabPage } from '../../ui/open-lab-page.ts';
 
 /** Does what a command in the lab's terminal has asked for. Resolves with false if the user declines. */
 export async function performAction(cluster: WindowLabs, action: WindowAction): Promise<boolean> {
@@ -18,9 +19,7 @@ export async function performAction(cluster: WindowLabs, action: WindowAction): 
     case 'graph':
       await vscode.commands.executeCommand('drydock.openGraph');
       return true;
-    case 'browser': {
-      const uri = vscode.Uri.parse(`${action.scheme}://127.0.0.1:${action.port}`);
-      return vscode.env.openExternal(await vscode.env.asExternalUri(uri));
-    }
+    case 'browser':
+      return openLabPage(`${action.scheme}://127.0.0.1:${action.port}`);
   }
 }

@@ -9,6 +9,7 @@ import { t } from '../../ui/l10n.ts';
 import { isMisread, replacementCharacter } from '../../ui/user-text.ts';
 import { showWarning } from '../../ui/notifications.ts';
 import { showDocument } from '../../ui/editor-column.ts';
+import { isLocalFile } from '../../ui/local-files.ts';
 
 /** An edit of a document, and the manifest after it. */
 interface FileChange {
@@ -79,7 +80,7 @@ export async function editDocument(
   const start = document.offsetAt(range.start);
   await showDocument(document, new vscode.Range(range.start, document.positionAt(start + newText.length)));
   // Other changes of the user are not saved with it.
-  if (!wasDirty && uri.scheme === 'file') await saveOrWarn(document);
+  if (!wasDirty && isLocalFile(uri)) await saveOrWarn(document);
   return true;
 }
 

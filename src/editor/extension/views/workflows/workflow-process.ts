@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import type { Readable } from 'node:stream';
 import type * as vscode from 'vscode';
 import type { WorkflowEvent } from '../../../../formats/messages/index.ts';
-import { childEnvironment } from '../../cluster/lab/cluster-process.ts';
+import { childEnvironment } from '../../runtime/cluster-process.ts';
 
 /** Runs `drydock workflow run` to its end. Rejects with its words if it ends without a result. */
 export async function runWorkflowProgram(

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import {
   type ClusterProcess,
   startClusterProcess,
-} from '../../../../../src/editor/extension/cluster/lab/cluster-process.ts';
+} from '../../../../../src/editor/extension/runtime/cluster-process.ts';
 import { type OpenLab, openLab } from '../../../../../src/editor/extension/cluster/lab/open-lab.ts';
 import { openOrSalvageLab } from '../../../../../src/editor/extension/cluster/lab/salvage-lab.ts';
 import { tempVariables } from '../../../../support/portable.ts';

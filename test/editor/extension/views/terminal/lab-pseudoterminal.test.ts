@@ -1,24 +1,22 @@
 // @module-tag mocks-vscode
 import xterm from '@xterm/headless';
 import { expect, it, type Mock, vi } from 'vitest';
-import type { ShellProcessOptions } from '../../../../../src/editor/extension/views/terminal/shell-process.ts';
+import type { ShellProcessOptions } from '../../../../../src/editor/extension/runtime/shell-process.ts';
 import { LabPseudoterminal } from '../../../../../src/editor/extension/views/terminal/lab-pseudoterminal.ts';
 
-const shells = vi.hoisted((): (ShellProcessOptions & { send: Mock })[] => []);
+const shells: (ShellProcessOptions & { send: Mock })[] = [];
 vi.mock('vscode', async () => ({
   EventEmitter: (await import('../../../../../src/base/index.ts')).Emitter,
   workspace: {},
 }));
-vi.mock('../../../../../src/editor/extension/views/terminal/shell-process.ts', () => ({
-  startShellProcess(options: ShellProcessOptions) {
+
+const placeOf = (id: string) => ({ lesson: { id, folder: id }, workspaceFolders: [], kubeconfig: '' });
+const window = {
+  startShell(options: ShellProcessOptions) {
     const shell = { ...options, send: vi.fn(), stop: vi.fn() };
     shells.push(shell);
     return shell;
   },
-}));
-
-const placeOf = (id: string) => ({ lesson: { id, folder: id }, workspaceFolders: [], kubeconfig: '' });
-const window = {
   settings: () => ({}),
   unsavedFiles: () => [],
   t: () => '',

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isFailedKubectl } from '../../../../../src/editor/extension/views/terminal/failed-kubectl.ts';
-import { parseShellEvent } from '../../../../../src/editor/extension/views/terminal/parse-shell-event.ts';
+import { parseShellEvent } from '../../../../../src/editor/extension/runtime/parse-shell-event.ts';
 import { quoteCommand, syntaxOf } from '../../../../../src/editor/extension/views/terminal/quote-command.ts';
 import { ProtocolError } from '../../../../../src/formats/messages/index.ts';
 

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createHttp2Client } from '../../../../../src/editor/extension/cluster/connection/http2-client.ts';
-import type { HttpClient } from '../../../../../src/tools/shared/index.ts';
+import { createHttp2Client } from '../../../../src/editor/extension/runtime/http2-client.ts';
+import type { HttpClient } from '../../../../src/tools/shared/index.ts';
 
 describe("the lab's HTTP/2 client", () => {
   const server = createServer().on('stream', (stream, headers) => {

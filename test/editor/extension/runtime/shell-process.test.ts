@@ -1,8 +1,8 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { startShellProcess } from '../../../../../src/editor/extension/views/terminal/shell-process.ts';
-import { temporaryFolder } from '../../../../support/temporary-folder.ts';
+import { startShellProcess } from '../../../../src/editor/extension/runtime/shell-process.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** A shell in the middle of a long message, as when a program floods the terminal. */
 const floodingShell = `const fs = require('node:fs');

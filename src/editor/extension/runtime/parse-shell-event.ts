@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { JsonObject } from '../../../../base/index.ts';
+import type { JsonObject } from '../../../base/index.ts';
 import {
   oneOf,
   parseCount,
@@ -11,7 +11,7 @@ import {
   ProtocolError,
   type ShellEvent,
   type WindowAction,
-} from '../../../../formats/messages/index.ts';
+} from '../../../formats/messages/index.ts';
 
 const events = {
   output: { text: parseLongText },

@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
-import { korean } from '../../src/base/korean.ts';
-import { messageOf } from '../../src/base/index.ts';
-import { parseShellEvent } from '../../src/editor/extension/views/terminal/parse-shell-event.ts';
-import type { ShellProcess, ShellProcessOptions } from '../../src/editor/extension/views/terminal/shell-process.ts';
-import type { ShellEvent } from '../../src/formats/messages/index.ts';
-import { serveTools } from '../../src/lab/terminal/tools/serve-tools.ts';
-import type { ToolThread } from '../../src/lab/terminal/tools/tool-pool.ts';
-import { startWindowShell, type WindowShell } from '../../src/lab/terminal/window.ts';
+import { korean } from '../../base/korean.ts';
+import { messageOf } from '../../base/index.ts';
+import { parseShellEvent } from '../extension/runtime/parse-shell-event.ts';
+import type { ShellProcess, ShellProcessOptions } from '../extension/runtime/shell-process.ts';
+import type { ShellEvent } from '../../formats/messages/index.ts';
+import { serveTools } from '../../lab/terminal/tools/serve-tools.ts';
+import type { ToolThread } from '../../lab/terminal/tools/tool-pool.ts';
+import { startWindowShell, type WindowShell } from '../../lab/terminal/window.ts';
 
 /** Like startShellProcess, but the shell and its tools run in this thread, and so on its clock. */
 export function startShellInProcess({ onEvent, onEnd }: ShellProcessOptions): ShellProcess {

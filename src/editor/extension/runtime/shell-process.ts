@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { tmpdir } from 'node:os';
-import { messageOf } from '../../../../base/index.ts';
-import type { ShellEvent, ShellRequest } from '../../../../formats/messages/index.ts';
+import { messageOf } from '../../../base/index.ts';
+import type { ShellEvent, ShellRequest } from '../../../formats/messages/index.ts';
 import { parseShellEvent } from './parse-shell-event.ts';
 
 /** A process that has lost its channel ends its programs and then itself. After this time it is killed. */

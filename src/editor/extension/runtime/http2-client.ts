@@ -1,7 +1,19 @@
 import { on } from 'node:events';
 import http2 from 'node:http2';
-import { createHttpClient, type HttpAnswer, type HttpClient } from '../../../../tools/shared/index.ts';
-import type { ClusterCredentials } from './kubeconfig.ts';
+import { createHttpClient, type HttpAnswer, type HttpClient } from '../../../tools/shared/index.ts';
+
+/** A server, and what a client needs for a TLS connection to it. */
+export interface ServerCredentials {
+  /** e.g. https://127.0.0.1:6443 */
+  readonly server: string;
+  /** PEM. */
+  readonly certificateAuthority?: string;
+  /** PEM. */
+  readonly clientCertificate?: string;
+  /** PEM. */
+  readonly clientKey?: string;
+  readonly token?: string;
+}
 
 const { NGHTTP2_CANCEL, NGHTTP2_NO_ERROR } = http2.constants;
 /** With more, the stream pauses, so that the server has to wait. */
@@ -12,7 +24,7 @@ const cut = () => new Error('the cluster closed the connection');
  * The way to the lab: one HTTP/2 connection with the credentials' certificate or token. Each watch is a stream of it.
  * It opens at the first request, and again after it broke.
  */
-export function createHttp2Client({ server, token, ...certificates }: ClusterCredentials): HttpClient {
+export function createHttp2Client({ server, token, ...certificates }: ServerCredentials): HttpClient {
   const { certificateAuthority: ca, clientCertificate: cert, clientKey: key } = certificates;
   const login = token === undefined ? {} : { authorization: `Bearer ${token}` };
   let session: http2.ClientHttp2Session | undefined;

@@ -2,15 +2,15 @@ import { execFile, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { promisify } from 'node:util';
-import { Emitter, type Listen, messageOf } from '../../../../base/index.ts';
+import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import {
   openPortsRequest,
   parseClusterHostMessage,
   releasePortsRequest,
   stopRequest,
-} from '../../../../formats/messages/index.ts';
-import { startDeadline } from '../../../../platform/index.ts';
-import { realClock } from '../../../../platform/real/index.ts';
+} from '../../../formats/messages/index.ts';
+import { startDeadline } from '../../../platform/index.ts';
+import { realClock } from '../../../platform/real/index.ts';
 
 /** The options for starting the cluster host. */
 export interface ClusterProcessOptions {

@@ -1,0 +1,41 @@
+import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
+import { readFolderKubeconfig, runDrydock, startClusterProcess } from './cluster-process.ts';
+import { createHttp2Client } from './http2-client.ts';
+import { createLanguageClient } from './language-process.ts';
+import { startShellProcess } from './shell-process.ts';
+
+/** All that depends on where the extension runs. Other files use it, and never ask where they are. */
+export interface Runtime {
+  /** The scheme of the URIs whose files `node:fs` can read. */
+  readonly fileScheme: string;
+  readonly startLab: typeof startClusterProcess;
+  readonly connectToLab: typeof createHttp2Client;
+  readonly readFolderKubeconfig: typeof readFolderKubeconfig;
+  readonly runTool: typeof runDrydock;
+  readonly startShell: typeof startShellProcess;
+  /** Resolves with a client that starts the language server when it is started itself. */
+  createLanguageClient(extensionPath: string, options: LanguageClientOptions): Promise<BaseLanguageClient>;
+  /** The address at which the user's browser finds a page that the lab serves on localhost. */
+  pageUrlOf(localUrl: string): string;
+}
+
+const desktop: Runtime = {
+  fileScheme: 'file',
+  startLab: startClusterProcess,
+  connectToLab: createHttp2Client,
+  readFolderKubeconfig,
+  runTool: runDrydock,
+  startShell: startShellProcess,
+  createLanguageClient,
+  pageUrlOf: (localUrl) => localUrl,
+};
+
+let current = desktop;
+
+/** The desktop's runtime, unless the entry has set another. Don't call it while a module loads. */
+export const runtime = (): Runtime => current;
+
+/** Replaces the desktop's runtime. An entry calls this before it activates the extension. */
+export function setRuntime(other: Runtime): void {
+  current = other;
+}
