@@ -138,7 +138,11 @@ export function createLanguageService(
       if (client?.isRunning() === true) void client.sendNotification(requests.clusterChanged);
     },
     retell() {
-      started = started?.then((running) => running.restart().then(() => running));
+      started = started?.then(async (running) => {
+        await running.stop();
+        await running.start();
+        return running;
+      });
       started?.catch(() => (started = undefined)); // the next call tries again
     },
     hide(next) {
