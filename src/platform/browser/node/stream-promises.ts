@@ -1,0 +1,3 @@
+import { Stream } from './stream.ts';
+
+export const { finished, pipeline } = Stream.promises;
