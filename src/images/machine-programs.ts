@@ -1,4 +1,4 @@
-import { serverText } from '../base/index.ts';
+import { desktopOnlyExitCode, desktopOnlyText, serverText } from '../base/index.ts';
 import type { ToolName } from './cluster-tools/tool-program.ts';
 import { deferredProgram } from './deferred-program.ts';
 import { createNodeProgram } from './nodejs/node-program.ts';
@@ -43,6 +43,8 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
     ['etcdctl', tool('etcdctl')],
     ['etcdutl', tool('etcdutl')],
   ]);
+  for (const name of world.processes.desktopOnlyPrograms ?? [])
+    programs.set(name, (process) => process.complain(desktopOnlyText(name), desktopOnlyExitCode));
   if (options?.untrusted === true)
     // The entrypoint of the node image also starts shells and scripts.
     for (const name of programs.keys()) if (name !== 'node-entrypoint') programs.set(name, refusedProgram);

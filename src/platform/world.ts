@@ -134,6 +134,8 @@ export class SocketError extends Error {
 
 /** Child processes that run a Node.js program. They all end when this process ends, for any reason. */
 export interface Processes {
+  /** The programs of containers that this driver can't run, such as `python`. Default: none. */
+  readonly desktopOnlyPrograms?: ReadonlySet<string>;
   /**
    * The strictest confinement that works with the Node.js of this process. Pass it to `fork`. In Electron, the first
    * call tries it out, and rejects if no child process starts.

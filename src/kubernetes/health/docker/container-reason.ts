@@ -1,8 +1,9 @@
-import { commandGapIn, message, shortText } from '../../../base/index.ts';
+import { commandGapIn, desktopOnlyCode, message, shortText } from '../../../base/index.ts';
 import { builtElsewhere } from '../access/image-files.ts';
 import { complaintLines, lastErrorLine } from '../error-lines.ts';
 import { logFacts } from '../log-facts.ts';
 import { explainCommandGap } from '../mistakes/command-gap.ts';
+import { desktopOnlyWords } from '../mistakes/desktop-only.ts';
 import { imageNameOf, serverOf } from '../mistakes/known-images.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { withDockerPlaceholder } from '../placeholders/in-docker.ts';
@@ -208,6 +209,7 @@ function healthFinding({ failedCheck, image, name, access, calls }: ReportedCont
     ...(more && { more }),
     short: message('health check fails'),
     ...(gap && explainCommandGap(gap)),
+    ...(failedCheck.output.includes(desktopOnlyCode) && desktopOnlyWords),
     ...(line && { proof: quote(message('Its last message'), line) }),
   };
 }

@@ -13,7 +13,7 @@ const needsShell = message('No shell reads this command. Run it with {0}.', 'sh 
 
 /** The mistakes whose explanations hold in Docker as they are. */
 const sharedMistakes =
-  /^(file-not-built|script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
+  /^(desktop-only|file-not-built|script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
 
 /** Second sentences in place of those that name a field of Kubernetes. */
 const dockerAdvice: ReadonlyMap<string, Message> = new Map([

@@ -13,6 +13,7 @@ import {
   scriptWithoutShebang,
 } from './commands.ts';
 import { missingPassword, postgresFolder, postgresMount, postgresVersion } from './databases.ts';
+import { desktopOnly } from './desktop-only.ts';
 import { handlerArguments, longPreStop, probeTimeout, probeVariable } from './handlers.ts';
 import { untrustedKubelets } from './metrics-server.ts';
 import type { ContainerRule, Mistake, Occasion, Setup, Surroundings, Symptom } from './mistake.ts';
@@ -31,6 +32,7 @@ import { emptyFolder, mistypedFolder } from './server-folders.ts';
 
 /** The table's section for containers. A rule that knows more comes before one that fits the same error. */
 const containerRules: readonly ContainerRule[] = [
+  desktopOnly,
   commandGap,
   unsetVariable,
   rootRefused,

@@ -1,0 +1,16 @@
+import { serverText } from './server-text.ts';
+
+/**
+ * Marks a failure that is the browser's limit, and no mistake of the learner. Logs and events carry nothing but text, so
+ * readers look for this code, and never for the sentence around it.
+ */
+export const desktopOnlyCode = 'ERR_DESKTOP_ONLY';
+
+/** The exit code of a program that a lab in a browser can't run. Shells use it for a command that can't be executed. */
+export const desktopOnlyExitCode = 126;
+
+/** What such a program says. `name` is a command, or an API such as `node:fs`. */
+export function desktopOnlyText(name: string): string {
+  const sentence = serverText('drydock: {0} needs Drydock on the desktop, because a browser tab cannot run it.', name);
+  return `${sentence} (${desktopOnlyCode})`;
+}

@@ -1,0 +1,54 @@
+import { posix } from 'node:path';
+import { DesktopOnlyError } from '../../../platform/browser/refusals.ts';
+import type { Processes, ProgramFile } from '../../../platform/index.ts';
+import { startToolChild } from './tool-child.ts';
+import { type NodeWorker, startWorkerChild } from './worker-child.ts';
+
+/** The programs of containers that need the computer's npm, or files that the site does not ship. */
+const desktopOnlyPrograms = new Set(['python', 'postgres', 'pg_dump', 'npm', 'npx', 'yarn', 'pnpm', 'corepack']);
+
+/** Only Chromium has this. */
+interface HeapFacts {
+  readonly memory?: { readonly usedJSHeapSize: number; readonly jsHeapSizeLimit: number };
+}
+const heapBytesDefault = 2 * 1024 ** 3;
+
+/**
+ * The processes of a lab in a tab. `node` gets a Worker, and the built-in tools run in this thread. `workerUrl` is the
+ * Worker's script, as stack traces show it.
+ */
+export function createTabProcesses(startWorker: () => NodeWorker, workerUrl: string): Processes {
+  // These are only copies of containers' modules, so they stay out of the file system, which the browser stores.
+  const folders = new Map<string, Map<string, ProgramFile>>();
+  let folderCount = 0;
+  return {
+    desktopOnlyPrograms,
+    confinement: async () => 'full',
+    async makeFolder(parent) {
+      const path = posix.join(parent, `pod-${++folderCount}`);
+      const content = new Map<string, ProgramFile>();
+      folders.set(path, content);
+      return {
+        path,
+        socketPrefix: undefined,
+        async fill(files) {
+          for (const file of files) content.set(file.path, file);
+        },
+        async remove() {
+          folders.delete(path);
+        },
+      };
+    },
+    fork({ entryPath, codeFolder = '', onMessage }) {
+      const name = posix.basename(entryPath);
+      if (name === 'container-tools.js') return startToolChild(entryPath);
+      if (name !== 'pod-preload.js') throw new DesktopOnlyError(name);
+      const listCode = () => [...(folders.get(codeFolder)?.values() ?? [])];
+      return startWorkerChild(startWorker(), { entryPath: workerUrl, listCode, onMessage });
+    },
+    ownMemory() {
+      const { memory } = performance as HeapFacts;
+      return { usedBytes: memory?.usedJSHeapSize ?? 0, bytesMax: memory?.jsHeapSizeLimit ?? heapBytesDefault };
+    },
+  };
+}
