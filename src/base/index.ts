@@ -84,4 +84,14 @@ export {
 } from './foreign-text.ts';
 export * from './escaped-bytes.ts';
 export * from './zone-offsets.ts';
-export { encodeDer } from './der.ts';
+export {
+  bitStringBytes,
+  type DerElement,
+  DerError,
+  derTag,
+  encodeDer,
+  expectTag,
+  objectIdentifier,
+  readElement,
+  readElements,
+} from './der.ts';

@@ -1,5 +1,7 @@
-import { decodeBase64, decodeText, toByteString } from '../../../base/index.ts';
 import {
+  decodeBase64,
+  decodeText,
+  toByteString,
   bitStringBytes,
   DerError,
   type DerElement,
@@ -8,7 +10,7 @@ import {
   objectIdentifier,
   readElement,
   readElements,
-} from './der.ts';
+} from '../../../base/index.ts';
 import { readPem } from './pem.ts';
 
 /** The parts of a PKCS #10 request that Kubernetes uses. Go: crypto/x509.CertificateRequest. */

@@ -1,5 +1,13 @@
-import { decodeBase64, decodeText } from '../../../base/index.ts';
-import { DerError, derTag, expectTag, readElement, readElements, type DerElement } from './der.ts';
+import {
+  decodeBase64,
+  decodeText,
+  DerError,
+  derTag,
+  expectTag,
+  readElement,
+  readElements,
+  type DerElement,
+} from '../../../base/index.ts';
 import { parseOptionalTime } from '../time.ts';
 import { readPem } from './pem.ts';
 
