@@ -1,4 +1,4 @@
-import { createPublicKey, KeyObject, webcrypto, X509Certificate } from 'node:crypto';
+import { createPrivateKey, createPublicKey, webcrypto, X509Certificate } from 'node:crypto';
 import type { UserInfo } from '../../attributes.ts';
 import { certificateUser } from '../authentication.ts';
 import { algorithm, clientAuth, issue, type KeyPair, type Port, serverAuth, signatureUsage } from './certificates.ts';
@@ -58,6 +58,9 @@ export async function createCertificateRequest({
   const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
   const name = [...(organization === undefined ? [] : [{ O: [organization] }]), { CN: [commonName] }];
   const request = await x509.Pkcs10CertificateRequestGenerator.create({ name, keys, signingAlgorithm: algorithm });
-  const keyPem = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  const key = Buffer.from(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey));
+  const keyPem = createPrivateKey({ key, format: 'der', type: 'pkcs8' })
+    .export({ type: 'pkcs8', format: 'pem' })
+    .toString();
   return { requestPem: `${request.toString('pem')}\n`, keyPem };
 }
