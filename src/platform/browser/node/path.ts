@@ -17,9 +17,10 @@ export const win32 = {
   isAbsolute: (path: string): boolean => /^(?:[a-z]:)?[\\/]/i.test(path),
   basename: (path: string, suffix?: string): string => basename(toSlashes(path), suffix),
   extname: (path: string): string => extname(toSlashes(path)),
+  normalize: (path: string): string =>
+    /^(?:[a-z]:|[\\/]{2})/i.test(path) ? refuse() : normalize(toSlashes(path)).replaceAll('/', '\\'),
   dirname: refuse,
   join: refuse,
-  normalize: refuse,
   parse: refuse,
   relative: refuse,
   resolve: refuse,
