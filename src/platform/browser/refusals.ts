@@ -13,4 +13,5 @@ export class DesktopOnlyError extends Error {
  */
 export const refusals: Readonly<Record<string, readonly string[]>> = {
   child_process: ['execFile', 'execFileSync', 'fork', 'spawn', 'spawnSync'],
+  zlib: ['brotliDecompress', 'brotliDecompressSync'],
 };
