@@ -20,10 +20,9 @@ export class ZlibStream extends Transform {
   }
 
   /** Calls back when all that was written before has come out. */
-  flush(...args: [callback?: () => void] | [kind: Z_FlushMode, callback?: () => void]): void {
-    const kind = typeof args[0] === 'number' ? args[0] : Z_FULL_FLUSH;
-    const callback = args.find((argument) => typeof argument === 'function') ?? (() => undefined);
-    if (this.writableFinished) process.nextTick(callback);
+  flush(kind: Z_FlushMode | (() => void) = Z_FULL_FLUSH, callback = (): void => undefined): void {
+    if (typeof kind === 'function') this.flush(Z_FULL_FLUSH, kind);
+    else if (this.writableFinished) process.nextTick(callback);
     else if (this.writableEnded) this.once('end', callback);
     else {
       const marker = Buffer.alloc(0);
