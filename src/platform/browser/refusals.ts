@@ -1,9 +1,11 @@
 /** Thrown for what only the desktop can do. */
 export class DesktopOnlyError extends Error {
   readonly code = 'ERR_DESKTOP_ONLY';
+  readonly what: string;
 
   constructor(what: string) {
     super(`${what} needs Drydock on the desktop`);
+    this.what = what;
   }
 }
 
