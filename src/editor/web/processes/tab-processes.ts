@@ -1,8 +1,9 @@
 import { posix } from 'node:path';
+import type { WebWorker } from '../../../platform/browser/bundles.ts';
 import { DesktopOnlyError } from '../../../platform/browser/refusals.ts';
 import type { Processes, ProgramFile } from '../../../platform/index.ts';
 import { startToolChild } from './tool-child.ts';
-import { type NodeWorker, startWorkerChild } from './worker-child.ts';
+import { startWorkerChild } from './worker-child.ts';
 
 /** The programs of containers that need the computer's npm, or files that the site does not ship. */
 const desktopOnlyPrograms = new Set(['python', 'postgres', 'pg_dump', 'npm', 'npx', 'yarn', 'pnpm', 'corepack']);
@@ -13,11 +14,8 @@ interface HeapFacts {
 }
 const heapBytesDefault = 2 * 1024 ** 3;
 
-/**
- * The processes of a lab in a tab. `node` gets a Worker, and the built-in tools run in this thread. `workerUrl` is the
- * Worker's script, as stack traces show it.
- */
-export function createTabProcesses(startWorker: () => NodeWorker, workerUrl: string): Processes {
+/** The processes of a lab in a tab. `node` gets a Worker, and the built-in tools run in this thread. */
+export function createTabProcesses(startWorker: () => WebWorker): Processes {
   // These are only copies of containers' modules, so they stay out of the file system, which the browser stores.
   const folders = new Map<string, Map<string, ProgramFile>>();
   let folderCount = 0;
@@ -44,7 +42,7 @@ export function createTabProcesses(startWorker: () => NodeWorker, workerUrl: str
       if (name === 'container-tools.js') return startToolChild(entryPath);
       if (name !== 'pod-preload.js') throw new DesktopOnlyError(name);
       const listCode = () => [...(folders.get(codeFolder)?.values() ?? [])];
-      return startWorkerChild(startWorker(), { entryPath: workerUrl, listCode, onMessage });
+      return startWorkerChild(startWorker(), { entryPath, listCode, onMessage });
     },
     ownMemory() {
       const { memory } = performance as HeapFacts;

@@ -1,18 +1,11 @@
 import { createBytePipe, createDeferred, createDuplexPair, encodeText, serverText } from '../../../base/index.ts';
 import { encodeFrame } from '../../../images/nodejs/call-frames.ts';
 import type { HostMessage } from '../../../images/nodejs/node-messages.ts';
+import type { WebWorker } from '../../../platform/browser/bundles.ts';
 import type { ChildProcess, ForkSpec, ProcessExit, ProgramFile } from '../../../platform/index.ts';
 import type { FromWorker, ToWorker } from './worker-messages.ts';
 import { WorkerOutput } from './worker-output.ts';
 import { WorkerStreams } from './worker-streams.ts';
-
-/** The part of a web Worker that this driver uses. */
-export interface NodeWorker {
-  onmessage: ((event: { readonly data: FromWorker }) => void) | null;
-  onerror: ((event: { readonly message?: string; preventDefault(): void }) => void) | null;
-  postMessage(message: ToWorker): void;
-  terminate(): void;
-}
 
 interface WorkerSpec {
   readonly entryPath: string;
@@ -27,11 +20,12 @@ const notLoadedText = serverText("drydock: The browser could not load the lab's 
  * Makes a Worker look like a child process. It has no signals, like a process on Windows: the runtime sends a message
  * if the program handles the signal, and otherwise kills it, also in an endless loop.
  */
-export function startWorkerChild(worker: NodeWorker, { entryPath, listCode, onMessage }: WorkerSpec): ChildProcess {
+export function startWorkerChild(worker: WebWorker, { entryPath, listCode, onMessage }: WorkerSpec): ChildProcess {
   const stdin = createBytePipe();
   const outputs = { 1: new WorkerOutput(), 2: new WorkerOutput() };
   const [calls, ownCalls] = createDuplexPair();
-  const streams = new WorkerStreams(stdin.reader, (message) => worker.postMessage(message), onMessage);
+  const post = (message: ToWorker) => worker.postMessage(message);
+  const streams = new WorkerStreams(stdin.reader, post, onMessage);
   const exit = createDeferred<ProcessExit>();
   let noticed: Promise<unknown> = Promise.resolve();
   let isOver = false;
@@ -46,7 +40,8 @@ export function startWorkerChild(worker: NodeWorker, { entryPath, listCode, onMe
     outputs[2].end();
     exit.resolve({ code, signal, isOutOfMemory: false });
   };
-  worker.onmessage = ({ data: message }) => {
+  worker.onmessage = ({ data }) => {
+    const message = data as FromWorker;
     if (isOver) return;
     if (message.type === 'runtime') onMessage?.(message.message);
     else if (message.type === 'print') outputs[message.descriptor].add(message.bytes);
@@ -77,9 +72,9 @@ export function startWorkerChild(worker: NodeWorker, { entryPath, listCode, onMe
       const message = value as HostMessage;
       if (message.type === 'start') {
         streams.token = message.token;
-        worker.postMessage({ type: 'code', files: listCode().map(withOwnBytes) });
+        post({ type: 'code', files: listCode().map(withOwnBytes) });
       }
-      worker.postMessage({ type: 'runtime', message });
+      post({ type: 'runtime', message });
     },
     exited: exit.promise,
     kill(signal) {
