@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { chromium, type Browser, type Frame, type Locator, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext, type Frame, type Locator, type Page } from 'playwright-core';
 import { waitFactor } from './wait-limits.ts';
 
 const disabledFeatures = [
@@ -59,9 +59,18 @@ export function findChromium(): string | undefined {
 
 /** Starts the system's Chromium without a window. Throws if there is none. */
 export function launchChromium(): Promise<Browser> {
+  return chromium.launch(launchOptions());
+}
+
+/** Starts Chromium like launchChromium, with a profile folder that outlasts it. */
+export function launchChromiumWithProfile(profile: string): Promise<BrowserContext> {
+  return chromium.launchPersistentContext(profile, launchOptions());
+}
+
+function launchOptions() {
   const executablePath = findChromium();
   if (executablePath === undefined) throw new Error('there is no Chromium, Chrome or Edge: name one in CHROMIUM');
-  return chromium.launch({ executablePath, args: chromiumArgs });
+  return { executablePath, args: chromiumArgs };
 }
 
 /**

@@ -10,9 +10,10 @@ export type Swaps = Readonly<Record<string, string>>;
 
 /** The whole modules that every browser bundle swaps. A substitute may import the file that it replaces. */
 const swaps: Swaps = {
+  './src/platform/real/systems/linux.ts': './src/platform/browser/files/tab-system.ts',
   ws: './node_modules/ws/wrapper.mjs', // the package's file for browsers only throws
   'vscode-languageserver/node': 'vscode-languageserver/browser',
-  'jq-wasm': './node_modules/jq-wasm/dist/index.cjs',
+  './src/lab/jq/thread.ts': './src/editor/web/jq-thread.ts',
   'jq-wasm/jq.wasm': './node_modules/jq-wasm/dist/build/jq.wasm',
 };
 
