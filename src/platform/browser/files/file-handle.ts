@@ -31,7 +31,9 @@ export class FileHandle {
   stat = promised((options?: { readonly bigint?: boolean }) => calls.fstatSync(this.fd, options));
   truncate = promised((sizeBytes?: number) => calls.ftruncateSync(this.fd, sizeBytes));
   chmod = promised((mode: string | number) => calls.fchmodSync(this.fd, mode));
-  utimes = promised((accessed: Date | number, modified: Date | number) => calls.futimesSync(this.fd, accessed, modified));
+  utimes = promised((accessed: Date | number, modified: Date | number) =>
+    calls.futimesSync(this.fd, accessed, modified),
+  );
   sync = promised(() => calls.syncDescriptor(this.fd, 'fsync'));
   datasync = promised(() => calls.syncDescriptor(this.fd, 'fdatasync'));
 

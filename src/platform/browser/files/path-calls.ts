@@ -127,10 +127,12 @@ export const symlinkSync = (target: PathLike, path: PathLike): void =>
   withPaths('symlink', target, path, names.makeSymbolicLink);
 
 /** `fs.unlinkSync`. */
-export const unlinkSync = (path: PathLike): void => withPath('unlink', path, (text) => names.removeFile(tabFiles, text));
+export const unlinkSync = (path: PathLike): void =>
+  withPath('unlink', path, (text) => names.removeFile(tabFiles, text));
 
 /** `fs.rmdirSync`. */
-export const rmdirSync = (path: PathLike): void => withPath('rmdir', path, (text) => names.removeFolder(tabFiles, text));
+export const rmdirSync = (path: PathLike): void =>
+  withPath('rmdir', path, (text) => names.removeFolder(tabFiles, text));
 
 /** `fs.rmSync`. No file is ever busy for a while, so the options for retries have no meaning. */
 export function rmSync(path: PathLike, options?: { readonly recursive?: boolean; readonly force?: boolean }): void {

@@ -68,7 +68,11 @@ export class Stats extends KindTests {
     super(inode.kind);
     const fields = this as Record<string, unknown>;
     const isFolder = inode.kind === 'folder';
-    const size = isFolder ? blockBytes : inode.kind === 'link' ? Buffer.byteLength(inode.target) : inode.content.sizeBytes;
+    const size = isFolder
+      ? blockBytes
+      : inode.kind === 'link'
+        ? Buffer.byteLength(inode.target)
+        : inode.content.sizeBytes;
     const numbers = {
       dev: 1,
       mode: kindBits[inode.kind] | inode.mode,

@@ -93,7 +93,9 @@ export class BatchWriter {
     this.waiting = new Map();
     const newKeys = [...changes.keys()].filter((key) => !this.sentKeys.has(key));
     for (const key of newKeys) this.sentKeys.add(key);
-    const batch = new Map([...changes].map(([key, value]) => [key, value instanceof Uint8Array ? value.slice() : value]));
+    const batch = new Map(
+      [...changes].map(([key, value]) => [key, value instanceof Uint8Array ? value.slice() : value]),
+    );
 
     try {
       await this.store.write(batch);

@@ -65,7 +65,9 @@ export function openIndexedDb(name: string): RecordStore {
       connection?.close(); // the browser may have lost it
       connection = undefined;
       if (error instanceof FileError) throw error;
-      throw Object.assign(new FileError(codesByErrorName.get((error as Error | null)?.name ?? '') ?? 'EIO'), { cause: error });
+      throw Object.assign(new FileError(codesByErrorName.get((error as Error | null)?.name ?? '') ?? 'EIO'), {
+        cause: error,
+      });
     }
   }
 
@@ -85,11 +87,14 @@ export function openIndexedDb(name: string): RecordStore {
   }
 
   return {
-    get: async (key) => (await transact('readonly', (transaction) => transaction.objectStore('records').get(key))).result,
+    get: async (key) =>
+      (await transact('readonly', (transaction) => transaction.objectStore('records').get(key))).result,
 
     async claim() {
       // With a full quota the files must still load, so that the user can delete some. The first batch then fences.
-      epoch = await startEpoch().catch((error: FileError) => (error.code === 'ENOSPC' ? undefined : Promise.reject(error)));
+      epoch = await startEpoch().catch((error: FileError) =>
+        error.code === 'ENOSPC' ? undefined : Promise.reject(error),
+      );
       const { keys, values } = await transact('readonly', (transaction) => {
         const records = transaction.objectStore('records');
         return { keys: records.getAllKeys(), values: records.getAll() };

@@ -30,7 +30,9 @@ export const onStorageState: Listen<StorageState> = states.event;
  * Gets the Web Lock, loads the stored files into the tab's file system, and stores their changes from then on. Call it
  * before anything uses the roots. After `open-elsewhere`, call it again with `takeOver`. Rejects if IndexedDB fails.
  */
-export async function openTabStorage(options: TabStorageOptions): Promise<'opened' | 'open-elsewhere' | 'newer-format'> {
+export async function openTabStorage(
+  options: TabStorageOptions,
+): Promise<'opened' | 'open-elsewhere' | 'newer-format'> {
   if (storage !== undefined) throw new Error('the storage of this tab was opened before');
   const { roots, name = 'drydock', takeOver = false, handOverMs = 5000, beforeHandOver } = options;
   let opening: Promise<unknown> | undefined;
