@@ -185,6 +185,15 @@ describe.each([
     expect(crypto.verify('sha256', data, options, signature)).toBe(true);
   });
 
+  it('accepts a known signature with no other key, hash or encoding', () => {
+    const key = toPem(ecKey);
+    const signature = nodeCrypto.sign('sha256', data, key);
+    expect(crypto.verify('sha256', data, key, signature)).toBe(true);
+    expect(crypto.verify('sha256', data, toPem(newEcKey()), signature)).toBe(false);
+    expect(crypto.verify('sha384', data, key, signature)).toBe(false);
+    expect(crypto.verify('sha256', data, { key, dsaEncoding: 'ieee-p1363' }, signature)).toBe(false);
+  });
+
   it('verifies RSA-PSS with any salt', () => {
     const options = { key: toPem(rsaKey), padding: crypto.constants.RSA_PKCS1_PSS_PADDING };
     const anySalt = { ...options, saltLength: crypto.constants.RSA_PSS_SALTLEN_AUTO };

@@ -2,7 +2,8 @@ import { ed25519 } from '@noble/curves/ed25519.js';
 import { DesktopOnlyError } from '../refusals.ts';
 import { type BinaryLike, toBuffer } from './encodings.ts';
 import { cryptoError } from './errors.ts';
-import { findHashAlgorithm } from './hashes.ts';
+import { createHash, findHashAlgorithm } from './hashes.ts';
+import { writeSpki } from './key-der.ts';
 import { type KeyObject, type KeyOptions, readKeyMaterial, toKeyOptions } from './key-object.ts';
 import { signRsa, verifyRsa, verifyRsaPss } from './rsa.ts';
 
@@ -16,6 +17,10 @@ interface SignatureOptions extends KeyOptions {
 }
 
 type SignatureKey = BinaryLike | KeyObject | SignatureOptions;
+
+/** Earlier results of `verify`. Each request brings the same token or certificate again, and a check takes milliseconds. */
+const verdicts = new Map<string, boolean>();
+const verdictsMax = 1024;
 
 /** Node.js' sign, without a callback and without RSA-PSS. */
 export function sign(algorithm: string | null | undefined, data: BinaryLike, input: SignatureKey): Buffer {
@@ -34,9 +39,20 @@ export function verify(
   input: SignatureKey,
   signature: BinaryLike,
 ): boolean {
-  const { key, hash, ecdsaOptions, isPss } = readScheme(algorithm, input, 'public');
+  const scheme = readScheme(algorithm, input, 'public');
   const bytes = toBuffer(data);
   const proof = toBuffer(signature);
+  const digests = [writeSpki(scheme.key), bytes, proof].map((part) => createHash('sha256').update(part).digest('hex'));
+  const id = [algorithm, scheme.ecdsaOptions.format, scheme.isPss, ...digests].join();
+
+  const verdict = verdicts.get(id) ?? checkSignature(scheme, bytes, proof);
+  if (verdicts.size >= verdictsMax) verdicts.clear();
+  verdicts.set(id, verdict);
+  return verdict;
+}
+
+function checkSignature(scheme: ReturnType<typeof readScheme>, bytes: Buffer, proof: Buffer): boolean {
+  const { key, hash, ecdsaOptions, isPss } = scheme;
   if (key.type === 'rsa') return (isPss ? verifyRsaPss : verifyRsa)(key, hash, bytes, proof);
   try {
     if (key.type === 'ed25519') return ed25519.verify(proof, bytes, key.point, { zip215: false });

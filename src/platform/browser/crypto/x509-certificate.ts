@@ -38,10 +38,6 @@ const signatureAlgorithms = new Map<string, { readonly key: KeyMaterial['type'];
   ['1.3.101.112', { key: 'ed25519', hash: null }],
 ]);
 
-/** Verdicts by certificate and key. Each connection checks the same few certificates, and a check takes milliseconds. */
-const verdicts = new Map<string, boolean>();
-const verdictsMax = 256;
-
 /** Node.js' X509Certificate. It takes DER, or the first certificate of a PEM text. */
 export class X509Certificate {
   readonly #fields: CertificateFields;
@@ -129,18 +125,9 @@ export class X509Certificate {
   /** Checks the signature, and nothing else. */
   verify(publicKey: KeyObject): boolean {
     checkKeyType(publicKey, 'public');
-    const { raw, signed, signature, signatureAlgorithm } = this.#fields;
+    const { signed, signature, signatureAlgorithm } = this.#fields;
     const algorithm = signatureAlgorithms.get(signatureAlgorithm);
-    if (algorithm?.key !== publicKey.asymmetricKeyType) return false;
-
-    const id = createHash('sha256')
-      .update(raw)
-      .update(publicKey.export({ type: 'spki', format: 'der' }))
-      .digest('hex');
-    const verdict = verdicts.get(id) ?? verify(algorithm.hash, signed, publicKey, signature);
-    if (verdicts.size >= verdictsMax) verdicts.clear();
-    verdicts.set(id, verdict);
-    return verdict;
+    return algorithm?.key === publicKey.asymmetricKeyType && verify(algorithm.hash, signed, publicKey, signature);
   }
 
   /** Checks the names, the keys' identifiers and type, and the issuer's key usage. It does not check the signature. */
