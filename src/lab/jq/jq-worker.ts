@@ -1,10 +1,10 @@
 /** The thread in which one jq runs. The package's names of imports and exports are minified, so its version is fixed. */
-import { workerData } from 'node:worker_threads';
 import { loadJq } from 'jq-wasm';
 import wasm from 'jq-wasm/jq.wasm';
 import { encodeText, messageOf } from '../../base/index.ts';
-import type { JqRequest, JqStart } from './messages.ts';
+import type { JqEnd, RunJq } from './messages.ts';
 import { JqExit, SystemCalls } from './system-calls.ts';
+import { serveJq } from './thread.ts';
 
 /** The exports of jq.wasm that a run needs: its memory, `main`, and the allocation on its stack. */
 interface JqExports {
@@ -24,41 +24,41 @@ const argumentBytesMax = 512 * 1024;
 /** What a shell shows after SIGABRT and SIGSEGV. */
 const [aborted, crashed] = [134, 139];
 
-const start = workerData as JqStart;
-const end = (exitCode: number, message?: string): void =>
-  start.port.postMessage({ type: 'exit', exitCode, ...(message && { message }) } satisfies JqRequest);
+const end = (exitCode: number, message?: string): JqEnd => ({ type: 'exit', exitCode, ...(message && { message }) });
 
-run().catch((error: unknown) =>
-  error instanceof JqExit
-    ? end(error.exitCode)
-    : end(crashed, `jq: error: the program has crashed, perhaps in too deep a recursion: ${messageOf(error)}`),
+let compiled: object | undefined;
+
+void serveJq((start, ask) =>
+  run(start, ask).catch((error: unknown) =>
+    error instanceof JqExit
+      ? end(error.exitCode)
+      : end(crashed, `jq: error: the program has crashed, perhaps in too deep a recursion: ${messageOf(error)}`),
+  ),
 );
 
-async function run(): Promise<void> {
+async function run(...[start, ask]: Parameters<RunJq>): Promise<JqEnd> {
   const args = start.args.map((arg) => encodeText(`${arg}\0`));
   const pointerBytes = 4 * (args.length + 1);
   const sizeBytes = args.reduce((sum, { length }) => sum + length, pointerBytes);
   if (sizeBytes > argumentBytesMax) return end(126, 'jq: Argument list too long');
   let jq!: JqExports;
-  const calls = new SystemCalls(start, () => jq.F.buffer);
+  const calls = new SystemCalls(start, ask, () => jq.F.buffer);
   await loadJq({
     instantiateWasm(imports, onSuccess) {
-      const module = new WebAssembly.Module(wasm as unknown as Uint8Array); // the build puts its bytes here
-      const instance = new WebAssembly.Instance(module, { a: { ...imports['a'], ...importsOf(calls) } });
+      compiled ??= new WebAssembly.Module(wasm as unknown as Uint8Array); // the build puts its bytes here
+      const instance = new WebAssembly.Instance(compiled, { a: { ...imports['a'], ...importsOf(calls) } });
       jq = instance.exports;
-      onSuccess(instance, module);
+      onSuccess(instance, compiled);
     },
   });
   const pointers = jq.K(sizeBytes);
   new Uint8Array(jq.F.buffer, pointers, pointerBytes).fill(0);
   calls.putStrings(args, pointers, pointers + pointerBytes);
-  let exitCode: number;
   try {
-    exitCode = jq.H(args.length, pointers);
+    return end(jq.H(args.length, pointers));
   } finally {
     calls.flush();
   }
-  end(exitCode);
 }
 
 /** The imports that we replace. Time, random numbers and the growth of memory stay the package's. */

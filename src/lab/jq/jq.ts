@@ -1,9 +1,7 @@
-import { on } from 'node:events';
-import path from 'node:path';
-import { MessageChannel, Worker } from 'node:worker_threads';
 import { createDeferred } from '../../base/index.ts';
 import { beforeRead, FileError, openPath, type Process, type Program } from '../../linux/kernel/index.ts';
 import type { JqAnswer, JqRequest, JqStart } from './messages.ts';
+import { startJqThread } from './thread.ts';
 
 /** How many jq one terminal, or all containers together, run at a time. Each may fill 256 MiB, the limit of its WebAssembly memory. */
 const runningMax = 8;
@@ -20,13 +18,7 @@ export function createJq(): Program {
       waiting.add(resolve);
       await process.block(promise, () => waiting.delete(resolve));
     }
-    const { port1: port, port2 } = new MessageChannel();
-    const start = startOf(process, port2);
-    const worker = new Worker(path.join(__dirname, 'jq.js'), {
-      workerData: start,
-      transferList: [port2],
-      resourceLimits: { maxOldGenerationSizeMb: 64, stackSizeMb: 8 },
-    });
+    const { worker, ended, stop } = startJqThread(startOf(process), (request) => answer(process, request));
     runningCount++;
     worker.on('exit', () => {
       runningCount--;
@@ -35,42 +27,31 @@ export function createJq(): Program {
     });
     const failed = new Promise<never>((_, reject) => worker.on('error', reject));
     try {
-      return await process.block(Promise.race([serve(process, port, start.answered), failed]));
+      const { exitCode, message } = await process.block(Promise.race([ended, failed]));
+      return message === undefined ? exitCode : await process.complain(message, exitCode);
     } finally {
-      port.close();
-      void worker.terminate();
+      stop();
     }
   };
 }
 
-function startOf(process: Process, port: JqStart['port']): JqStart {
+function startOf(process: Process): JqStart {
   return {
     args: ['jq', ...process.args.slice(1)],
     environment: [...process.environment].map(([name, value]) => `${name}=${value}`),
     workingFolder: process.workingFolder,
     isTerminal: [0, 1, 2].map((descriptor) => process.file(descriptor)?.terminal !== undefined),
-    port,
-    answered: new Int32Array(new SharedArrayBuffer(4)),
   };
 }
 
-/** Answers the thread's requests in their order. Resolves with jq's exit code. */
-async function serve(process: Process, port: JqStart['port'], answered: Int32Array): Promise<number> {
-  for await (const [request] of on(port, 'message') as AsyncIterable<[JqRequest]>) {
-    if (request.type === 'exit')
-      return request.message === undefined ? request.exitCode : process.complain(request.message, request.exitCode);
-    const answer = await perform(process, request).catch((error: unknown): JqAnswer => {
-      if (!(error instanceof FileError) || request.type === 'write') throw error;
-      return { error: error.code };
-    });
-    port.postMessage(answer);
-    Atomics.store(answered, 0, 1);
-    Atomics.notify(answered, 0);
-  }
-  return 1;
+function answer(process: Process, request: JqRequest): Promise<JqAnswer> {
+  return perform(process, request).catch((error: unknown): JqAnswer => {
+    if (!(error instanceof FileError) || request.type === 'write') throw error;
+    return { error: error.code };
+  });
 }
 
-async function perform(process: Process, request: Exclude<JqRequest, { type: 'exit' }>): Promise<JqAnswer> {
+async function perform(process: Process, request: JqRequest): Promise<JqAnswer> {
   switch (request.type) {
     case 'stat':
       return { isFolder: process.system.files.get(process.path(request.path)).node.kind === 'folder' };

@@ -2,7 +2,6 @@
  * The system calls of jq. The package's own keep all input and output in memory, trim the output, and have neither
  * files nor variables. These ask jq's process instead. Layouts and numbers are those of Emscripten and WASI.
  */
-import { receiveMessageOnPort } from 'node:worker_threads';
 import { decodeText, encodeText, ownValue } from '../../base/index.ts';
 import type { JqAnswer, JqRequest, JqStart } from './messages.ts';
 
@@ -38,6 +37,7 @@ const readBytesMax = 64 * 1024;
 /** The system calls of one run. A method has the name and the arguments of its call; pointers are numbers. */
 export class SystemCalls {
   private readonly start: JqStart;
+  private readonly askProcess: (request: JqRequest) => JqAnswer;
   private readonly memory: () => ArrayBuffer;
   private readonly environment: readonly Uint8Array[];
   private readonly unread = new Map<number, Uint8Array>();
@@ -45,7 +45,8 @@ export class SystemCalls {
   private flushedAtMs = Number.NEGATIVE_INFINITY;
 
   /** `memory` is a function, because the buffer changes when the memory grows. */
-  constructor(start: JqStart, memory: () => ArrayBuffer) {
+  constructor(start: JqStart, askProcess: (request: JqRequest) => JqAnswer, memory: () => ArrayBuffer) {
+    this.askProcess = askProcess;
     this.start = start;
     this.memory = memory;
     this.environment = start.environment.map((variable) => encodeText(`${variable}\0`));
@@ -165,13 +166,8 @@ export class SystemCalls {
   }
 
   private ask(request: JqRequest): JqAnswer {
-    const { port, answered } = this.start;
     this.flush();
-    Atomics.store(answered, 0, 0);
-    port.postMessage(request);
-    // The notification of the previous answer may come late.
-    while (Atomics.load(answered, 0) === 0) Atomics.wait(answered, 0, 0);
-    return receiveMessageOnPort(port)?.message as JqAnswer;
+    return this.askProcess(request);
   }
 
   private buffersAt(vectors: number, count: number): readonly Uint8Array[] {
