@@ -50,7 +50,7 @@ export function browserOptions({ entryPoints, outdir, swaps: ownSwaps, plugins =
     logOverride: { 'import-is-undefined': 'error' },
     metafile: true,
     loader: { '.wasm': 'binary' },
-    inject: [path.join(root, 'src/platform/browser/globals.ts')],
+    inject: ['polyfills', 'globals'].map((name) => path.join(root, `src/platform/browser/${name}.ts`)),
     define: {
       global: 'globalThis',
       __dirname: JSON.stringify(bundlesFolder),
@@ -58,9 +58,17 @@ export function browserOptions({ entryPoints, outdir, swaps: ownSwaps, plugins =
       // So esbuild follows the call, and a bundle holds only the modules that it asks for.
       'process.getBuiltinModule': 'require',
     },
-    plugins: [...plugins, swapModules({ ...swaps, ...ownSwaps }), nodeModules, checkMembers],
+    plugins: [...plugins, keepPolyfills, swapModules({ ...swaps, ...ownSwaps }), nodeModules, checkMembers],
   };
 }
+
+/** package.json says that no file of ours has side effects. This one has. */
+const keepPolyfills: Plugin = {
+  name: 'keep-polyfills',
+  setup({ onResolve }) {
+    onResolve({ filter: /platform.browser.polyfills\.ts$/ }, ({ path: file }) => ({ path: file, sideEffects: true }));
+  },
+};
 
 function swapModules(table: Swaps): Plugin {
   const isFile = (name: string) => name.startsWith('./');

@@ -17,14 +17,14 @@ interface Use {
  */
 export const checkMembers: Plugin = {
   name: 'check-members',
-  setup({ onEnd }) {
+  setup({ onEnd, initialOptions: { absWorkingDir = root } }) {
     onEnd(async ({ metafile }) => ({
-      errors: metafile === undefined ? [] : (await findProblems(metafile)).map((text) => ({ text })),
+      errors: metafile === undefined ? [] : (await findProblems(metafile, absWorkingDir)).map((text) => ({ text })),
     }));
   },
 };
 
-async function findProblems({ inputs, outputs }: Metafile): Promise<string[]> {
+async function findProblems({ inputs, outputs }: Metafile, folder: string): Promise<string[]> {
   const modules = Object.keys(inputs).flatMap((input) => /^node:(.*)/.exec(input)?.[1] ?? []);
   const exported = await readExports(modules);
   const problems = modules.flatMap((module) =>
@@ -41,7 +41,7 @@ async function findProblems({ inputs, outputs }: Metafile): Promise<string[]> {
     Object.entries(output.inputs).flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? file : [])),
   );
   for (const file of new Set(bundled.filter((one) => /^src\/.*\.ts$/.test(one)))) {
-    const text = readFileSync(path.join(root, file), 'utf8');
+    const text = readFileSync(path.join(folder, file), 'utf8');
     if (!findUses(text).some(isLacking)) continue;
     const { code } = await transform(text, { loader: 'ts' }); // without types and comments
     for (const { module, member } of findUses(code).filter(isLacking))

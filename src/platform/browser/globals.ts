@@ -1,5 +1,4 @@
 /** Node.js' globals. The web build imports them into every file that names one, and leaves the browser's own as they are. */
-import './polyfills.ts';
 
 export { Buffer } from './node/buffer.ts';
 export { process } from './node/process.ts';

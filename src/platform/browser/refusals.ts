@@ -15,5 +15,8 @@ export class DesktopOnlyError extends Error {
  */
 export const refusals: Readonly<Record<string, readonly string[]>> = {
   child_process: ['execFile', 'execFileSync', 'fork', 'spawn', 'spawnSync'],
-  zlib: ['brotliDecompress', 'brotliDecompressSync'],
+  module: ['createRequire'],
+  v8: ['getHeapStatistics', 'setFlagsFromString'],
+  vm: ['runInNewContext'],
+  zlib: ['brotliCompress', 'brotliDecompress', 'brotliDecompressSync'],
 };
