@@ -47,6 +47,7 @@ const cases: Record<string, Case> = {
   'formats values for a log': ({ util }) =>
     util.format('%s has %d', 'a', 2, { deep: { er: { and: { more: 1 } } } }, new Map([['k', [1n, 'x']]])),
   'strips colours': ({ util }) => util.stripVTControlCharacters('\x1b[1;31mred\x1b[0m \x1b]633;D;0\x07'),
+  'knows bytes': ({ util }) => [Buffer.of(1), new Uint16Array(1), [1]].map(util.types.isUint8Array),
   'parses flags': ({ util }) =>
     commandLines.map((line) => outcomeOf(() => util.parseArgs({ args: line.split(' '), options: flags }))),
   'compares deeply': ({ util }) =>

@@ -25,3 +25,6 @@ export function inherits(child: { prototype: object }, parent: { prototype: obje
   Object.defineProperty(child, 'super_', { value: parent, writable: true, configurable: true });
   Object.setPrototypeOf(child.prototype, parent.prototype);
 }
+
+/** The package ws asks this. */
+export const types = { isUint8Array: (value: unknown): boolean => value instanceof Uint8Array };
