@@ -38,7 +38,7 @@ export const process = Object.assign(new EventEmitter(), {
   ppid: 1,
   title: 'node',
   version: 'v24.0.0',
-  versions: { node: '24.0.0' } as Record<string, string>,
+  versions: { node: '24.0.0', openssl: '3.5.0', v8: '13.6.0' } as Record<string, string>,
   execPath: '/usr/local/bin/node',
   execArgv: [] as string[],
   argv: [] as string[],
