@@ -54,11 +54,11 @@ describe.each(systems)('node:fs of $name', ({ fs, newFolder }) => {
     expect(constants).toMatchObject(sameOnAllProcessors);
   });
 
-  it('obeys the flags of open', () => {
+  it('obeys the flags of open', async () => {
     const at = newFolder();
     fs.writeFileSync(`${at}/a`, 'abc');
     fs.symlinkSync('a', `${at}/link`);
-    fs.writeFileSync(`${at}/a`, 'X', { flag: constants.O_WRONLY | constants.O_CREAT });
+    await promises.writeFile(`${at}/a`, 'X', { flag: constants.O_WRONLY | constants.O_CREAT });
     const reading = fs.openSync(`${at}/a`, 'r');
     const appending = fs.openSync(`${at}/a`, 'a');
     fs.writeSync(appending, 'd', 0);
