@@ -1,5 +1,6 @@
 id: docker-build-python
 needsTrust: true
+needs: [python]
 resources:
   - dockercontainers.lab.drydock.dev/hello-container
   - dockercontainers.lab.drydock.dev/oops

@@ -1,6 +1,7 @@
 id: gitops
 namespace: gitops
 needsTrust: true
+needs: [git]
 repository: true
 resources:
   - dockerimages.lab.drydock.dev -l name=notice-board

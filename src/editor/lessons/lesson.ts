@@ -2,6 +2,7 @@ import type { Fact } from '../graph/index.ts';
 import type { LessonCheck } from './check-table.ts';
 import type { HostPort } from './host-ports.ts';
 import type { LessonResource } from './lesson-check.ts';
+import type { LessonNeed } from './needs.ts';
 
 /** A lesson: its structure is from lesson.yaml, its texts are from the file of one language. */
 export interface Lesson {
@@ -28,6 +29,8 @@ export interface Lesson {
   readonly ownLab?: true;
   /** Its solution runs programs that wait until the user trusts the folder. */
   readonly needsTrust?: true;
+  /** The programs that it runs, of those that not every Drydock has. Without one of them, it can only be read. */
+  readonly needs?: readonly LessonNeed[];
   /** It runs in a lab of its own, whose cluster the learner builds with kubeadm. */
   readonly emptyMachines?: true;
   /** How many control planes it begins with. A reset brings the earlier number back. Undefined: any number will do. */

@@ -1,4 +1,5 @@
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
+import { allNeeds, type Need } from '../needs.ts';
 import { readFolderKubeconfig, runDrydock, startClusterProcess } from './cluster-process.ts';
 import { createHttp2Client } from './http2-client.ts';
 import { createLanguageClient } from './language-process.ts';
@@ -8,6 +9,10 @@ import { startShellProcess } from './shell-process.ts';
 export interface Runtime {
   /** The scheme of the URIs whose files `node:fs` can read. */
   readonly fileScheme: string;
+  /** What it has of the things that commands and lessons need. */
+  readonly available: readonly Need[];
+  /** Gives the user a file as a browser's download. Undefined if a save dialog reaches the user's disk. */
+  readonly download: ((name: string, content: Uint8Array) => Promise<void>) | undefined;
   readonly startLab: typeof startClusterProcess;
   readonly connectToLab: typeof createHttp2Client;
   readonly readFolderKubeconfig: typeof readFolderKubeconfig;
@@ -21,6 +26,8 @@ export interface Runtime {
 
 const desktop: Runtime = {
   fileScheme: 'file',
+  available: allNeeds,
+  download: undefined,
   startLab: startClusterProcess,
   connectToLab: createHttp2Client,
   readFolderKubeconfig,
@@ -34,6 +41,10 @@ let current = desktop;
 
 /** The desktop's runtime, unless the entry has set another. Don't call it while a module loads. */
 export const runtime = (): Runtime => current;
+
+/** True if the runtime has all of these. */
+export const isAvailable = (...needs: readonly Need[]): boolean =>
+  needs.every((need) => current.available.includes(need));
 
 /** Replaces the desktop's runtime. An entry calls this before it activates the extension. */
 export function setRuntime(other: Runtime): void {

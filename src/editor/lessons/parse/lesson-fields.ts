@@ -9,6 +9,7 @@ export const fields = {
     'namespace',
     'ownLab',
     'needsTrust',
+    'needs',
     'start',
     'broken',
     'converts',

@@ -24,6 +24,7 @@ import {
   stepTypes,
 } from '../lesson.ts';
 import { estimateMinutes } from '../minutes.ts';
+import { type LessonNeed, lessonNeeds } from '../needs.ts';
 import { parseCheck } from './parse-check.ts';
 import { parseWords, type Section, type Words, wrong } from './parse-markdown.ts';
 import { parseFigures } from './parse-pictures.ts';
@@ -99,6 +100,7 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     ...(structure.at('emptyMachines').flag() && parseEmptyMachines(structure)),
     ...(structure.at('ownLab').flag() && { ownLab: true }),
     ...(structure.at('needsTrust').flag() && { needsTrust: true }),
+    ...(structure.has('needs') && { needs: structure.at('needs').map(parseNeed) }),
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')
       ? structure.at('secondCluster').like(plainName, 'harbour')
@@ -111,6 +113,10 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     resources: structure.at('resources').map(parseOwnResource),
     steps,
   };
+}
+
+function parseNeed(place: Place): LessonNeed {
+  return lessonNeeds.find((need) => need === place.value) ?? place.fail(`needs takes only ${lessonNeeds.join(', ')}`);
 }
 
 function parseOwnResource(place: Place): LessonResource {
