@@ -39,10 +39,9 @@ interface PanelFunctions {
   ): { rows: readonly { container?: ContainerItem; isState?: boolean }[] };
 }
 
-const importFromPanel = (file: string): Promise<PanelFunctions> =>
-  import(new URL(`../../webview/graph/objects/${file}`, import.meta.url).href);
-const { pointingOf } = await importFromPanel('pointing.ts');
-const { faceOf } = await importFromPanel('box-face.ts');
+const importFromPanel = (name: string): Promise<PanelFunctions> => import(`../../webview/graph/objects/${name}.ts`);
+const { pointingOf } = await importFromPanel('pointing');
+const { faceOf } = await importFromPanel('box-face');
 const boxWidth = 200;
 
 /** The graph beside a lesson in its own lab: the product's feeds and models, without a DOM. */

@@ -1,0 +1,31 @@
+/** The Worker in which the scripted learner plays one lesson. Its URL names the lesson. It posts a PlayResult. */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { homedir, tmpdir } from 'node:os';
+import path from 'node:path';
+import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
+import { bundlesFolder } from '../../../src/platform/browser/bundles.ts';
+import { root } from './computer.ts';
+
+/** What has gone wrong, also outside the play's own promise. Empty if the lesson has passed. */
+export type PlayResult = readonly string[];
+
+const scope = globalThis as unknown as {
+  addEventListener(name: string, listener: (event: { reason?: unknown; error?: unknown }) => void): void;
+  postMessage(result: PlayResult): void;
+};
+
+const problems: string[] = [];
+const note = (error: unknown) => problems.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
+scope.addEventListener('unhandledrejection', ({ reason }) => note(reason));
+scope.addEventListener('error', ({ error }) => note(error));
+
+const files = (await (await fetch(new URL('files.json', import.meta.url))).json()) as [string, string][];
+for (const [file, base64] of files) {
+  mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
+  writeFileSync(path.join(root, file), Buffer.from(base64, 'base64'));
+}
+for (const folder of [homedir(), tmpdir()]) mkdirSync(folder, { recursive: true });
+
+const lesson = new URL(import.meta.url).searchParams.get('lesson') ?? '';
+await playLesson(lesson, { program: { cliPath: path.join(bundlesFolder, 'cli.js') } }).catch(note);
+scope.postMessage(problems);
