@@ -7,6 +7,10 @@ import { closeChannel, hasEnded } from './channel.ts';
 import { describeUncaught, isFailedImport } from './compile.ts';
 import { print } from './output.ts';
 
+/** The browser's own timers, which do not count as work that is left. */
+const startTimer = globalThis.setTimeout.bind(globalThis);
+const stopTimer = globalThis.clearTimeout.bind(globalThis);
+
 let isExiting = false;
 
 /** `process.exit`. */
@@ -39,10 +43,10 @@ export function exitWhenIdle(): void {
   let timer: NodeJS.Timeout | undefined;
   // Promises may still start something. A browser also reports a rejected one only in a later task.
   const whenStillIdle = (run: () => void) => {
-    clearTimeout(timer);
-    timer = setTimeout(() => {
-      timer = setTimeout(() => countReferenced() === 0 && run(), 1).unref();
-    }, 1).unref();
+    stopTimer(timer);
+    timer = startTimer(() => {
+      timer = startTimer(() => countReferenced() === 0 && run(), 1);
+    }, 1);
   };
   const onIdle = () =>
     whenStillIdle(() => {

@@ -54,19 +54,9 @@ function runScript(name: string, text: string, require: (request: string) => unk
   for (const [key, value] of Object.entries({ require, module, ...module, __filename: name, __dirname: '.' }))
     define(key, value);
   for (const key of nodeModuleNames) {
-    if (key.includes('/') || (key in globalThis && key !== 'crypto')) continue;
-    // Our own modules use the browser's `crypto`, so the program's gets its members as well.
-    if (key === 'crypto') addMembers(globalThis.crypto, require(key) as object);
-    else
-      Object.defineProperty(globalThis, key, {
-        get: () => require(key),
-        set: (value) => define(key, value),
-        configurable: true,
-      });
+    if (key.includes('/') || key in globalThis) continue;
+    const set = (value: unknown) => define(key, value);
+    Object.defineProperty(globalThis, key, { get: () => require(key), set, configurable: true });
   }
   return (compileScript(name, text) ?? refuse('import/export'))();
-}
-
-function addMembers(target: object, source: object): void {
-  for (const [key, value] of Object.entries(source)) if (!(key in target)) Reflect.set(target, key, value);
 }
