@@ -53,7 +53,10 @@ export class ClientRequest extends OutgoingMessage {
     const port = Number(options.port || defaultPort || 80);
     this.setHeaders(options.headers);
     if (options.setHost !== false && !this.hasHeader('host'))
-      this.setHeader('Host', (isIP(this.host) === 6 ? `[${this.host}]` : this.host) + (port === defaultPort ? '' : `:${port}`));
+      this.setHeader(
+        'Host',
+        (isIP(this.host) === 6 ? `[${this.host}]` : this.host) + (port === defaultPort ? '' : `:${port}`),
+      );
     if (options.auth && !this.hasHeader('authorization'))
       this.setHeader('Authorization', `Basic ${Buffer.from(options.auth).toString('base64')}`);
     if (onResponse !== undefined) this.once('response', onResponse);
@@ -107,7 +110,10 @@ export class ClientRequest extends OutgoingMessage {
   }
 
   protected makeHead(): void {
-    this.storeHead(`${this.method} ${this.path} HTTP/1.1`, methodsWithoutBody.includes(this.method) ? 'none' : 'chunked');
+    this.storeHead(
+      `${this.method} ${this.path} HTTP/1.1`,
+      methodsWithoutBody.includes(this.method) ? 'none' : 'chunked',
+    );
   }
 
   private check(): void {

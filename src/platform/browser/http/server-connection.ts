@@ -151,7 +151,11 @@ export class ServerConnection {
 
   private onTimeout(): void {
     const { socket, exchange } = this;
-    const told: (EventEmitter | undefined)[] = [exchange?.request.complete ? undefined : exchange?.request, exchange?.response, this.server];
+    const told: (EventEmitter | undefined)[] = [
+      exchange?.request.complete ? undefined : exchange?.request,
+      exchange?.response,
+      this.server,
+    ];
     if (!told.map((one) => one?.emit('timeout', socket)).includes(true)) socket.destroy();
   }
 

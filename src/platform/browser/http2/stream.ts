@@ -142,7 +142,9 @@ export class Http2Stream extends Duplex {
     this.aborted = !this.writableEnded && (this.session.isServer || this.state.remoteClose === 0);
     if (this.aborted) this.emit('aborted');
     done(error);
-    process.nextTick(() => this.endWriteIfRoom(codedError('ERR_HTTP2_INVALID_STREAM', 'The stream has been destroyed')));
+    process.nextTick(() =>
+      this.endWriteIfRoom(codedError('ERR_HTTP2_INVALID_STREAM', 'The stream has been destroyed')),
+    );
   }
 
   private onEnd(trailers: Headers | undefined): void {

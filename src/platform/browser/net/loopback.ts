@@ -1,7 +1,7 @@
 import { isIPv4, resolveName } from './addresses.ts';
 import { type Connection, type Endpoint, type NetDriver, systemError } from './driver.ts';
 
-/** A writer waits while more than this is unread. */
+/** A writer waits while this much is unread. */
 const unreadBytesMax = 256 * 1024;
 /** Linux: ip_local_port_range. */
 const freePorts = { first: 32_768, count: 28_232 };
@@ -100,10 +100,14 @@ class Pipe {
   private wakeWriter: (() => void) | undefined;
 
   async write(bytes: Uint8Array): Promise<void> {
-    this.chunks.push(Buffer.from(bytes));
-    this.unreadBytes += bytes.length;
-    this.wakeReader?.();
-    if (this.unreadBytes > unreadBytesMax) await new Promise<void>((resolve) => (this.wakeWriter = resolve));
+    for (let start = 0; start < bytes.length && !this.isAbandoned && this.ending === undefined; ) {
+      const part = Buffer.from(bytes.subarray(start, start + unreadBytesMax - this.unreadBytes));
+      start += part.length;
+      this.chunks.push(part);
+      this.unreadBytes += part.length;
+      this.wakeReader?.();
+      if (this.unreadBytes === unreadBytesMax) await new Promise<void>((resolve) => (this.wakeWriter = resolve));
+    }
   }
 
   async read(): Promise<Uint8Array | undefined> {

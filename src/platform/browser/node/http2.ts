@@ -27,7 +27,8 @@ export function connect(authority: string | URL, options: ClientOptions = {}): H
     if (!session.destroyed) session.emit('connect', session, socket);
   };
   session.connecting = true;
-  if ('pending' in socket && socket.pending) socket.once('encrypted' in socket ? 'secureConnect' : 'connect', onConnect);
+  if ('pending' in socket && socket.pending)
+    socket.once('encrypted' in socket ? 'secureConnect' : 'connect', onConnect);
   else process.nextTick(onConnect);
   return session;
 }
@@ -41,7 +42,11 @@ export function performServerHandshake(socket: HttpSocket): Http2Session {
 export function createSecureServer(options: TlsOptions & { readonly allowHTTP1?: boolean }): Server {
   if (options.allowHTTP1) throw new DesktopOnlyError('HTTP/2 with allowHTTP1');
   const server = new Server({ ...options, ALPNProtocols }, (socket: TLSSocket) => {
-    if (socket.alpnProtocol !== 'h2') return void socket.on('error', () => undefined).resume().end(missingProtocol);
+    if (socket.alpnProtocol !== 'h2')
+      return void socket
+        .on('error', () => undefined)
+        .resume()
+        .end(missingProtocol);
     const session = performServerHandshake(socket);
     session.on('error', (error) => server.emit('sessionError', error, session));
     session.on('stream', (...args) => server.emit('stream', ...args));

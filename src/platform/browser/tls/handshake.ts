@@ -91,7 +91,9 @@ function clientHello(message: Message): Buffer {
   };
   const name = message.serverName;
   const serverName =
-    name === undefined ? [] : [uint16(extensionTypes.serverName), sized(sized(Buffer.alloc(1), sized(Buffer.from(name))))];
+    name === undefined
+      ? []
+      : [uint16(extensionTypes.serverName), sized(sized(Buffer.alloc(1), sized(Buffer.from(name))))];
   const extensions = sized(...serverName, uint16(extensionTypes.message), sized(encode(message)));
   return Buffer.concat([Buffer.from([1, 0]), sized(helloStart, extensions)]);
 }

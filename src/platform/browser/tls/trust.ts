@@ -26,7 +26,10 @@ export function findDistrust(shown: Chain, authorities: Chain, role: keyof typeo
   const path = leaf === undefined ? [] : pathFrom(leaf, [...authorities, ...shown]);
   // OpenSSL checks in the opposite order, and Node.js reports its last complaint.
   const code =
-    timeProblem(path) ?? signatureProblem(path) ?? purposeProblem(path, purposes[role]) ?? rootProblem(path, authorities);
+    timeProblem(path) ??
+    signatureProblem(path) ??
+    purposeProblem(path, purposes[role]) ??
+    rootProblem(path, authorities);
   return code === undefined ? undefined : codedError(code, problems[code]);
 }
 
