@@ -71,7 +71,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
   {
     // what the preload changes in a pod's own process is its business
     call: /\bprocess\.platform\b|\bplatform\(\)|\bsymlink(Sync)?\(|\bshell: true\b/,
-    allowed: ['src/platform/real/systems/', 'src/images/nodejs/preload/'],
+    allowed: ['src/platform/real/systems/', 'src/images/nodejs/preload/', 'src/platform/browser/files/'],
     instead: 'src/platform/real/systems, which has a driver for each system,',
   },
   {

@@ -163,6 +163,21 @@ describe('the storage of a tab', () => {
     await fc.assert(property, { numRuns: countOf(12, 600) });
   });
 
+  it('leaves a change for the next batch while one runs, and acknowledges it only then', async () => {
+    const { tree, store, storage } = await startTab();
+    const acknowledged: string[] = [];
+    write(tree, '/home/a', 5);
+    const first = describeHome(tree);
+    storage.flush().then(() => acknowledged.push('first'), expect.unreachable);
+    withFile(tree, '/home/a', 'r+', (file) => file.write(Uint8Array.of(1)));
+    storage.flush().then(() => acknowledged.push('second'), expect.unreachable);
+
+    await store.end();
+    expect([acknowledged, describeHome(await reload(store))]).toEqual([['first'], first]);
+    await store.end();
+    expect([acknowledged, describeHome(await reload(store))]).toEqual([['first', 'second'], describeHome(tree)]);
+  });
+
   it('writes one chunk for an append, and no bytes for the rename of a folder', async () => {
     const { tree, save } = await startTab();
     names.makeFolders(tree, '/home/lab', 0o755);
