@@ -1,5 +1,4 @@
 // @module-tag browser-only
-// @module-tag long
 import type { Page } from 'playwright-core';
 import { beforeAll } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
