@@ -50,7 +50,9 @@ export function browserOptions({ entryPoints, outdir, swaps: ownSwaps, plugins =
     logOverride: { 'import-is-undefined': 'error' },
     metafile: true,
     loader: { '.wasm': 'binary' },
-    inject: ['polyfills', 'globals'].map((name) => path.join(root, `src/platform/browser/${name}.ts`)),
+    inject: ['src/platform/browser/polyfills.ts', 'src/platform/browser/globals.ts'].map((file) =>
+      path.join(root, file),
+    ),
     define: {
       global: 'globalThis',
       __dirname: JSON.stringify(bundlesFolder),

@@ -105,13 +105,18 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     instead: 'fileUri and openLabPage, which also work in a browser tab,',
   },
   { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },
-  { call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/, allowed: [], instead: 'sharing the frozen object' },
+  {
+    call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/,
+    // These stand in for a message to another thread or process.
+    allowed: ['src/editor/web/shell-in-process.ts', 'src/platform/browser/node/v8.ts'],
+    instead: 'sharing the frozen object',
+  },
   { call: /\bas any\b|: any\b|<any>/, allowed: [], instead: 'unknown, narrowed at the door' },
   { call: /^\s*(export\s+)?(const\s+)?enum\s/m, allowed: [], instead: 'a union of strings' },
   { call: /^export default\b/m, allowed: [], instead: 'a named export' },
   {
     call: /^\s*(export )?const [A-Z][A-Z0-9_]+\b/m,
-    allowed: [],
+    allowed: ['src/platform/browser/node/', 'src/platform/browser/http/status-codes.ts'], // Node.js' own names
     instead: 'names such as leaseMs, also for constants,',
   },
   { call: /@ts-(ignore|nocheck|expect-error)/, allowed: ['test/'], instead: 'types that hold' },
@@ -225,7 +230,11 @@ describe('the code keeps to its own rules', () => {
     const entries = new Set(bundles.flatMap((bundle) => Object.values(bundle.entryPoints as Record<string, string>)));
     const everything = [...sources, ...readSourceFiles('test', 'scripts')];
     const imported = new Set(everything.flatMap((source) => source.imports.map((item) => item.target)));
-    const files = sources.map((source) => source.path);
+    // The site's build finds a replacement by its name, and names its entries and swaps.
+    const site = everything.filter((source) => source.path.startsWith('scripts/site/'));
+    const isOfSite = (file: string) =>
+      file.startsWith('src/platform/browser/node/') || site.some(({ text }) => text.includes(file));
+    const files = sources.map((source) => source.path).filter((file) => !isOfSite(file));
     expect(files.filter((file) => !entries.has(file) && !imported.has(file) && !file.endsWith('.d.ts'))).toEqual([]);
   });
 

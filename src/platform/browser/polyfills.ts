@@ -12,10 +12,10 @@ for (const [owner, name, value] of missing)
   if (!(name in owner)) Object.defineProperty(owner, name, { value, writable: true, configurable: true });
 
 function anySignal(signals: readonly AbortSignal[]): AbortSignal {
-  const any = new AbortController();
+  const joined = new AbortController();
   for (const signal of signals) {
-    if (signal.aborted) any.abort(signal.reason);
-    else signal.addEventListener('abort', () => any.abort(signal.reason), { signal: any.signal });
+    if (signal.aborted) joined.abort(signal.reason);
+    else signal.addEventListener('abort', () => joined.abort(signal.reason), { signal: joined.signal });
   }
-  return any.signal;
+  return joined.signal;
 }
