@@ -87,6 +87,7 @@ describe.each([
     expect(crypto.randomBytes(70_000).subarray(-16)).not.toEqual(Buffer.alloc(16));
     expect(await promisify(crypto.randomBytes)(3)).toHaveLength(3);
     expect(() => crypto.randomBytes(-1)).toThrow(withCode('ERR_OUT_OF_RANGE'));
+    expect(crypto.randomFillSync(Buffer.alloc(18), 1, 16).toString('hex')).toMatch(/^00(?!0{32})\w{32}00$/);
     expect(crypto.randomUUID()).toMatch(/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/);
   });
 

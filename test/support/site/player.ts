@@ -10,14 +10,22 @@ import { root } from './computer.ts';
 export type PlayResult = readonly string[];
 
 const scope = globalThis as unknown as {
-  addEventListener(name: string, listener: (event: { reason?: unknown; error?: unknown }) => void): void;
+  addEventListener(
+    name: string,
+    listener: (event: { reason?: unknown; error?: unknown; preventDefault(): void }) => void,
+  ): void;
   postMessage(result: PlayResult): void;
 };
 
 const problems: string[] = [];
 const note = (error: unknown) => problems.push(error instanceof Error ? (error.stack ?? error.message) : String(error));
 scope.addEventListener('unhandledrejection', ({ reason }) => note(reason));
-scope.addEventListener('error', ({ error }) => note(error));
+// As in Node.js, an uncaught error ends the play.
+scope.addEventListener('error', (event) => {
+  event.preventDefault();
+  note(event.error);
+  scope.postMessage(problems);
+});
 
 const files = (await (await fetch(new URL('files.json', import.meta.url))).json()) as [string, string][];
 for (const [file, base64] of files) {

@@ -17,6 +17,12 @@ export function randomBytes(size: number, callback?: (error: null, bytes: Buffer
   return undefined;
 }
 
+/** Node.js' randomFillSync, for bytes. The package ws masks its frames with it. */
+export function randomFillSync(bytes: Uint8Array, offset = 0, size = bytes.length - offset): Uint8Array {
+  bytes.set(randomBytes(size), offset);
+  return bytes;
+}
+
 /** Node.js' randomUUID. Its one option is about a cache, which a tab does not have. */
 export function randomUUID(): string {
   return crypto.randomUUID();

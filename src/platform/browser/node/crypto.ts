@@ -6,7 +6,7 @@ export { pbkdf2, scryptSync } from '../crypto/derive-keys.ts';
 export { generateKeyPair, generateKeyPairSync } from '../crypto/generate-keys.ts';
 export { createHash, createHmac } from '../crypto/hashes.ts';
 export { createPrivateKey, createPublicKey, KeyObject } from '../crypto/key-object.ts';
-export { randomBytes, randomUUID } from '../crypto/random.ts';
+export { randomBytes, randomFillSync, randomUUID } from '../crypto/random.ts';
 export { constants, sign, verify } from '../crypto/signatures.ts';
 export { timingSafeEqual } from '../crypto/timing-safe-equal.ts';
 export { X509Certificate } from '../crypto/x509-certificate.ts';
