@@ -1,17 +1,24 @@
-// @module-tag mocks
+// @module-tag isolated
 import { writeFileSync } from 'node:fs';
+import { registerHooks } from 'node:module';
 import path from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { connect } from '../../src/platform/browser/node/net.ts';
-import { connectEtcd } from '../../src/control-plane/etcd/wire/index.ts';
-import { serveEtcd } from '../control-plane/etcd/wire/served-etcd.ts';
-import { ours, play, transcripts } from '../tools/etcdctl/play.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
 
-const withDefault = vi.hoisted(() => (module: object) => ({ ...module, default: module }));
-vi.mock('node:net', async () => withDefault(await import('../../src/platform/browser/node/net.ts')));
-vi.mock('node:tls', async () => withDefault(await import('../../src/platform/browser/node/tls.ts')));
-vi.mock('node:http2', async () => withDefault(await import('../../src/platform/browser/node/http2.ts')));
+// As the site's build does. Vitest's mocks can't give a built-in module a default export.
+registerHooks({
+  resolve(specifier, context, next) {
+    const name = /^node:(net|tls|http2)$/.exec(specifier)?.[1];
+    if (name === undefined) return next(specifier, context);
+    const file = JSON.stringify(new URL(`../../src/platform/browser/node/${name}.ts`, import.meta.url));
+    const source = `export * from ${file}; export * as default from ${file};`;
+    return { url: `data:text/javascript,${encodeURIComponent(source)}`, shortCircuit: true };
+  },
+});
+const { connectEtcd } = await import('../../src/control-plane/etcd/wire/index.ts');
+const { serveEtcd } = await import('../control-plane/etcd/wire/served-etcd.ts');
+const { ours, play, transcripts } = await import('../tools/etcdctl/play.ts');
 
 describe("etcdctl and etcd on the browser's net, tls and http2", () => {
   it.each(transcripts)('print what the real ones print: $name', async ({ exchanges }) => {

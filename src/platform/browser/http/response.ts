@@ -1,7 +1,7 @@
 import { codedError } from '../net/driver.ts';
 import type { HttpSocket, IncomingMessage } from './incoming.ts';
 import { type OutgoingHeaders, OutgoingMessage, validateHeaderValue } from './outgoing.ts';
-import { STATUS_CODES } from './status-codes.ts';
+import { statusPhrases } from './status-codes.ts';
 
 /** The sockets that carry a response now. */
 const busySockets = new WeakSet<HttpSocket>();
@@ -40,7 +40,7 @@ export class ServerResponse extends OutgoingMessage {
     if (code < 100 || code > 999)
       throw codedError('ERR_HTTP_INVALID_STATUS_CODE', `Invalid status code: ${status}`, RangeError);
     this.statusCode = code;
-    this.statusMessage = typeof phrase === 'string' ? phrase : this.statusMessage || (STATUS_CODES[code] ?? 'unknown');
+    this.statusMessage = typeof phrase === 'string' ? phrase : this.statusMessage || (statusPhrases[code] ?? 'unknown');
     validateHeaderValue('statusMessage', this.statusMessage);
     this.setHeaders(typeof phrase === 'string' ? headers : (phrase ?? headers));
     if (this.sendDate && !this.hasHeader('date')) this.setHeader('Date', new Date().toUTCString());

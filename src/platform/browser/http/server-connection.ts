@@ -2,7 +2,7 @@ import type { EventEmitter } from 'node:events';
 import { type HttpSocket, IncomingMessage, lists } from './incoming.ts';
 import { Parser, parseError } from './parser.ts';
 import { ServerResponse } from './response.ts';
-import { STATUS_CODES } from './status-codes.ts';
+import { statusPhrases } from './status-codes.ts';
 
 /** What a connection needs of its server. */
 export interface ServerSide extends EventEmitter {
@@ -172,6 +172,6 @@ export class ServerConnection {
     if (this.server.emit('clientError', error, socket)) return;
     const status = error.code === 'HPE_HEADER_OVERFLOW' ? 431 : 400;
     if (!socket.writable || this.exchange?.response.headersSent) socket.destroy();
-    else socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
+    else socket.end(`HTTP/1.1 ${status} ${statusPhrases[status]}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
   }
 }

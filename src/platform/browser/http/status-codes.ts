@@ -1,5 +1,5 @@
 /** The phrases of the statuses, as in Node.js. */
-export const STATUS_CODES: Readonly<Record<number, string>> = {
+export const statusPhrases: Readonly<Record<number, string>> = {
   100: 'Continue',
   101: 'Switching Protocols',
   102: 'Processing',

@@ -6,7 +6,7 @@ export { IncomingMessage } from '../http/incoming.ts';
 export { OutgoingMessage, validateHeaderName, validateHeaderValue } from '../http/outgoing.ts';
 export { maxHeaderSize } from '../http/parser.ts';
 export { ServerResponse } from '../http/response.ts';
-export { STATUS_CODES } from '../http/status-codes.ts';
+export { statusPhrases as STATUS_CODES } from '../http/status-codes.ts';
 export { ClientRequest, Server };
 
 /** A server that does not listen yet. */
