@@ -42,7 +42,10 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
   documents: { title: () => translate('By document'), render: () => [documentsRoot] },
   practice: { title: () => translate('Practise'), render: () => [practiceRoot] },
   glossary: { title: () => translate('Glossary'), render: (view) => [renderGlossary(view, view.glossary, post)] },
-  record: { title: () => translate('What I have done'), render: (view) => renderRecords(view, labsRoot, post) },
+  record: {
+    title: () => translate('What I have done'),
+    render: (view) => renderRecords(view, labsRoot, post, latest?.hidesClass),
+  },
   class: { title: () => translate('Class'), render: () => [classRoot] },
 };
 

@@ -23,10 +23,11 @@ const isThere = ({ state }: CourseLessonView) => state !== 'coming';
 const isDone = ({ state }: CourseLessonView) => state === 'done';
 const muted = (text: string) => element('span', { class: 'muted' }, text);
 const opener =
-  ({ id }: CourseLessonView, post: Post) =>
+  ({ id, missingNeeds }: CourseLessonView, post: Post) =>
   () =>
-    post({ type: 'openLesson', lessonId: id });
+    post({ type: missingNeeds === undefined ? 'openLesson' : 'readLesson', lessonId: id });
 const coreMark = () => element('span', { class: 'core' }, translate('Core'));
+const desktopMark = () => element('span', { class: 'desktop-only' }, translate('desktop only'));
 
 /** How far the learner is, and the button to go on. */
 export function renderNext(course: CourseView, post: Post): HTMLElement {
@@ -96,7 +97,7 @@ function renderLessons(
   passagesOf?: SearchResult['passagesOf'],
 ): HTMLElement {
   const rows = lessons.map((lesson) => {
-    const { state, title, summary, minutes, doneCount, stepCount, isBrokenCluster } = lesson;
+    const { state, title, summary, minutes, doneCount, stepCount, isBrokenCluster, missingNeeds } = lesson;
     const time = translate('{0} min', minutes);
     const facts = {
       new: time,
@@ -116,9 +117,17 @@ function renderLessons(
           { class: isBrokenCluster ? 'stop broken' : 'stop', 'aria-hidden': 'true' },
           isDone(lesson) ? '✓' : isBrokenCluster ? '?' : '',
         ),
-        element('span', {}, element('strong', {}, title), ' ', lesson.isCore && coreMark()),
+        element(
+          'span',
+          {},
+          element('strong', {}, title),
+          ' ',
+          lesson.isCore && coreMark(),
+          missingNeeds !== undefined && desktopMark(),
+        ),
         muted(lesson.isRecapOpen ? translate('tasks done · recap open') : facts[state]),
         element('span', { class: 'muted about' }, summary),
+        missingNeeds !== undefined && element('span', { class: 'muted about' }, missingNeeds),
       ),
       isThere(lesson) &&
         button('link read', translate('Read'), () => post({ type: 'readLesson', lessonId: lesson.id }), {
@@ -193,13 +202,19 @@ function renderExamLink(showExams: () => void): HTMLElement {
 }
 
 /** What the learner has done, lesson by lesson. */
-export function renderRecords({ records }: CourseView, storedLabs: HTMLElement, post: Post): readonly HTMLElement[] {
+export function renderRecords(
+  { records }: CourseView,
+  storedLabs: HTMLElement,
+  post: Post,
+  hidesClass = false,
+): readonly HTMLElement[] {
   const buttons = [
     button('button', translate('Save for printing…'), () => post({ type: 'print' })),
     button('button', translate('Export…'), () => post({ type: 'export' })),
     button('button', translate('Import…'), () => post({ type: 'import' })),
     button('button', translate('Start the course over…'), () => post({ type: 'reset' })),
-    button('button', translate('For teachers: a class’s progress…'), () => post({ type: 'chooseClass' })),
+    !hidesClass &&
+      button('button', translate('For teachers: a class’s progress…'), () => post({ type: 'chooseClass' })),
   ];
   return [
     element('div', { class: 'row' }, ...buttons),

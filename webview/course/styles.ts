@@ -19,7 +19,8 @@ h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 10px; font-si
 .way { margin: 0; padding: 0; list-style: none; }
 .way li { position: relative; display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: start; }
 .way .read { padding: 6px 8px; font-size: 13px; }
-.core { padding: 0 6px; border: 1px solid var(--vscode-focusBorder); border-radius: 9px; font-size: 11px; white-space: nowrap; vertical-align: 1px; }
+.core, .desktop-only { padding: 0 6px; border: 1px solid var(--vscode-focusBorder); border-radius: 9px; font-size: 11px; white-space: nowrap; vertical-align: 1px; }
+.desktop-only { border-color: var(--vscode-descriptionForeground); }
 .passage { display: grid; grid-column: 1 / 3; margin: 0 0 4px 39px; padding: 2px 10px; border-left: 2px solid var(--line); font-size: 13px; line-height: 1.5; }
 .passage:hover { background: var(--vscode-list-hoverBackground); }
 mark { color: var(--vscode-foreground); background: none; font-weight: 700; }

@@ -11,17 +11,22 @@ export function VariantChoice({ lesson }: { readonly lesson: LessonView }): JSX.
   return (
     <nav class="variant-choice" aria-labelledby="variant-label">
       <span id="variant-label">{translate('Take this lesson with')}</span>
-      {variants.map(({ id, name }) => (
+      {variants.map(({ id, name, missingNeeds }) => (
         <button
           key={id}
           type="button"
           aria-pressed={id === lesson.id}
-          onClick={() => id !== lesson.id && post({ type: 'openLesson', lessonId: id })}
+          onClick={() => id !== lesson.id && post({ type: missingNeeds ? 'readLesson' : 'openLesson', lessonId: id })}
+          title={missingNeeds}
         >
-          {name}
+          {missingNeeds ? `${name} · ${translate('desktop only')}` : name}
         </button>
       ))}
-      <span class="muted">{translate('Either one counts.')}</span>
+      <span class="muted">
+        {variants.some(({ missingNeeds }) => missingNeeds)
+          ? translate('You can read the other version here, or take it with Drydock on the desktop.')
+          : translate('Either one counts.')}
+      </span>
     </nav>
   );
 }

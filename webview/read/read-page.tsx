@@ -12,7 +12,16 @@ interface ReadPageProps extends ReadView {
 }
 
 /** A lesson to read, below a bar that stays in sight. */
-export function ReadPage({ lesson, part, previous, next, variants, canReplay, post }: ReadPageProps): JSX.Element {
+export function ReadPage({
+  lesson,
+  part,
+  previous,
+  next,
+  variants,
+  canReplay,
+  missingNeeds,
+  post,
+}: ReadPageProps): JSX.Element {
   const linkTo = ({ id }: LessonLink, text: string) => (
     <button key={id} type="button" class="link" onClick={() => post({ type: 'readLesson', lessonId: id })}>
       {text}
@@ -28,10 +37,21 @@ export function ReadPage({ lesson, part, previous, next, variants, canReplay, po
         <button type="button" class="link" onClick={() => post({ type: 'openCourse' })}>
           {translate('Course Map')}
         </button>
-        <button type="button" class="button primary" onClick={() => post({ type: 'openLesson', lessonId: lesson.id })}>
-          {translate('Take this lesson')}
-        </button>
+        {missingNeeds === undefined && (
+          <button
+            type="button"
+            class="button primary"
+            onClick={() => post({ type: 'openLesson', lessonId: lesson.id })}
+          >
+            {translate('Take this lesson')}
+          </button>
+        )}
       </header>
+      {missingNeeds && (
+        <p class="missing-needs" role="note">
+          {missingNeeds}
+        </p>
+      )}
       <main key={lesson.id} class="book">
         <LessonArticle
           lesson={lesson}

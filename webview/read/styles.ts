@@ -77,6 +77,7 @@ dd { margin: 0; }
 export const panelStyles = `
 header { flex: none; display: flex; align-items: center; gap: 16px; padding: 4px 24px; border-bottom: 1px solid var(--line); font-size: 13px; white-space: nowrap; }
 header span { flex: 1; overflow: hidden; text-overflow: ellipsis; }
+.missing-needs { flex: none; margin: 0; padding: 6px 24px; border-bottom: 1px solid var(--line); background: var(--vscode-textBlockQuote-background); font-size: 13px; }
 header .button { min-height: 26px; padding-block: 0; }
 main { position: relative; flex: 1; overflow: auto; }
 .start-here { float: right; min-height: 24px; margin: 2px 0 0 12px; font-size: 13px; }

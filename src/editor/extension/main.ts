@@ -30,6 +30,7 @@ import { initialiseLanguage } from './ui/l10n.ts';
 import { reach, watchMilestones } from './cluster/lab/walkthrough.ts';
 import { createWorkflowLenses } from './commands/workflow-commands.ts';
 import { createImageNotes } from './views/real-cluster/image-notes.ts';
+import { runIfAvailable } from './ui/desktop-only.ts';
 
 /** The API that activate() returns to tests and other extensions. */
 export interface DrydockApi {
@@ -97,7 +98,7 @@ export function createMain(registered: Registered): Main {
     autoStart() {
       if (chosen.other === undefined && !parts.lessonPanel.isBeingRestored) void report(ready);
     },
-    run: (id, args) => report(async () => commands[id](args)),
+    run: (id, args) => report(async () => runIfAvailable(id, () => commands[id](args))),
   };
 }
 

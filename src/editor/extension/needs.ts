@@ -86,7 +86,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.resetLesson': [],
   'drydock.openCourse': [],
   'drydock.saveSummaries': [],
-  'drydock.newLesson': [],
+  'drydock.newLesson': ['folders'],
   'drydock.practise': [],
   'drydock.newPuzzle': [],
   'drydock.newTask': [],
@@ -100,7 +100,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.copyName': [],
 };
 
-/** What each setting needs. Without that, the setting is not offered, and its value is ignored. */
+/** What each setting needs. Without that, the setting is not offered. */
 export const settingNeeds = {
   'drydock.nodes': [],
   'drydock.controlPlanes': [],

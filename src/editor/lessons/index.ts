@@ -42,6 +42,16 @@ export {
   mergeProgress,
   withoutWork,
 } from './progress/progress.ts';
+export {
+  createPathClaims,
+  type ExportedFile,
+  exportedFileBytesMax,
+  exportedFilesMax,
+  isHiddenName,
+  isPortablePath,
+  parseExportedFiles,
+  toFileRecord,
+} from './progress/exported-files.ts';
 export { formatProgressFile, parseProgressFile, practiceInFile } from './progress/progress-file.ts';
 export {
   assignProgress,

@@ -1,5 +1,5 @@
 /** The programs that not every Drydock can run, by their id in `needs` of lesson.yaml. */
-export const lessonNeedNames = { git: 'Git', python: 'Python', postgresql: 'PostgreSQL', npm: 'npm' } as const;
+const lessonNeedNames = { git: 'Git', python: 'Python', postgresql: 'PostgreSQL', npm: 'npm' } as const;
 
 export type LessonNeed = keyof typeof lessonNeedNames;
 

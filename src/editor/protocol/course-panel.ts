@@ -29,6 +29,8 @@ export interface CourseLessonView {
   readonly state: 'new' | 'skipped' | 'begun' | 'done' | 'coming';
   /** It counts as done, because its tasks are. */
   readonly isRecapOpen?: boolean;
+  /** Only for a lesson that needs the desktop: the sentence that says so. It can only be read. */
+  readonly missingNeeds?: string | undefined;
   readonly isBrokenCluster: boolean;
   readonly isCore: boolean;
   readonly minutes: number;
@@ -112,6 +114,8 @@ export interface CourseHostMessage {
   readonly assignment?: Assignment | undefined;
   /** Only after a teacher has chosen a folder. */
   readonly class?: ClassView | undefined;
+  /** No folder of exports can be chosen here. */
+  readonly hidesClass?: boolean;
   /** Only after `measureLabs`. */
   readonly storedLabs?: StoredLabsView | undefined;
   /** Turn to this page. */

@@ -193,7 +193,12 @@ export interface LessonView {
   readonly id: string;
   readonly title: string;
   /** The lessons that are variants of this one, itself included. Most lessons have none. */
-  readonly variants?: readonly { readonly id: string; readonly name: string }[];
+  readonly variants?: readonly {
+    readonly id: string;
+    readonly name: string;
+    /** Only for one that needs the desktop: the sentence that says so. */
+    readonly missingNeeds?: string;
+  }[];
   readonly steps: readonly {
     readonly id: string;
     readonly title: string;

@@ -77,6 +77,8 @@ export interface Handbook extends Pick<PanelInit, 'language' | 'strings'> {
   /** The ids of the lessons on the core path. */
   readonly core: readonly string[];
   readonly glossary: readonly TermView[];
+  /** The site's address, if the handbook is on it. Each lesson then links to its lab. */
+  readonly siteUrl?: string | undefined;
 }
 
 /** What dist/handbook.js exports. */
@@ -93,6 +95,8 @@ export interface ReadView {
   readonly next: LessonLink | undefined;
   /** True if the lesson can begin at any step. */
   readonly canReplay?: boolean;
+  /** Only for a lesson that needs the desktop: the sentence that says so. */
+  readonly missingNeeds?: string | undefined;
   /** Its other variants. */
   readonly variants: readonly LessonLink[];
 }

@@ -16,6 +16,7 @@ import { currentLanguage, t } from '../ui/l10n.ts';
 import { welcomedKey } from '../course/welcome/welcomed-key.ts';
 import { saveSummaries } from '../course/map/course-progress.ts';
 import { createWorkspaceLesson } from '../course/library/workspace-lessons.ts';
+import { sayMissingNeeds } from '../course/library/lesson-needs.ts';
 
 /** What a command gets from a line of the Lessons tree. */
 type TreeLine = Partial<Record<'lesson' | 'step', { readonly id: string }>>;
@@ -58,7 +59,7 @@ export function lessonCommands({
           description: [t('{0} min', lesson.minutes), ...(isBrokenCluster(lesson) ? [] : topicsOf(lesson.id))].join(
             ' · ',
           ),
-          detail: lesson.summary,
+          detail: sayMissingNeeds(lesson, t) ?? lesson.summary,
           id: lesson.id,
         })),
         { placeHolder: t('Lesson'), matchOnDescription: true, matchOnDetail: true },

@@ -9,20 +9,24 @@ import { runWorkflowProgram } from '../views/workflows/workflow-process.ts';
 import { createWorkflowView, type WorkflowView } from '../views/workflows/workflow-view.ts';
 import { showWarning } from '../ui/notifications.ts';
 import { localFilesLike } from '../ui/local-files.ts';
+import { canRun } from '../ui/desktop-only.ts';
 
 const pattern = '**/.github/workflows/*.{yml,yaml}';
 
 /** The line above a workflow of GitHub Actions: Run in the lab. */
 export function createWorkflowLenses(): Disposable {
   return vscode.languages.registerCodeLensProvider(localFilesLike(pattern), {
-    provideCodeLenses: ({ uri }) => [
-      new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
-        title: `$(play)\u00a0${t('Run in the lab')}`,
-        tooltip: t('Runs the jobs in containers of the lab. Nothing goes to GitHub.'),
-        command: 'drydock.runWorkflow',
-        arguments: [uri],
-      }),
-    ],
+    provideCodeLenses: ({ uri }) =>
+      !canRun('drydock.runWorkflow')
+        ? []
+        : [
+            new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
+              title: `$(play)\u00a0${t('Run in the lab')}`,
+              tooltip: t('Runs the jobs in containers of the lab. Nothing goes to GitHub.'),
+              command: 'drydock.runWorkflow',
+              arguments: [uri],
+            }),
+          ],
   });
 }
 

@@ -2,13 +2,18 @@ import { formerOwnerOf, lessonNameOf } from '../lesson-ids.ts';
 import type { Lesson } from '../lesson.ts';
 import { assignProgress, toProgressRecord } from './progress-owners.ts';
 import type { LessonProgress } from './progress.ts';
+import { type ExportedFile, toFileRecord } from './exported-files.ts';
 
 const fileKind = 'DrydockProgress';
 /** Raise it if an earlier release would misread the file. A file without one has version 1. */
 const fileFormatVersion = 1;
 
-/** The text of a file with the progress of all lessons, and the record of practice. Earlier releases skip that. */
-export function formatProgressFile(byId: ReadonlyMap<string, LessonProgress>, practice?: object): string {
+/** The text of a file with the progress of all lessons, the record of practice, and files. Earlier releases skip these. */
+export function formatProgressFile(
+  byId: ReadonlyMap<string, LessonProgress>,
+  practice?: object,
+  files: readonly ExportedFile[] = [],
+): string {
   const records = [...byId].map(([id, progress]) => {
     // Earlier releases look a teacher's lesson up by its name.
     const name = lessonNameOf(id);
@@ -16,7 +21,7 @@ export function formatProgressFile(byId: ReadonlyMap<string, LessonProgress>, pr
     return [isNameFree ? name : id, toProgressRecord(id, portable(progress))];
   });
   const file = { kind: fileKind, formatVersion: fileFormatVersion, lessons: Object.fromEntries(records), practice };
-  return `${JSON.stringify(file, undefined, 2)}\n`;
+  return `${JSON.stringify(files.length === 0 ? file : { ...file, files: files.map(toFileRecord) }, undefined, 2)}\n`;
 }
 
 /** The record of practice in a text that parseProgressFile has accepted. Its form is not checked. */

@@ -15,6 +15,8 @@ import type { LabSession } from '../connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { fileUri } from '../../ui/local-files.ts';
+import { isAvailable } from '../../runtime/runtime.ts';
+import { sayDesktopOnly } from '../../ui/desktop-only.ts';
 
 /**
  * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
@@ -159,6 +161,7 @@ export async function askForTrust(missing: MissingTrust, client: Client | undefi
   );
   if (waiting.length === 0 && vscode.workspace.isTrusted)
     return void showInformation(t('This folder is already trusted.'));
+  if (!isAvailable('folders')) return void showInformation(sayDesktopOnly());
   const picked =
     waiting.length < 2
       ? waiting[0]?.spec.path

@@ -3,7 +3,8 @@ import { type Lesson, usualVariantOf, variantsOf } from '../../../lessons/index.
 import type { BookLesson, ReadHostMessage } from '../../../protocol/index.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import { isExercise } from '../library/exercise-shelf.ts';
-import { currentLanguage } from '../../ui/l10n.ts';
+import { currentLanguage, t } from '../../ui/l10n.ts';
+import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** What to read: a step, else the passage about a topic (see findPassage), else the lesson from its top. */
 export interface ReadTarget {
@@ -39,7 +40,8 @@ export async function loadPage(
     view: {
       lesson,
       part: path.find((part) => part.lessons.includes(listedId))?.title ?? '',
-      canReplay: library.canReplay(found),
+      canReplay: canTake(found) && library.canReplay(found),
+      ...(!canTake(found) && { missingNeeds: sayMissingNeeds(found, t) }),
       previous: await neighbour(-1),
       next: await neighbour(1),
       variants: variantsOf(variants, lessonId).flatMap(({ id, name }) => (id === lessonId ? [] : { id, title: name })),

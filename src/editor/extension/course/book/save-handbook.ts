@@ -8,6 +8,7 @@ import { showInformation } from '../../ui/notifications.ts';
 import { openSavedFile } from '../../ui/open-saved-file.ts';
 import { withProgress } from '../../ui/short-notices.ts';
 import { loadBookLesson } from './read-view.ts';
+import { tryDownload } from '../../ui/download.ts';
 
 /** Saves all lessons as one HTML file that the user chooses. */
 export async function saveHandbook(library: LessonLibrary): Promise<void> {
@@ -17,9 +18,11 @@ export async function saveHandbook(library: LessonLibrary): Promise<void> {
 
 /** Asks where to save the handbook, writes it, and tells its path. */
 export async function saveHandbookFile(html: string): Promise<void> {
+  const name = `drydock-handbook-${currentLanguage().language}.html`;
+  if (await tryDownload(name, html)) return;
   const uri = await vscode.window.showSaveDialog({
     title: t('Save the course as a handbook'),
-    defaultUri: vscode.Uri.joinPath(usualFolder(), `drydock-handbook-${currentLanguage().language}.html`),
+    defaultUri: vscode.Uri.joinPath(usualFolder(), name),
   });
   if (uri === undefined) return;
   await vscode.workspace.fs.writeFile(uri, Buffer.from(html));

@@ -58,6 +58,7 @@ import { packagesMissingFor } from './lesson-packages.ts';
 import { SceneError } from '../scene/scene-error.ts';
 import { LessonStorage } from './lesson-storage.ts';
 import { watchWorkspaceLessons, workspaceLessonFolders } from './workspace-lessons.ts';
+import { canTake } from './lesson-needs.ts';
 
 /** The lessons of the extension and of the workspace, and the learner's progress in each. */
 export interface LessonLibrary extends Disposable {
@@ -171,6 +172,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   );
   const progressOf = (lessonId: string) => storage.progressOf(lessonId);
   const isDone = (lesson: Lesson) => isFinished(lesson, progressOf(lesson.id));
+  const canCount = (lesson: Lesson) => canTake(lesson) || isDone(lesson);
   const sourceOf = ({ id }: Pick<Lesson, 'id'>) =>
     sources.get(id) ?? (isExercise(id) ? exercises.sourceOf(id) : path.join(builtIn, id));
   const copyOf = ({ id, milestone }: Pick<Lesson, 'id' | 'milestone'>) =>
@@ -190,7 +192,8 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   return {
     course: wholeCourse,
-    ownCourse: async () => withOwnVariants(await wholeCourse(), await builtInLessons(), progressOf),
+    // An imported variant that cannot be finished here must not hide the one that can.
+    ownCourse: async () => withOwnVariants(await wholeCourse(), (await builtInLessons()).filter(canCount), progressOf),
     lessons: allLessons,
     async find(lessonId) {
       const lesson = (await exercises.open(lessonId))?.lesson;

@@ -24,6 +24,7 @@ import { exportProgress, importProgress, printRecords, resetProgress, saveAs, us
 import { toCourseView } from './course-view.ts';
 import type { LessonPanel } from '../panel/lesson-panel.ts';
 import type { Workplace } from '../workplace/lesson-workplace.ts';
+import { canRun } from '../../ui/desktop-only.ts';
 
 /** The course map: all lessons, practice, the glossary, and what the learner has done. It needs no cluster. */
 export interface CoursePanel extends Disposable {
@@ -67,6 +68,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       assignment,
       class: shownClass?.view,
       storedLabs,
+      ...(!canRun('drydock.openClass') && { hidesClass: true }),
     });
   };
   const measureLabs = async () => {
@@ -155,7 +157,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'saveClass':
         return shownClass && saveClass(shownClass.view);
       case 'chooseClass':
-        return openClass();
+        return vscode.commands.executeCommand('drydock.openClass');
       case 'reloadClass':
         return openClass(shownClass?.folder);
     }

@@ -11,6 +11,7 @@ import {
   type Lesson,
   mergeProgress,
   noProgress,
+  parseExportedFiles,
   parseProgressFile,
   practiceInFile,
 } from '../../../lessons/index.ts';
@@ -20,10 +21,10 @@ import { isLessonLab, labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../library/practice-store.ts';
-import { agrees, askText } from '../../ui/ask.ts';
+import { agrees, ask, askText } from '../../ui/ask.ts';
 import { editorColumn } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
-import { showWarning } from '../../ui/notifications.ts';
+import { showInformation, showWarning } from '../../ui/notifications.ts';
 import { openSavedFile } from '../../ui/open-saved-file.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { readUserText, sayReadError } from '../../ui/user-text.ts';
@@ -33,9 +34,16 @@ import type { LessonLibrary } from '../library/lesson-library.ts';
 import type { LessonPanel } from '../panel/lesson-panel.ts';
 import { formatSummaries } from './summary-markdown.ts';
 import { fileUri } from '../../ui/local-files.ts';
+import { isAvailable } from '../../runtime/runtime.ts';
+import { tryDownload } from '../../ui/download.ts';
+import { canTake } from '../library/lesson-needs.ts';
+import { collectFiles, findLearnerFolders, importFiles, sayRefusedPath } from './learner-files.ts';
 
-/** The progress of the whole course is about a twentieth of this. */
+/** The progress of the whole course is about a twentieth of this. Earlier releases refuse a larger export. */
 export const progressFileBytesMax = 2 * 1024 * 1024;
+/** What the field `files` of an export takes besides its records. */
+const filesFieldBytes = 32;
+const namedFilesMax = 3;
 const printStyles =
   'body{font:11pt/1.5 system-ui,sans-serif;max-width:44em;margin:2em auto;word-break:keep-all}section{break-inside:avoid;border-top:1px solid #999}h2{font-size:13pt;margin-bottom:0}h3{font-size:10pt;margin:.6em 0 0}p,ul{margin:0 0 .6em}';
 
@@ -75,7 +83,10 @@ export async function saveSummaries(library: LessonLibrary): Promise<void> {
   if (uri !== undefined) await vscode.window.showTextDocument(uri, { viewColumn: editorColumn(), preview: false });
 }
 
-/** Saves progress, answers and notes in a file that is named after the learner. */
+/**
+ * Saves progress, answers and notes in a file that is named after the learner. It also has the learner's files, unless
+ * these are in folders of the computer.
+ */
 export async function exportProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
   const pupilName = await askText({
     title: t('Your name'),
@@ -85,12 +96,34 @@ export async function exportProgress(library: LessonLibrary, store: PracticeStor
   });
   if (pupilName === undefined) return;
   store.update({ pupilName });
-  await saveAs(exportFileName(pupilName), formatProgressFile(await library.allProgress(), store.get().record));
+
+  const progress = await library.allProgress();
+  const { record } = store.get();
+  const freeBytes = progressFileBytesMax - Buffer.byteLength(formatProgressFile(progress, record)) - filesFieldBytes;
+  const folders = isAvailable('folders') ? new Map() : await findLearnerFolders(library);
+  const { files, leftOut } = await collectFiles(folders, freeBytes);
+  await saveAs(exportFileName(pupilName), formatProgressFile(progress, record, files));
+  if (leftOut.length > 0)
+    void showWarning(
+      t(
+        'The export lacks {0} of your files, because they exceed its limits, are links, or have a name that not every system allows: {1}',
+        leftOut.length,
+        listSome(leftOut),
+      ),
+    );
 }
 
-/** Adds the progress of a file that the user chooses. See mergeProgress. */
+const listSome = (names: readonly string[]): string =>
+  [...names.slice(0, namedFilesMax), ...(names.length > namedFilesMax ? ['…'] : [])].join(', ');
+
+/** Adds the progress and the files of an export that the user chooses. See mergeProgress and importFiles. */
 export async function importProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
-  const [uri] = (await vscode.window.showOpenDialog({ defaultUri: usualFolder(), filters: { JSON: ['json'] } })) ?? [];
+  const [uri] =
+    (await vscode.window.showOpenDialog({
+      defaultUri: usualFolder(),
+      filters: { JSON: ['json'] },
+      ...(!isAvailable('folders') && { title: t('Drag the export into the Explorer first, then choose it here') }),
+    })) ?? [];
   if (uri === undefined) return;
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
   const imported = parseProgressFile(text, await library.lessons());
@@ -98,6 +131,8 @@ export async function importProgress(library: LessonLibrary, store: PracticeStor
     throw new Error(t('This is not a Drydock progress file. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
     throw new Error(t('This file was made by a newer Drydock, nothing was changed. Update Drydock to import it.'));
+  if ((await importFilesOf(text, library)) === 'cancelled') return;
+
   const known = (await library.lessons()).filter(({ id }) => imported.has(id));
   for (const lesson of known) {
     const merged = mergeProgress(library.progressOf(lesson.id), imported.get(lesson.id) ?? noProgress);
@@ -106,6 +141,34 @@ export async function importProgress(library: LessonLibrary, store: PracticeStor
   store.update({ record: mergeRecords(store.get().record, parseRecord(practiceInFile(text))) });
   const found = [...imported.keys()].filter((id) => !isSecondCopy(id, imported));
   tell(t('Lessons imported: {0} of {1}', known.length, found.length));
+}
+
+/** Asks first, because an export may be someone else's, and lessons run the programs in their folders. */
+async function importFilesOf(text: string, library: LessonLibrary): Promise<'done' | 'cancelled'> {
+  const parsed = parseExportedFiles(text);
+  if (parsed.type === 'damaged')
+    throw new Error(t('Nothing was imported, because the export is damaged. Export again.'));
+  if (parsed.type === 'refusedPath') throw new Error(sayRefusedPath(parsed.path));
+  if (parsed.files.length === 0) return 'done';
+
+  const withFiles = t('Import the files too');
+  const answer = await ask({
+    message: t('This export also has files ({0}). Import them?', parsed.files.length),
+    detail: t('Lessons can run them, so import only files that you trust. A file that they replace moves to a backup.'),
+    choices: [withFiles, t('Only the progress')],
+  });
+  if (answer !== withFiles) return answer === undefined ? 'cancelled' : 'done';
+
+  const folders = await findLearnerFolders(library);
+  const { count, backups } = await importFiles(folders, parsed.files);
+  const workspace = parsed.files.some(({ folder }) => folder === 'workspace') && folders.get('workspace')?.path;
+  const sentences = [
+    t('{0} of {1} files were imported.', count, parsed.files.length),
+    workspace && t('Those of the workspace are in {0}.', workspace),
+    backups.length > 0 && t('The files that they replaced are in {0}.', listSome(backups)),
+  ];
+  void showInformation(sentences.filter(Boolean).join(' '));
+  return 'done';
 }
 
 /** Asks, then deletes all progress and what the lessons have made. */
@@ -135,15 +198,19 @@ export async function resetProgress(
     .filter((lesson) => begun.has(lesson.id) || hasLab(lesson))
     .toSorted((a, b) => Number(b.usesWholeCluster) - Number(a.usesWholeCluster));
   for (const lesson of lessons) {
-    await clearLesson({ cluster, library }, lesson);
-    if (lesson.milestone === undefined) await deleteBackup(await library.folderOf(lesson, true));
+    // One that cannot be taken here has only imported progress.
+    if (canTake(lesson)) {
+      await clearLesson({ cluster, library }, lesson);
+      if (lesson.milestone === undefined) await deleteBackup(await library.folderOf(lesson, true));
+    }
     library.saveProgress(lesson.id, noProgress);
   }
   await practice.reset();
 }
 
-/** Asks where to save a text, and suggests a name. Undefined if the user cancels. */
+/** Asks where to save a text, and suggests a name. Undefined if the user cancels, and after a download. */
 export async function saveAs(name: string, text: string): Promise<vscode.Uri | undefined> {
+  if (await tryDownload(name, text)) return undefined;
   const uri = await vscode.window.showSaveDialog({ defaultUri: vscode.Uri.joinPath(usualFolder(), name) });
   if (uri === undefined) return undefined;
   await vscode.workspace.fs.writeFile(uri, Buffer.from(text));

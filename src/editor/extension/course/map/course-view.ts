@@ -24,6 +24,7 @@ import {
 } from '../../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../../protocol/index.ts';
 import { toDocumentViews } from './document-view.ts';
+import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** The files of the course, parsed in one language. */
 export interface CourseSources {
@@ -64,6 +65,7 @@ export function toCourseView(
       ...entry,
       keywords: keywordsOf(topics, usualVariantOf(variants, lesson.id)),
       isCore: isCoreLesson(course, lesson.id),
+      ...(!canTake(lesson) && { missingNeeds: sayMissingNeeds(lesson, text) }),
       passages: [entry, ...others.map(entryOf)].flatMap(({ passages }) => passages),
     };
   };
@@ -76,7 +78,9 @@ export function toCourseView(
       state: 'coming',
     }),
   );
-  const open = lessonsToContinue(course, listed, progressOf).map(({ id }) => id);
+  const open = lessonsToContinue(course, listed, progressOf)
+    .filter(canTake)
+    .map(({ id }) => id);
   return {
     path,
     next: open[0],

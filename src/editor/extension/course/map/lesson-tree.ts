@@ -19,6 +19,7 @@ import {
 } from '../../../lessons/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
+import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** The two ways to list the lessons: the recommended order, and the chapters of the documents. */
 type Order = 'path' | 'chapters';
@@ -50,7 +51,7 @@ export function createLessonTree(
         case undefined: {
           const course = await library.ownCourse();
           const listed = listedIn(course, await library.lessons());
-          [current] = lessonsToContinue(course, listed, library.progressOf);
+          [current] = lessonsToContinue(course, listed, library.progressOf).filter(canTake);
           lessons = new Map(listed.map((lesson) => [lesson.id, lesson]));
           return [{ kind: 'map' }, { kind: 'order', order: 'path' }, { kind: 'order', order: 'chapters' }];
         }
@@ -88,7 +89,10 @@ export function createLessonTree(
           return groupItem(entry, there.filter(isDone).length, there.length, isOpen);
         }
         case 'lesson':
-          return lessonItem(entry.order, entry.lesson, library.progressOf(entry.lesson.id));
+          return withMissingNeeds(
+            lessonItem(entry.order, entry.lesson, library.progressOf(entry.lesson.id)),
+            entry.lesson,
+          );
         case 'coming':
           return comingItem(entry.order, entry.id, entry.lesson);
         case 'step':
@@ -116,10 +120,10 @@ function lessonsOf(
 const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 const icon = (id: string, colour?: string) =>
   new vscode.ThemeIcon(id, colour ? new vscode.ThemeColor(colour) : undefined);
-const opener = ({ id }: Lesson) => ({
-  command: 'drydock.openLesson',
-  title: t('Open Lesson'),
-  arguments: [lessonReferenceOf(id)],
+const opener = (lesson: Lesson) => ({
+  command: canTake(lesson) ? 'drydock.openLesson' : 'drydock.readLesson',
+  title: canTake(lesson) ? t('Open Lesson') : t('Read'),
+  arguments: [lessonReferenceOf(lesson.id)],
 });
 
 function orderItem(order: Order): vscode.TreeItem {
@@ -170,6 +174,14 @@ function lessonItem(order: Order, lesson: Lesson, progress: LessonProgress): vsc
     command: opener(lesson),
     accessibilityInformation: { label: t('Lesson {0}, {1} of {2} steps done', title, done, steps.length) },
   };
+}
+
+/** Marks a lesson that can only be read. Its menu is that of a step, which has *Read* and no *Reset*. */
+function withMissingNeeds(item: vscode.TreeItem, lesson: Lesson): vscode.TreeItem {
+  const sentence = sayMissingNeeds(lesson, t);
+  if (sentence === undefined) return item;
+  const accessibilityInformation = { label: `${lesson.title}. ${sentence}` };
+  return { ...item, description: t('desktop only'), tooltip: sentence, contextValue: 'step', accessibilityInformation };
 }
 
 function comingItem(order: Order, id: string, { title, needs }: ComingLesson): vscode.TreeItem {

@@ -13,11 +13,12 @@ import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from '../workplace/start-over.ts';
 import { WindowLayout } from '../layout/window-layout.ts';
-import { showError } from '../../ui/notifications.ts';
+import { showError, showInformation } from '../../ui/notifications.ts';
 import { LessonRuns } from '../run/lesson-runs.ts';
 import { createRunTools } from './window-run-tools.ts';
 import { pointNowhere } from '../scene/lesson-pointer.ts';
 import { deleteUnusedLabs } from '../workplace/next-lab.ts';
+import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
@@ -81,6 +82,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
     const lesson = await find(lessonId);
     if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
+    if (!canTake(lesson)) return readInstead(lesson);
     void context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
     terminal.leaveOtherLessons(lessonId);
     if (host === undefined) return createFor(lesson);
@@ -145,6 +147,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       }),
     async reset(lessonId) {
       const lesson = await find(lessonId);
+      if (lesson !== undefined && !canTake(lesson)) return readInstead(lesson);
       if (lesson === undefined || !(await mayStartOver(lesson, labIdOf(lesson, library.progressOf)))) return;
       if (ownLabIdOf(lesson) === undefined) await cluster.own.start();
       return host?.lesson.id === lessonId ? host.reset() : forgetLesson(tools, lesson);
@@ -154,4 +157,10 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       close();
     },
   };
+}
+
+/** Says why a lesson cannot be taken here, and opens its page for reading. */
+async function readInstead(lesson: Lesson): Promise<void> {
+  void showInformation(sayMissingNeeds(lesson, t) ?? '');
+  await vscode.commands.executeCommand('drydock.readLesson', lessonReferenceOf(lesson.id));
 }

@@ -52,6 +52,7 @@ import { SceneError } from '../scene/scene-error.ts';
 import type { FileGuard } from '../scene/file-guard.ts';
 import { sayDeleted, toDamageViews } from './damage-view.ts';
 import type { ImmutableChange } from './unapplied-files.ts';
+import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** The question with which a text ends. */
 const lastQuestion = /(?<=^|[.?:]\s|\n)(?:[^.?\n]|\.(?!\s))+\?$/;
@@ -88,7 +89,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
   const { course, lessons, progressOf } = options;
   const variants = variantsOf(course?.variants ?? [], lesson.id);
   const later = lessons.slice(lessons.findIndex(({ id }) => id === (variants.at(-1) ?? lesson).id) + 1);
-  const ahead = course === undefined ? [] : listedIn(course, later);
+  const ahead = course === undefined ? [] : listedIn(course, later).filter(canTake);
   // One who knows Docker is not led back to its lessons, unless they are taking one after all.
   const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
   const [next] = offered;
@@ -97,7 +98,10 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
   return {
     id: lesson.id,
     title: lesson.title,
-    variants,
+    variants: variants.map((variant) => {
+      const missingNeeds = sayMissingNeeds(lessons.find(({ id }) => id === variant.id) ?? {}, t);
+      return missingNeeds === undefined ? variant : { ...variant, missingNeeds };
+    }),
     steps: lesson.steps.map((step) => ({
       id: step.id,
       title: step.title,

@@ -123,9 +123,9 @@ export async function backUp(folder: string, names: readonly string[], backups: 
   return backup;
 }
 
-/** The files and links that the learner has made or changed, relative to their folder. */
-async function listChanges(
-  lesson: string,
+/** The files and links that the learner has made or changed, relative to their folder. Without a lesson, all count. */
+export async function listChanges(
+  lesson: string | undefined,
   folder: string,
   skipped: readonly string[] = [],
   below = '',
@@ -136,15 +136,15 @@ async function listChanges(
     if (skipped.includes(name) || generated.test(entry.name)) continue;
     if (entry.name === '.git' || entry.isSymbolicLink()) changes.push([name]);
     else if (entry.isDirectory()) changes.push(await listChanges(lesson, folder, skipped, name));
-    else if (await hasOwnContent(path.join(folder, name), path.join(lesson, name))) changes.push([name]);
+    else if (await hasOwnContent(path.join(folder, name), lesson && path.join(lesson, name))) changes.push([name]);
   }
   return changes.flat();
 }
 
 /** An empty file has none. One that can't be read may have. */
-async function hasOwnContent(file: string, original: string): Promise<boolean> {
+async function hasOwnContent(file: string, original: string | undefined): Promise<boolean> {
   const { size } = await lstat(file);
-  const shipped = await readFile(original).catch(() => undefined);
+  const shipped = original === undefined ? undefined : await readFile(original).catch(() => undefined);
   if (size !== shipped?.length) return size > 0;
   return (await readFile(file).catch(() => undefined))?.equals(shipped) !== true;
 }

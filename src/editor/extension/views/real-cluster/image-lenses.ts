@@ -3,6 +3,7 @@ import type { Reason } from '../../../../kubernetes/health/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { t } from '../../ui/l10n.ts';
 import { imagesInLine, limitOf } from './image-limits.ts';
+import { canRun } from '../../ui/desktop-only.ts';
 
 const kindsWithPods = /^(Pod|Deployment|StatefulSet|DaemonSet|ReplicaSet|ReplicationController|Job|CronJob)$/;
 
@@ -16,6 +17,7 @@ export function realClusterLink(
   lines: { readonly first: number; readonly last: number },
   reason: Reason | undefined,
 ): vscode.Command | undefined {
+  if (!canRun('drydock.runOnRealCluster')) return undefined;
   if (!kindsWithPods.test(kind ?? '') || isOfLesson(document.uri)) return undefined;
   const failedImage = reason?.fixes.find((fix) => fix.kind === 'realCluster')?.image;
   for (let line = lines.first; line <= Math.min(lines.last, document.lineCount - 1); line++) {

@@ -7,6 +7,7 @@ import { onSettingChange, readSettings } from '../../settings.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { t } from '../../ui/l10n.ts';
 import { findImageLimits } from './image-limits.ts';
+import { canRun } from '../../ui/desktop-only.ts';
 
 const code = 'not-in-lab';
 const typingPauseMs = 500;
@@ -42,9 +43,7 @@ function notesOf(document: vscode.TextDocument): vscode.Diagnostic[] {
   const isDockerfile = document.languageId === 'dockerfile';
   const isCompose = /^services:/m.test(text);
   if (!isDockerfile && !isCompose && !looksLikeManifest(text)) return [];
-  const wayOut = isCompose
-    ? t('Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file.')
-    : t('Run your project on a real cluster to use it.');
+  const wayOut = sayWayOut(isCompose);
   return findImageLimits(text, isDockerfile).map(({ line, column, image, limit }) => {
     const range = new vscode.Range(line, column, line, column + image.length);
     const note = new vscode.Diagnostic(range, `${say(limit, t)} ${wayOut}`, vscode.DiagnosticSeverity.Information);
@@ -52,12 +51,19 @@ function notesOf(document: vscode.TextDocument): vscode.Diagnostic[] {
   });
 }
 
+function sayWayOut(isCompose: boolean): string {
+  if (!canRun('drydock.runOnRealCluster')) return t('Drydock on the desktop can run your project on a real cluster.');
+  return isCompose
+    ? t('Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file.')
+    : t('Run your project on a real cluster to use it.');
+}
+
 function provideCodeActions(
   { uri }: vscode.TextDocument,
   _: vscode.Range,
   { diagnostics }: vscode.CodeActionContext,
 ): vscode.CodeAction[] {
-  if (!diagnostics.some((each) => each.code === code)) return [];
+  if (!canRun('drydock.runOnRealCluster') || !diagnostics.some((each) => each.code === code)) return [];
   const title = t('Run on a real cluster');
   const command = { title, command: 'drydock.runOnRealCluster', arguments: [uri] };
   return [Object.assign(new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix), { command })];

@@ -7,6 +7,7 @@ import { t } from '../../ui/l10n.ts';
 import { sayWhy } from '../../ui/translate-health.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
 import type { Reasons } from '../why/reasons.ts';
+import { canRun } from '../../ui/desktop-only.ts';
 
 /** How many problems the menu shows. */
 const problemsMax = 5;
@@ -28,7 +29,8 @@ export async function showQuickMenu(
   const name = cluster.other?.choice.context ?? t('Drydock');
   const title =
     cluster.session === undefined ? name : `${name} ${cluster.session.version} · ${cluster.session.credentials.server}`;
-  const picked = await vscode.window.showQuickPick([...problems, ...repairs, ...commandItems(cluster)], {
+  const commands = commandItems(cluster).filter(({ command }) => canRun(command));
+  const picked = await vscode.window.showQuickPick([...problems, ...repairs, ...commands], {
     title,
     placeHolder: t('What do you want to do?'),
   });

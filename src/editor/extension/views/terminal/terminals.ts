@@ -23,6 +23,8 @@ import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
 import { showInformation, showWarning } from '../../ui/notifications.ts';
 import type { RequestOffers } from '../why/request-offers.ts';
+import { isAvailable } from '../../runtime/runtime.ts';
+import { sayDesktopOnly } from '../../ui/desktop-only.ts';
 
 /** A button's command waits so long for the one before it. Then the user is offered another terminal. */
 const patienceMs = 5000;
@@ -237,6 +239,7 @@ export class Terminals implements Disposable {
 
   /** For VS Code's list of profiles. Default: the kind of terminal that the settings choose. */
   async profile(kind: TerminalTab['kind'] = chosenKind()): Promise<vscode.TerminalProfile> {
+    if (kind === 'system' && !isAvailable('programs')) throw new Error(sayDesktopOnly());
     const profile = await this[kind].profile();
     this.profileOptions.add(profile.options);
     return profile;
@@ -364,6 +367,7 @@ function reportActiveTerminal(terminal: vscode.Terminal | undefined): void {
 
 /** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */
 function chosenKind(): TerminalTab['kind'] {
+  if (!isAvailable('programs')) return 'lab';
   const { terminal, kubectl, docker } = readSettings();
   if (terminal !== 'auto') return terminal;
   return kubectl === 'path' || docker === 'installed' ? 'system' : 'lab';

@@ -34,6 +34,7 @@ import { bracketPath } from './manifest-places.ts';
 import { tellOfOldValue } from './old-value-notice.ts';
 import type { Recreations } from './recreations.ts';
 import { showDocument } from '../../ui/editor-column.ts';
+import { applicationFixes } from './available-fixes.ts';
 
 export interface FixTools {
   readonly language: LanguageService;
@@ -49,12 +50,6 @@ export interface FixTools {
   /** The lab is an exercise's own. */
   readonly isThrowAway: boolean;
 }
-
-const applicationFixes = {
-  sync: 'drydock.syncApplication',
-  diff: 'drydock.diffApplication',
-  share: 'drydock.shareRepository',
-} as const;
 
 /** Does what the button of a fix says. */
 export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fix): Promise<void> {

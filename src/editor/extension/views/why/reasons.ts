@@ -24,6 +24,7 @@ import type { RefusedManifests } from '../../editing/manifests/refused-manifests
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { healthSourcesOf } from './health-sources.ts';
 import { createRunningFixes } from './running-fixes.ts';
+import { withAvailableFixes } from './available-fixes.ts';
 
 /** Why objects of the cluster are not as they should be, for all parts of the extension. */
 export interface Reasons extends Disposable {
@@ -77,7 +78,8 @@ export function createReasons(
   let scope: LessonScope | undefined;
   let members = planes.reason;
 
-  const asShown = (reason: Reason): Reason => {
+  const asShown = (found: Reason): Reason => {
+    const reason = withAvailableFixes(found);
     if (cluster.other !== undefined) return reason;
     const told = hiddenCause === undefined ? reason : withoutAnswer(reason, hiddenCause, scope);
     return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
