@@ -12,13 +12,11 @@ import {
 } from '../../control-plane/apiserver/index.ts';
 import { codeOf, labNameVariable, messageOf, variableLines } from '../../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
-import { DiskError } from '../../platform/index.ts';
 import {
   createPackages,
   createRealWorld,
   createRepoServer,
   isAlive,
-  lockHolder,
   realClock,
   realNeighbours,
   registerRunningLab,
@@ -35,10 +33,8 @@ import { readStoreOptions } from './store-options.ts';
 import type { UpOptions } from './options.ts';
 import { tellWindow } from './tell-window.ts';
 import { waitForStop } from './wait-for-stop.ts';
+import { whenFree } from './when-free.ts';
 import { createJq } from '../jq/index.ts';
-
-/** How often to try again if another process uses the folder. */
-const tryAgainMs = 200;
 
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 
@@ -97,7 +93,7 @@ export async function runUp(options: UpOptions): Promise<void> {
         ? {}
         : { audit: { policy, file: options.auditLogFile ?? path.join(folder, 'audit', 'audit.log') } }),
     });
-  const starting = options.wait ? whenFree(folder, start, end.signal) : start();
+  const starting = options.wait ? whenFree(folder, start, end.signal, sayWaiting) : start();
   const stop = async () => {
     const stopped = starting.catch(() => undefined).then((host) => host?.stop());
     const problem = await waitForStop(stopped, realClock, log);
@@ -159,31 +155,9 @@ async function rejectIfFailed(host: Pick<ClusterHost, 'failed' | 'stop'>): Promi
   throw failure;
 }
 
-/**
- * Starts as soon as no other process uses the folder. Tells the window for which process it waits. Returns undefined
- * if the signal comes first.
- */
-async function whenFree(
-  folder: string,
-  start: () => Promise<Omit<ClusterHost, 'cluster'>>,
-  signal: AbortSignal,
-): Promise<Omit<ClusterHost, 'cluster'> | undefined> {
-  let toldPid: number | undefined;
-  while (!signal.aborted) {
-    try {
-      return await start();
-    } catch (error) {
-      if (!(error instanceof DiskError && error.code === 'ELOCKED')) throw error;
-      const holderPid = await lockHolder(folder);
-      if (holderPid !== undefined && holderPid !== toldPid) {
-        process.stderr.write(`${error.message}; waiting for it\n`);
-        await tellWindow({ type: 'waiting', holderPid });
-        toldPid = holderPid;
-      }
-      await realClock.sleep(tryAgainMs, signal);
-    }
-  }
-  return undefined;
+function sayWaiting(holderPid: number, reason: string): Promise<void> {
+  log(`${reason}; waiting for it`);
+  return tellWindow({ type: 'waiting', holderPid });
 }
 
 /** Reads a snapshot, or the database in a folder of `etcdctl snapshot restore`. Throws with one line for the user. */

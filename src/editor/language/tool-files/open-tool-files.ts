@@ -11,6 +11,8 @@ import type { ToolJob, ToolResult } from './node/run-tool.ts';
 export interface ToolFileSurroundings {
   /** All open files. */
   readonly files: ReadonlyMap<string, { readonly text: string }>;
+  /** True for a file that the tools can read. */
+  isLocalFile(uri: string): boolean;
   /** True for a file that something else checks, whatever its name is. */
   isTaken(uri: string): boolean;
   run(job: ToolJob): Promise<ToolResult>;
@@ -109,8 +111,8 @@ export class OpenToolFiles {
 
   private async runUnlessOutdated(uri: string, isOutdated: () => boolean): Promise<ToolResult> {
     const tool = this.toolOf(uri);
-    if (tool === undefined || !uri.startsWith('file:') || isOutdated()) return {};
-    const open = [...this.around.files].filter(([other]) => other.startsWith('file:'));
+    if (tool === undefined || !this.around.isLocalFile(uri) || isOutdated()) return {};
+    const open = [...this.around.files].filter(([other]) => this.around.isLocalFile(other));
     const result = await this.around.run({ tool, uri, texts: new Map(open.map(([other, { text }]) => [other, text])) });
     if (isOutdated()) return result;
     this.failures.set(uri, result.failure);

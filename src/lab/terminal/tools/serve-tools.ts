@@ -40,8 +40,11 @@ const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonl
   kind: async (machine, args) => (await loadMinikube()).runKind(machine, args, askWindow),
 });
 
-/** Runs the tools that a port asks for, one after the other. Disposing closes what the running one has opened. */
-export function serveTools(port: ToolPort): Disposable {
+/**
+ * Runs the tools that a port asks for, one after the other. Disposing closes what the running one has opened. Without
+ * `onCrash`, a tool that throws ends the thread.
+ */
+export function serveTools(port: ToolPort, onCrash?: (error: unknown) => void): Disposable {
   const tools = toolsOf(askWindow);
   let current: RemoteMachine | undefined;
   let opened: Disposable | undefined;
@@ -50,7 +53,7 @@ export function serveTools(port: ToolPort): Disposable {
   const guardCalls = new Map<number, (refusal: string | undefined) => void>();
   let lastGuardId = 0;
   port.on('message', (message) => {
-    if (message.type === 'start') void run(message.start);
+    if (message.type === 'start') void run(message.start).catch(onCrash);
     else if (message.type === 'window') onWindowReply?.(message.outcome);
     else if (message.type === 'authorities') labAuthorities = message.authorities;
     else if (message.type === 'guard') guardCalls.get(message.id)?.(message.refusal);

@@ -11,6 +11,7 @@ import { refOfFound } from '../scene/lesson-pointer.ts';
 import { createSummaryFile, openLessonFile, openScratchFile, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 import { runStepCommand } from '../workplace/lesson-terminal.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
+import { fileUri } from '../../ui/local-files.ts';
 import { openBackupFile } from './open-backup.ts';
 
 const projectFilesMax = 50;
@@ -105,7 +106,7 @@ async function openTrialCause({ reasons, layout }: LessonTools, { state, panel }
   await untilActive(panel);
   await layout.makeRoomAboveTerminal();
   // The project's folder is outside the workspace, where a fix searches only the loaded documents.
-  const pattern = new vscode.RelativePattern(state.project?.folder ?? '', '*.{yaml,yml}');
+  const pattern = new vscode.RelativePattern(fileUri(state.project?.folder ?? ''), '*.{yaml,yml}');
   const files = await vscode.workspace.findFiles(pattern, null, projectFilesMax);
   await Promise.allSettled(files.map((uri) => vscode.workspace.openTextDocument(uri)));
   await reasons.apply({ kind: 'open', what: 'manifest', title: cause.short, ...place });

@@ -83,7 +83,10 @@ export function createLanguageService(
           localFilesLike('**/templates/**/{_*.tpl,NOTES.txt}'),
         ],
         outputChannel: log,
-        initializationOptions: (): LanguageServerOptions => currentLanguage(),
+        initializationOptions: (): LanguageServerOptions => ({
+          ...currentLanguage(),
+          fileScheme: runtime().fileScheme,
+        }),
         synchronize: {
           fileEvents: vscode.workspace.createFileSystemWatcher(
             '{**/*.yaml,**/*.yml,**/Kustomization,**/*.env,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
