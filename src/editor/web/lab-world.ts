@@ -7,6 +7,6 @@ import { createTabProcesses } from './processes/tab-processes.ts';
  * The world of a lab in a tab: the real one, on the replaced modules of Node.js, with its disk below `folder`. The
  * build must have `node-worker/main.ts` as its entry `node-worker`.
  */
-export function createLabWorld(folder: string): World {
-  return { ...createRealWorld(folder), processes: createTabProcesses(() => startBundleWorker('node-worker.js')) };
+export function createLabWorld(folder: string, startWorker = () => startBundleWorker('node-worker.js')): World {
+  return { ...createRealWorld(folder), processes: createTabProcesses(startWorker) };
 }

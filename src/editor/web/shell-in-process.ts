@@ -13,13 +13,18 @@ export function startShellInProcess({ onEvent, onEnd }: ShellProcessOptions): Sh
   let shell: WindowShell | undefined;
   let isStopped = false;
   const post = (event: ShellEvent) => setImmediate(() => isStopped || onEvent(parseShellEvent(event)));
+  const end = (exitCode: number | undefined, reason: string) => {
+    shell?.dispose(); // its background jobs would outlive it
+    setImmediate(() => isStopped || onEnd({ exitCode, reason, errors: '' })); // after its last output
+  };
   return {
     send(request) {
       if (request.type !== 'start') return shell?.receive(request);
       shell = startWindowShell(request, request.settings.language === 'ko' ? korean : {}, post, startToolsInThread);
-      void shell.exited
-        .then((exitCode) => `code ${exitCode}`, messageOf)
-        .then((reason) => isStopped || onEnd({ exitCode: undefined, reason, errors: '' }));
+      shell.exited.then(
+        (exitCode) => end(exitCode, `code ${exitCode}`),
+        (error: unknown) => end(undefined, messageOf(error)),
+      );
     },
     async stop() {
       isStopped = true;
@@ -34,6 +39,6 @@ function startToolsInThread(): ToolThread {
     postMessage: (message: unknown) =>
       void setImmediate((copy) => other.emit('message', copy), structuredClone(message)),
   });
-  const tools = serveTools(Object.assign(far, sendingTo(near)));
+  const tools = serveTools(Object.assign(far, sendingTo(near)), (error) => near.emit('error', error));
   return Object.assign(near, sendingTo(far), { terminate: () => tools.dispose() });
 }

@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { type Disposable, messageOf } from '../../base/index.ts';
+import { welcomedKey } from '../extension/course/welcome/welcomed-key.ts';
+import { onSettingChange, readSettings } from '../extension/settings.ts';
+import { t } from '../extension/ui/l10n.ts';
+import { showError } from '../extension/ui/notifications.ts';
+import { callPage } from './call-page.ts';
+import { extensionPath } from './files/own-files.ts';
+import type { Link } from './page/page-commands.ts';
+
+/**
+ * Opens the link's lesson or step, in the link's language. Only a lesson of the course counts. The extension's command
+ * asks before it replaces work. Call it in the turn in which the extension is activated.
+ */
+export function followLink({ lesson, step, language }: Link, globalState: vscode.Memento): void {
+  const isLesson =
+    lesson !== undefined && existsSync(path.join(extensionPath, 'dist', 'lessons', lesson, 'lesson.yaml'));
+  if (isLesson) void globalState.update(welcomedKey, true); // the welcome page would cover the lesson
+
+  const open = async () => {
+    if (language !== undefined) void callPage('rememberLanguage', language);
+    if (language !== undefined && language !== readSettings().language)
+      await vscode.workspace.getConfiguration('drydock').update('language', language, true);
+    if (isLesson) await vscode.commands.executeCommand('drydock.openLesson', lesson, step);
+    else if (lesson !== undefined) void showError(t('There is no lesson {0}.', lesson));
+  };
+  open().catch((error: unknown) => showError(messageOf(error)));
+}
+
+/** Tells the page when the user chooses a language. The titles of commands and views follow at the next visit. */
+export function followLanguage(): Disposable {
+  return onSettingChange('language', () => {
+    const { language } = readSettings();
+    void callPage('rememberLanguage', language === 'ko' ? 'ko' : 'en');
+  });
+}

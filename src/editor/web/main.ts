@@ -1,0 +1,61 @@
+/** The extension's entry in a browser tab. It prepares the files and the `Runtime`, and then activates the extension. */
+import { homedir } from 'node:os';
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { registerBundle } from '../../platform/browser/bundles.ts';
+import { activate as activateExtension, deactivate } from '../extension/extension.ts';
+import * as extensionMain from '../extension/main.ts';
+import { setRuntime } from '../extension/runtime/runtime.ts';
+import { initialiseLanguage } from '../extension/ui/l10n.ts';
+import { fileUri } from '../extension/ui/local-files.ts';
+import * as pseudoterminal from '../extension/views/terminal/lab-pseudoterminal.ts';
+import { readSettings } from '../extension/settings.ts';
+import { callPage } from './call-page.ts';
+import { registerFileProvider } from './files/file-provider.ts';
+import { registerFileSearch } from './files/file-search.ts';
+import { openFileState } from './files/file-state.ts';
+import { createWorkFolder, extensionPath, unpackOwnFiles } from './files/own-files.ts';
+import { followLanguage, followLink } from './follow-link.ts';
+import { askAfterCrash } from './lab/crash-guard.ts';
+import { stopTabLabs } from './lab/tab-labs.ts';
+import { openStorage, watchStorage } from './storage.ts';
+import { createTabRuntime } from './tab-runtime.ts';
+import { watchBuild } from './watch-build.ts';
+
+export { deactivate };
+
+/** Resolves with the extension's API, or with undefined if the tab can't store its files. The page then says why. */
+export async function activate(given: vscode.ExtensionContext): Promise<extensionMain.DrydockApi | undefined> {
+  const [isOpen] = await Promise.all([openStorage(handOver), unpackOwnFiles()]);
+  if (!isOpen) return undefined;
+  await createWorkFolder();
+
+  const storageFolder = path.join(homedir(), '.drydock');
+  const globalState = openFileState(path.join(storageFolder, 'state.json'));
+  const storage = watchStorage(globalState);
+  setRuntime(createTabRuntime(storage.saveWork));
+  registerBundle('extension-main.js', extensionMain);
+  registerBundle('extension-terminal.js', pseudoterminal);
+  given.subscriptions.push(storage, registerFileProvider(storage.saveWork), registerFileSearch(), watchBuild());
+
+  // VS Code's own places depend on the build's address, and it stores its state only now and then.
+  const context: vscode.ExtensionContext = Object.create(given, {
+    extensionPath: { value: extensionPath },
+    globalStorageUri: { value: fileUri(path.join(storageFolder, 'storage')) },
+    globalState: { value: globalState },
+  });
+  const { link, followsCrash } = await callPage('begin');
+  initialiseLanguage(extensionPath, link.language ?? readSettings().language);
+  given.subscriptions.push(followLanguage());
+  if (followsCrash) askAfterCrash();
+  const api = activateExtension(context);
+  followLink(link, globalState);
+  return api;
+}
+
+/** Another tab takes over. It starts the labs again, because nobody has asked to stop them. */
+async function handOver(): Promise<void> {
+  await vscode.workspace.saveAll();
+  await deactivate();
+  await stopTabLabs();
+}

@@ -1,0 +1,108 @@
+/** The script in index.html. It checks the browser, starts VS Code, and covers it with a notice where needed. */
+import { messageOf } from '../../../base/index.ts';
+import { acquireTabLock, takeOverTabLock } from '../../../platform/browser/storage/tab-lock.ts';
+import { realClock } from '../../../platform/real/clock.ts';
+import { browser, isPhone, listMissingFeatures, recall, remember } from './browser.ts';
+import { chooseLanguage, parseLink } from './link.ts';
+import type { NoticeName } from './notices.ts';
+import { type PageCommands, storageName } from './page-commands.ts';
+import { type Folders, loadWorkbench, startWorkbench } from './workbench.ts';
+
+/** How long another tab may take to save its editors and stop its labs. */
+const handOverMs = 20_000;
+/** VS Code's share of the progress bar. The rest is the extension's. */
+const editorShare = 0.7;
+/** VS Code reports a missing extension only in its log. A slow start can still end after this time. */
+const startMsMax = 180_000;
+/** A browser reads a download's bytes later than the click. */
+const downloadKeptMs = 60_000;
+
+const { document, location, navigator } = browser;
+const link = parseLink(location.search);
+const language = link.language ?? chooseLanguage([recall('language'), ...navigator.languages]) ?? 'en';
+let shown: NoticeName | undefined;
+let hasEnded = false;
+let arePrograms = false;
+
+document.documentElement.lang = language;
+if (link.lesson !== undefined)
+  for (const anchor of document.querySelectorAll('#notices .handbook')) anchor.href += `#${link.lesson}/`;
+// It comes before VS Code's listener, which would ask before a tab closes that has nothing left to lose.
+browser.addEventListener('beforeunload', (event) => shown !== undefined && event.stopImmediatePropagation());
+browser.addEventListener('pagehide', () => arePrograms && remember('programs', undefined));
+start().catch((error: unknown) => end('failed', messageOf(error)));
+
+async function start(): Promise<void> {
+  if (isPhone()) await show('phone');
+  if (!browser.isSecureContext) return show('insecure');
+  const missing = listMissingFeatures();
+  if (missing.length > 0) return show('lacking', missing.join(', '));
+
+  void show('loading');
+  await waitForOtherTab();
+
+  const folders = readFolders();
+  const workbench = await loadWorkbench(folders, (share) => {
+    for (const bar of document.querySelectorAll('#notices progress')) bar.value = share * editorShare;
+  });
+  void show('starting');
+  startWorkbench(workbench, folders, language, createCommands());
+  realClock.schedule(startMsMax, () => shown === 'starting' && show('failed').then(() => location.reload()));
+}
+
+/** Resolves when no other tab has the lock. So VS Code starts with all that the other tab has saved. */
+async function waitForOtherTab(): Promise<void> {
+  const options = { name: storageName, clock: realClock, handOver: async () => {}, onStolen() {} };
+  let lock = await acquireTabLock(options);
+  if (lock === undefined) {
+    await show('elsewhere');
+    void show('loading');
+    lock = await takeOverTabLock(options, handOverMs);
+  }
+  lock.dispose(); // the extension takes it, in the thread that stores the files
+}
+
+function readFolders(): Folders {
+  const urlOf = (name: string) => new URL(document.documentElement.dataset[name] ?? '', location.href).href;
+  return { vscode: urlOf('vscode'), drydock: urlOf('drydock') };
+}
+
+function createCommands(): PageCommands {
+  return {
+    begin() {
+      if (!hasEnded) void show(undefined);
+      browser.history.replaceState(null, '', location.pathname);
+      return { link, followsCrash: recall('programs') !== undefined };
+    },
+    end,
+    persist: async () => (await navigator.storage?.persist?.()) ?? false,
+    rememberLanguage: (chosen) => remember('language', chosen),
+    notePrograms(areRunning) {
+      arePrograms = areRunning;
+      remember('programs', areRunning ? 'running' : undefined);
+    },
+    download(name, base64) {
+      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
+      const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
+      Object.assign(document.createElement('a'), { href, download: name }).click();
+      realClock.schedule(downloadKeptMs, () => URL.revokeObjectURL(href));
+    },
+  };
+}
+
+function end(name: NoticeName, detail: string): void {
+  hasEnded = true;
+  void show(name, detail).then(() => location.reload());
+}
+
+/** Shows one notice, or the editor. Resolves when the notice's button is pressed. */
+function show(name: NoticeName | undefined, detail = ''): Promise<void> {
+  shown = name;
+  document.documentElement.dataset['notice'] = name ?? 'none';
+  for (const line of document.querySelectorAll('#notices .detail')) line.textContent = detail;
+  const button = document.querySelector(`#notices [lang=${language}] .${name} button`);
+  button?.focus(); // also takes the keys from the editor
+  return new Promise((resolve) => {
+    if (button !== null) button.onclick = () => resolve();
+  });
+}

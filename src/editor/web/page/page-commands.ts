@@ -1,0 +1,41 @@
+import type { Language } from '../../../base/index.ts';
+
+/** The scheme of the URIs by which VS Code sees the tab's files. It keeps `file` for itself. */
+export const tabScheme = 'lab';
+/** The folder that the window has open. */
+export const workFolder = '/home/learner/work';
+/** The name of the database and of the Web Lock. */
+export const storageName = 'drydock';
+
+/** What a link to the site asks for. */
+export interface Link {
+  readonly lesson: string | undefined;
+  readonly step: string | undefined;
+  readonly language: Language | undefined;
+}
+
+/** What the page knows about this visit. */
+export interface Visit {
+  readonly link: Link;
+  /** True if the last tab has ended without closing, while a container's program ran. */
+  readonly followsCrash: boolean;
+}
+
+/** A notice that covers the editor for good, because the tab can't store its files. */
+export type FinalNotice = 'handed-over' | 'newer-format' | 'no-storage' | 'failed';
+
+/** What only the page can do, because the extension runs in a Worker. Each is a command of VS Code. */
+export interface PageCommands {
+  /** Shows the editor, and takes the link out of the address, so that a reload does not follow it again. */
+  begin(): Visit;
+  end(notice: FinalNotice, detail: string): void;
+  /** Resolves with false if the browser may delete the site's data by itself. */
+  persist(): Promise<boolean>;
+  /** The next visit begins in this language. */
+  rememberLanguage(language: Language): void;
+  notePrograms(areRunning: boolean): void;
+  download(name: string, base64: string): void;
+}
+
+/** The id of a page's command in VS Code. */
+export const pageCommandId = (name: string): string => `_drydock.page.${name}`;

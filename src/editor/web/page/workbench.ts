@@ -1,0 +1,84 @@
+import type { Language } from '../../../base/index.ts';
+import { browser } from './browser.ts';
+import { type PageCommands, pageCommandId, tabScheme, workFolder } from './page-commands.ts';
+
+/** The exports that scripts/site/vscode-files.ts gives to workbench.js. */
+interface Workbench {
+  create(parent: unknown, options: object): void;
+  readonly URI: { parse(url: string): unknown; from(parts: { scheme: string; path: string }): unknown };
+}
+
+/** The URLs of this build's folders, without a slash at the end. */
+export interface Folders {
+  readonly vscode: string;
+  readonly drydock: string;
+}
+
+const settings = {
+  'telemetry.telemetryLevel': 'off',
+  'workbench.enableExperiments': false,
+  'workbench.startupEditor': 'none',
+  'workbench.tips.enabled': false,
+  'workbench.welcomePage.walkthroughs.openOnInstall': false,
+  'workbench.editor.languageDetection': false, // its model is not on the site
+  'workbench.secondarySideBar.defaultVisibility': 'hidden',
+  'chat.disableAIFeatures': true,
+  'window.confirmBeforeClose': 'always', // Ctrl-W is a key of the shell, and no page can keep it from closing the tab
+  'window.title': '${dirty}${activeEditorShort}${separator}${appName}',
+  'files.autoSave': 'off', // as on the desktop, because lessons say when to save
+  'terminal.integrated.hideOnStartup': 'always',
+};
+
+/** Downloads VS Code. It calls `onProgress` with the share of its files that have arrived. */
+export async function loadWorkbench({ vscode }: Folders, onProgress: (share: number) => void): Promise<Workbench> {
+  const main = `${vscode}/out/vs/code/browser/workbench/workbench`;
+  Object.assign(globalThis, { _VSCODE_FILE_ROOT: `${vscode}/out/` });
+  const loads = [
+    addLink('stylesheet', `${main}.css`),
+    addLink('modulepreload', `${main}.js`),
+    import(`${vscode}/out/nls.messages.js`), // workbench.js reads its texts when it runs
+  ];
+  let doneCount = 0;
+  await Promise.all(loads.map((load) => load.then(() => onProgress(++doneCount / loads.length))));
+  return import(`${main}.js`);
+}
+
+function addLink(rel: string, href: string): Promise<unknown> {
+  return new Promise((onload, reject) => {
+    const onerror = () => reject(new Error(href));
+    browser.document.head.append(Object.assign(browser.document.createElement('link'), { rel, href, onload, onerror }));
+  });
+}
+
+/** Starts VS Code with the extension. It reads nothing from the page's address, and can open no other folder. */
+export function startWorkbench(
+  { create, URI }: Workbench,
+  { vscode, drydock }: Folders,
+  language: Language,
+  commands: PageCommands,
+): void {
+  create(browser.document.body, {
+    additionalBuiltinExtensions: [URI.parse(`${drydock}/${language}`)],
+    workspaceProvider: {
+      workspace: { folderUri: URI.from({ scheme: tabScheme, path: workFolder }) },
+      trusted: true,
+      open: async () => false,
+    },
+    commands: Object.entries(commands).map(([name, handler]) => ({ id: pageCommandId(name), handler })),
+    configurationDefaults: { ...settings, 'drydock.language': language },
+    webviewEndpoint: `${vscode}/out/vs/workbench/contrib/webview/browser/pre`,
+    productConfiguration: {
+      nameShort: 'Drydock',
+      nameLong: 'Drydock',
+      webEndpointUrlTemplate: vscode,
+      extensionsGallery: null,
+      reportIssueUrl: null,
+      enableTelemetry: false,
+    },
+    // code-server's build requires these.
+    userDataPath: '/user',
+    isEnabledFileDownloads: true,
+    isEnabledFileUploads: true,
+    isEnabledCoderGettingStarted: false,
+  });
+}

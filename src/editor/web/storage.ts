@@ -1,0 +1,63 @@
+import type * as vscode from 'vscode';
+import { type Disposable, lazyLoad, messageOf } from '../../base/index.ts';
+import { flush, onStorageState, openTabStorage } from '../../platform/browser/storage/tab-storage.ts';
+import { t } from '../extension/ui/l10n.ts';
+import { showError, showInformation, showWarning } from '../extension/ui/notifications.ts';
+import { callPage } from './call-page.ts';
+import { storageName } from './page/page-commands.ts';
+
+/** A key of the global state: the user was told that the browser may delete the work. */
+const toldKey = 'drydock.toldOfEviction';
+
+/** Stores what the user has just done. */
+export interface WorkStorage extends Disposable {
+  /** Resolves when all changes so far are durable. Rejects with a sentence for the user. */
+  saveWork(): Promise<void>;
+}
+
+/** Loads the stored files. Resolves with false if it can't. The page then says why, as it does after a takeover. */
+export async function openStorage(beforeHandOver: () => Promise<void>): Promise<boolean> {
+  onStorageState((state) => state === 'stopped' && callPage('end', 'handed-over', ''));
+  try {
+    const result = await openTabStorage({ roots: ['/home'], name: storageName, beforeHandOver });
+    if (result === 'opened') return true;
+    // The page has seen the lock free, so another tab has started at the same moment.
+    await callPage('end', result === 'open-elsewhere' ? 'handed-over' : result, '');
+  } catch (error) {
+    await callPage('end', 'no-storage', messageOf(error));
+  }
+  return false;
+}
+
+/** Tells the user when storing fails or works again. At the first work, it asks the browser to keep the site's data. */
+export function watchStorage(globalState: vscode.Memento): WorkStorage {
+  let isFull = false;
+  const describeFailure = () =>
+    isFull
+      ? t(
+          'The browser has no room left for Drydock, so your latest changes are only in this tab. Keep it open, and delete files or finished labs, or free space on the disk.',
+        )
+      : t('The browser could not store your latest changes, so they are only in this tab. Drydock tries again.');
+  const listener = onStorageState((state) => {
+    isFull = state === 'full';
+    if (state === 'storing') void showInformation(t('All your changes are stored again.'));
+    else if (state !== 'stopped') void showError(describeFailure());
+  });
+
+  const askToPersist = lazyLoad(async () => {
+    if ((await callPage('persist')) || globalState.get(toldKey) === true) return;
+    void globalState.update(toldKey, true);
+    void showWarning(
+      t(
+        'Your work is stored only in this browser, which may delete it when the disk is full or after a week without a visit. To keep a copy, choose “Export…” on the course map.',
+      ),
+    );
+  });
+  return {
+    async saveWork() {
+      askToPersist().catch(() => undefined); // the next work asks again
+      await flush().catch((cause: unknown) => Promise.reject(new Error(describeFailure(), { cause })));
+    },
+    dispose: () => listener.dispose(),
+  };
+}
