@@ -211,6 +211,13 @@ export async function buildAll(): Promise<void> {
   removeAllBut(dist, new Set(outputs.map((file) => path.resolve(root, file))));
 }
 
+/** Brings only the lessons and the programs for browsers up to date, which the site shares with the desktop. */
+export async function buildLessonsAndPages(): Promise<StepFiles[]> {
+  await mkdir(dist, { recursive: true });
+  await makeCopies();
+  return buildBundles(bundles.filter(({ platform }) => platform === 'browser'));
+}
+
 /** Deletes dist, and makes all that is not a bundle. */
 export async function prepareDist(): Promise<void> {
   await rm(dist, { recursive: true, force: true });
@@ -219,18 +226,18 @@ export async function prepareDist(): Promise<void> {
 }
 
 /** One at a time: esbuild uses all cores for each, and all at once take gigabytes. */
-async function buildBundles(): Promise<StepFiles[]> {
+async function buildBundles(chosen = bundles): Promise<StepFiles[]> {
   await step('schema', async () => {
     await generateSchema();
     return { inputs: ['scripts', 'src/kubernetes/api/schema/facts.json'], outputs: ['src/kubernetes/api/generated'] };
   });
   const built: StepFiles[] = [];
-  for (const options of bundles)
-    built.push(await step(JSON.stringify(options.entryPoints), () => buildBundle(options)));
+  for (const options of chosen) built.push(await step(JSON.stringify(options.entryPoints), () => buildBundle(options)));
   return built;
 }
 
-async function buildBundle(options: BuildOptions): Promise<StepFiles> {
+/** Runs esbuild. Resolves with the files that it has read and written. */
+export async function buildBundle(options: BuildOptions): Promise<StepFiles> {
   const { metafile, outputFiles } = await withFewerCollections(() => build(options));
   return {
     inputs: Object.keys(metafile?.inputs ?? {}).filter((file) => !file.includes(':')), // plugins make the others
@@ -258,18 +265,22 @@ function makeAssets(): Promise<StepFiles[]> {
       inputs: ['src/images/python'],
       outputs: [...(await copyRuntime('python')), 'dist/python/pip.zip'],
     })),
-    step('copies', async () => {
-      const types = 'src/lab/library/library.d.ts';
-      // The package is an ES module, but VS Code loads extensions with require().
-      await writeFile(path.join(dist, 'package.json'), '{"type":"commonjs"}\n');
-      await cp(path.join(root, types), path.join(dist, 'library.d.ts'));
-      await copyLessons();
-      return {
-        inputs: [types, 'lessons', 'src/editor/lessons/yaml-12.ts'],
-        outputs: ['dist/package.json', 'dist/library.d.ts', 'dist/lessons'],
-      };
-    }),
+    makeCopies(),
   ]);
+}
+
+function makeCopies(): Promise<StepFiles> {
+  return step('copies', async () => {
+    const types = 'src/lab/library/library.d.ts';
+    // The package is an ES module, but VS Code loads extensions with require().
+    await writeFile(path.join(dist, 'package.json'), '{"type":"commonjs"}\n');
+    await cp(path.join(root, types), path.join(dist, 'library.d.ts'));
+    await copyLessons();
+    return {
+      inputs: [types, 'lessons', 'src/editor/lessons/yaml-12.ts'],
+      outputs: ['dist/package.json', 'dist/library.d.ts', 'dist/lessons'],
+    };
+  });
 }
 
 /** Resolves with the files. They are made apart, because a bundle goes into the same folder meanwhile. */

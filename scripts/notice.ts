@@ -14,19 +14,20 @@ It follows the API and the messages of Kubernetes (https://kubernetes.io), Copyr
 
 /**
  * Returns the licences of all that Drydock ships as one text. inputs: the bundled files, from esbuild's metafiles.
- * pythonFolder: what copyPythonFiles has filled.
+ * pythonFolder: what copyPythonFiles has filled. Undefined for the site, which has neither Python nor PostgreSQL.
  */
-export function noticeOf(inputs: Iterable<string>, pythonFolder: string): string {
+export function noticeOf(inputs: Iterable<string>, pythonFolder?: string): string {
   const folders = new Set<string>();
   for (const input of inputs) {
     const sources = input.startsWith(generated.from) ? generated.packages : [packageFolder(input)];
     for (const folder of sources) if (folder !== undefined) folders.add(folder);
   }
+  const isBundled = ({ packages }: Embedded) => packages.some((name) => folders.has(`node_modules/${name}`));
   return [
     heading,
     ...[...folders].sort().map(section),
-    ...embedded.map(embeddedSection),
-    ...wheelSections(pythonFolder),
+    ...(pythonFolder === undefined ? embedded.filter(isBundled) : embedded).map(embeddedSection),
+    ...(pythonFolder === undefined ? [] : wheelSections(pythonFolder)),
   ].join(`\n${'-'.repeat(80)}\n\n`);
 }
 

@@ -41,6 +41,7 @@ const workspace = path.join(own, 'workspace');
 const profile = profileFolder(own);
 
 if (args.includes('--headless')) await startHeadless(args.filter((arg) => arg !== '--headless'));
+else if (args.includes('--site')) await startSite();
 else {
   // The extension is packed while this script finds, downloads and starts the editor.
   const vsix = packVsix();
@@ -139,13 +140,20 @@ function copyDist(extensions: string): Promise<void> {
 }
 
 /** The same port as the first time, if it is free: the browser stores the learner's progress for this address. */
-async function usualPort(): Promise<number> {
-  const file = path.join(profile, 'port');
+async function usualPort(name = 'port'): Promise<number> {
+  const file = path.join(profile, name);
   if (existsSync(file)) return freePort(Number(readFileSync(file, 'utf8')));
   const port = await freePort();
   await mkdir(profile, { recursive: true });
   await writeFile(file, String(port));
   return port;
+}
+
+async function startSite(): Promise<void> {
+  const [{ buildSite }, { serveSite }] = await Promise.all([import('./site/build-site.ts'), import('./site/serve.ts')]);
+  const folder = await waitFor('Building the site', buildSite(), console.log).catch(fail);
+  const { url } = await serveSite(folder, { port: portOf() ?? (await usualPort('site-port')) }).catch(fail);
+  console.log(`\nThe site is ready. Open this in your browser:\n\n  ${url}\n\nCtrl-C ends the server.`);
 }
 
 async function startHeadless(rest: readonly string[]): Promise<void> {

@@ -20,7 +20,11 @@ export async function readBook(language: 'en' | 'ko'): Promise<readonly BookLess
 }
 
 /** The handbook's HTML. Its renderer is bundled first, because Node.js can't read JSX. */
-export async function formatHandbook(lessons: readonly BookLesson[], language: 'en' | 'ko'): Promise<string> {
+export async function formatHandbook(
+  lessons: readonly BookLesson[],
+  language: 'en' | 'ko',
+  siteUrl?: string,
+): Promise<string> {
   const entryPoints = [path.join(root, 'webview', 'read', 'handbook.tsx')];
   const { outputFiles } = await build({ entryPoints, bundle: true, write: false, format: 'esm', platform: 'node' });
   const renderer: HandbookRenderer = await import(
@@ -29,6 +33,7 @@ export async function formatHandbook(lessons: readonly BookLesson[], language: '
   const korean = path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json');
   return renderer.renderHandbook({
     language,
+    siteUrl,
     strings: language === 'ko' ? JSON.parse(readFileSync(korean, 'utf8')) : {},
     glossary: readGlossary(language),
     ...arrangeHandbook(readCourse(language), lessons),

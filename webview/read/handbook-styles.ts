@@ -52,6 +52,6 @@ figure svg { min-width: 0; }
   .file pre { break-inside: auto; orphans: 4; widows: 4; }
   .book pre code, figure [role=img] { overflow: visible; }
   .book a { color: inherit; text-decoration: none; }
-  .contents, .to-contents, details:not([open]) { display: none; }
+  .contents, .to-contents, .to-lab, details:not([open]) { display: none; }
 }
 `;

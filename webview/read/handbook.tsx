@@ -41,7 +41,13 @@ const Body = (handbook: Handbook) => (
       <Cover {...handbook} />
       {handbook.parts.map(({ title, lessons }, at) =>
         lessons.map((lesson, index) => (
-          <LessonArticle key={lesson.id} lesson={lesson} part={`${at + 1}.${index + 1} · ${title}`} medium={paper}>
+          <LessonArticle
+            key={lesson.id}
+            lesson={lesson}
+            part={`${at + 1}.${index + 1} · ${title}`}
+            medium={paper}
+            labUrl={handbook.siteUrl && `${handbook.siteUrl}?lesson=${lesson.id}&lang=${handbook.language}`}
+          >
             <a class="to-contents" href="#contents">
               ↑ {translate('Table of contents')}
             </a>

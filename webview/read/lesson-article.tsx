@@ -12,6 +12,8 @@ interface ArticleProps {
   /** The title of its part of the course. */
   readonly part: string;
   readonly medium: Medium;
+  /** The address that opens the lesson in a lab. */
+  readonly labUrl?: string | undefined;
   /** What follows the summary. */
   readonly children?: ComponentChildren;
 }
@@ -20,7 +22,7 @@ interface ArticleProps {
 const summaryId = '_summary';
 
 /** A whole lesson with its table of contents. */
-export function LessonArticle({ lesson, part, medium, children }: ArticleProps): JSX.Element {
+export function LessonArticle({ lesson, part, medium, labUrl, children }: ArticleProps): JSX.Element {
   const { id, title, description, minutes, passages, summary, problems, isBrokenCluster } = lesson;
   return (
     <RenderLinkContext.Provider value={linksIn(lesson, medium)}>
@@ -29,6 +31,11 @@ export function LessonArticle({ lesson, part, medium, children }: ArticleProps):
           <p class="muted">{`${part} · ${translate('{0} min', minutes)}`}</p>
           <h1 tabIndex={-1}>{title}</h1>
           <Markdown text={description} />
+          {labUrl !== undefined && (
+            <p class="to-lab">
+              <a href={labUrl}>{translate('Take this lesson in the lab')}</a>
+            </p>
+          )}
         </div>
         {passages.length > 1 && <Contents lesson={lesson} />}
         <div class="passages">

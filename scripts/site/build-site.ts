@@ -1,0 +1,109 @@
+import { createHash } from 'node:crypto';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { openBuildCache, type StepFiles } from '../build-cache.ts';
+import { buildBundle, buildLessonsAndPages } from '../build.ts';
+import { ensureCodeServer } from '../code-server.ts';
+import { noticeOf } from '../notice.ts';
+import { root } from '../root.ts';
+import { listSiteBuilds } from './bundles.ts';
+import { packOwnFiles, writeExtension } from './extension-files.ts';
+import { formatIndexPage, handbookFileOf } from './index-page.ts';
+import { copyVsCode, formatVsCodeNotice } from './vscode-files.ts';
+
+const languages = ['en', 'ko'] as const;
+/** Each step of the build has a folder here, from which the site is put together. */
+const parts = path.join(root, '.vscode-test', 'site-parts');
+const step = openBuildCache(root, ['package.json', 'package-lock.json', 'tsconfig.json', 'scripts/site/build-site.ts']);
+const bundlerSources = ['bundles', 'browser-build', 'node-modules', 'check-members'].map(
+  (name) => `scripts/site/${name}.ts`,
+);
+
+/** Writes the site into a folder, whose content it replaces. Only changed parts are built again. Resolves with the folder. */
+export async function buildSite(site = path.join(root, 'site')): Promise<string> {
+  const [{ folder: codeServer }, pages] = await Promise.all([ensureCodeServer(console.log), buildLessonsAndPages()]);
+  const programs = await buildPrograms();
+  await makePart('vscode', async (folder) => {
+    copyVsCode(codeServer, folder);
+    return ['scripts/site/vscode-files.ts', 'scripts/code-server.ts', 'media/drydock.svg'];
+  });
+  await makePart('handbooks', writeHandbooks);
+
+  rmSync(site, { recursive: true, force: true });
+  cpSync(path.join(parts, 'handbooks'), site, { recursive: true });
+  const folders = { vscode: addFolder(site, 'vscode'), drydock: addFolder(site, assembleDrydock()) };
+  const script = readFileSync(path.join(parts, 'plain', 'page.js'), 'utf8');
+  writeFileSync(path.join(site, 'index.html'), formatIndexPage(folders, script));
+
+  const notices = [noticeOf([...pages, ...programs].flatMap(({ inputs }) => inputs)), formatVsCodeNotice(codeServer)];
+  // A host may name no encoding for a text file.
+  writeFileSync(path.join(site, 'NOTICE.txt'), `\ufeff${notices.join(`\n${'='.repeat(80)}\n\n`)}\n`);
+  cpSync(path.join(root, 'LICENSE'), path.join(site, 'LICENSE'));
+  writeFileSync(path.join(site, '.nojekyll'), ''); // Jekyll, on GitHub Pages, would leave out node_modules
+  return site;
+}
+
+async function buildPrograms(): Promise<StepFiles[]> {
+  const built: StepFiles[] = [];
+  for (const [name, options] of Object.entries(listSiteBuilds(parts)))
+    built.push(await makePart(name, async () => [...bundlerSources, ...(await buildBundle(options)).inputs]));
+  return built;
+}
+
+/** Fills a step's folder, unless it is up to date. `fill` resolves with the files that it has read. */
+function makePart(name: string, fill: (folder: string) => Promise<readonly string[]>): Promise<StepFiles> {
+  return step(`site ${name}`, async () => {
+    const folder = emptyPart(name);
+    return { inputs: await fill(folder), outputs: [folder] };
+  });
+}
+
+function emptyPart(name: string): string {
+  const folder = path.join(parts, name);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
+async function writeHandbooks(folder: string): Promise<readonly string[]> {
+  const { formatHandbook, readBook } = await import('../lesson/handbook.ts'); // it needs the generated schema
+  for (const language of languages) {
+    const html = await formatHandbook(await readBook(language), language, './');
+    writeFileSync(path.join(folder, handbookFileOf(language)), html);
+  }
+  return [
+    'lessons',
+    'webview',
+    'media/l10n',
+    'scripts/lesson',
+    'src/editor/book',
+    'src/editor/lessons',
+    'src/editor/graph',
+  ];
+}
+
+/** Puts the extension's languages and their common bundles into one part. Returns its name. */
+function assembleDrydock(): string {
+  const folder = emptyPart('drydock');
+  const bundles = path.join(folder, 'bundles');
+  for (const name of Object.keys(listSiteBuilds(parts)))
+    if (name !== 'plain') cpSync(path.join(parts, name), bundles, { recursive: true });
+  writeFileSync(path.join(bundles, 'files.json'), packOwnFiles());
+  for (const language of languages)
+    writeExtension(path.join(folder, language), language, path.join(parts, 'plain', 'loader.js'));
+  return 'drydock';
+}
+
+/** Copies a part into a folder that is named by its content. So no cache can mix the files of two builds. */
+function addFolder(site: string, part: string): string {
+  const source = path.join(parts, part);
+  const digest = createHash('sha256');
+  const files = readdirSync(source, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name));
+  for (const file of files.sort()) digest.update(path.relative(source, file)).update(readFileSync(file));
+
+  const name = `${part}-${digest.digest('hex').slice(0, 12)}`;
+  cpSync(source, path.join(site, name), { recursive: true });
+  return name;
+}

@@ -1,0 +1,69 @@
+import type { BuildOptions, Plugin } from 'esbuild';
+import path from 'node:path';
+import { root } from '../root.ts';
+import { browserOptions, type Swaps } from './browser-build.ts';
+
+const web = './src/editor/web';
+
+/** The site's programs, by the name of their file. */
+export const siteEntries = {
+  /** These share their chunks with each other. */
+  extension: { main: 'src/editor/web/main.ts', handbook: 'webview/read/handbook.tsx' },
+  /** Each of these is a Worker. A chunk that it shared with the extension would bring it code that it does not need. */
+  language: { 'language-server': 'src/editor/web/language/server.ts' },
+  node: { 'node-worker': 'src/editor/web/node-worker/main.ts' },
+  jq: { jq: 'src/lab/jq/jq-worker.ts' },
+  /** These run without the replacements of Node.js' modules. */
+  plain: { loader: 'src/editor/web/loader.ts', page: 'src/editor/web/page/main.ts' },
+} as const;
+
+const extensionSwaps: Swaps = {
+  'vscode-languageclient/node': 'vscode-languageclient/browser', // only the desktop's runtime asks for it
+  './src/platform/real/running-labs.ts': `${web}/lab/running-labs.ts`,
+  './src/editor/extension/course/book/save-handbook.ts': `${web}/save-handbook.ts`,
+};
+
+const languageSwaps: Swaps = {
+  'vscode-languageserver/node': `${web}/language/server-host.ts`,
+  './src/editor/language/tool-files/node/tool-runner.ts': `${web}/language/server-host.ts`,
+};
+
+/** VS Code gives its API only to a CommonJS file. src/editor/web/loader.ts hands it on. */
+const vscodeApi: Plugin = {
+  name: 'vscode-api',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^vscode$/ }, ({ path: name }) => ({ path: name, namespace: 'vscode' }));
+    onLoad({ filter: /./, namespace: 'vscode' }, () => ({ contents: 'module.exports = globalThis.drydockVsCode;' }));
+  },
+};
+
+/** The bundles that `registerBundle` provides. */
+const registered = ['./extension-main.js', './extension-terminal.js', './handbook.js', './chart-language.js'];
+
+/** esbuild's options for each of the site's builds, by a name. Each writes into a folder of that name below `folder`. */
+export function listSiteBuilds(folder: string): Readonly<Record<keyof typeof siteEntries, BuildOptions>> {
+  const optionsOf = (name: keyof typeof siteEntries, swaps: Swaps = {}): BuildOptions => ({
+    ...browserOptions({ entryPoints: siteEntries[name], outdir: path.join(folder, name), swaps, plugins: [vscodeApi] }),
+    chunkNames: `${name}-[hash]`,
+    external: registered,
+  });
+  return {
+    extension: optionsOf('extension', extensionSwaps),
+    language: optionsOf('language', languageSwaps),
+    node: optionsOf('node'),
+    jq: optionsOf('jq'),
+    plain: {
+      absWorkingDir: root,
+      entryPoints: siteEntries.plain,
+      outdir: path.join(folder, 'plain'),
+      bundle: true,
+      minify: true,
+      metafile: true,
+      format: 'cjs',
+      target: 'es2017', // an old browser must get far enough to say that it is too old
+      supported: { 'dynamic-import': true },
+      external: ['vscode'],
+      logLevel: 'warning',
+    },
+  };
+}

@@ -1,0 +1,59 @@
+import { cpSync, globSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import manifest from '../../package.json' with { type: 'json' };
+import type { Language } from '../../src/base/index.ts';
+import { availableContributions } from '../../src/editor/web/available.ts';
+import type { PackedFiles } from '../../src/editor/web/files/own-files.ts';
+import { tabScheme } from '../../src/editor/web/page/page-commands.ts';
+import { root } from '../root.ts';
+
+/** What VS Code and the panels load by its address. */
+const served = [
+  'dist/webview',
+  'media/monitoring',
+  'media/walkthrough',
+  'media/drydock.svg',
+  'media/panel.svg',
+  manifest.icon,
+];
+
+/** What the extension and the lab read with node:fs. */
+const packed = ['dist/dashboard-site.js', '{dist/lessons,media/my-lesson,media/sample-workspace}/**/{*,.*}'];
+
+/**
+ * Writes the extension's folder for one language. VS Code's own language stays English, and it would translate the
+ * manifest only to that one. So each language has a folder whose default texts are in that language.
+ */
+export function writeExtension(folder: string, language: Language, loaderFile: string): void {
+  mkdirSync(folder, { recursive: true });
+  for (const name of served) cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
+  cpSync(loaderFile, path.join(folder, 'loader.js'));
+  const texts = language === 'en' ? 'package.nls.json' : `package.nls.${language}.json`;
+  cpSync(path.join(root, texts), path.join(folder, 'package.nls.json'));
+  writeFileSync(path.join(folder, 'package.json'), JSON.stringify(createSiteManifest()));
+}
+
+function createSiteManifest(): object {
+  const { name, displayName, description, version, publisher, icon, license, engines } = manifest;
+  const contributes = availableContributions(manifest.contributes);
+  const pathLabel = { scheme: tabScheme, formatting: { label: '${path}', separator: '/' } };
+  return {
+    ...{ name, displayName, description, version, publisher, icon, license, engines },
+    browser: 'loader.js',
+    activationEvents: ['*', `onFileSystem:${tabScheme}`, `onSearch:${tabScheme}`, ...manifest.activationEvents],
+    enabledApiProposals: ['fileSearchProvider', 'textSearchProvider'],
+    capabilities: { virtualWorkspaces: true },
+    contributes: { ...contributes, resourceLabelFormatters: [...contributes.resourceLabelFormatters, pathLabel] },
+  };
+}
+
+/** The text of files.json. Throws if a file is not UTF-8. */
+export function packOwnFiles(): string {
+  const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+  const files: PackedFiles = globSync(packed, { cwd: root })
+    .filter((file) => statSync(path.join(root, file)).isFile())
+    .map((file) => file.replaceAll(path.sep, '/'))
+    .sort()
+    .map((file) => [file, decoder.decode(readFileSync(path.join(root, file)))]);
+  return JSON.stringify(files);
+}

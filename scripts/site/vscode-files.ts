@@ -1,0 +1,134 @@
+import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { root } from '../root.ts';
+
+/** VS Code's extensions that the site has: grammars and themes. None of them runs code. */
+const extensions = [
+  ...['css', 'diff', 'docker', 'dotenv', 'html', 'ini', 'javascript', 'json', 'log', 'markdown-basics', 'python'],
+  ...['shellscript', 'sql', 'theme-defaults', 'theme-seti', 'xml', 'yaml'],
+];
+
+const workbench = 'out/vs/code/browser/workbench/workbench.js';
+const hostPage = 'out/vs/workbench/services/extensions/worker/webWorkerExtensionHostIframe.html';
+
+/** All that is copied, as patterns below VS Code's folder. Each must match. */
+const copied = [
+  workbench,
+  hostPage,
+  'out/nls.messages.js',
+  'out/media/{codicon.ttf,loading*.svg,opacity-background.png}',
+  'out/vs/code/browser/workbench/workbench.css',
+  'out/vs/editor/common/services/editorWebWorkerMain.js',
+  'out/vs/platform/accessibilitySignal/browser/media/*.mp3',
+  'out/vs/workbench/api/worker/extensionHostWorkerMain.js',
+  'out/vs/workbench/contrib/output/common/outputLinkComputerMain.js',
+  'out/vs/workbench/contrib/webview/browser/pre/*',
+  'out/vs/workbench/services/keybinding/browser/keyboardLayouts/*.js',
+  'out/vs/workbench/services/textMate/browser/backgroundTokenization/worker/*.js',
+  'node_modules/@vscode/iconv-lite-umd/lib/iconv-lite-umd.js',
+  'node_modules/@xterm/{xterm,addon-{clipboard,progress,search,serialize,unicode11,webgl}}/lib/*.js',
+  'node_modules/vscode-oniguruma/release/{main.js,onig.wasm}',
+  'node_modules/vscode-textmate/release/main.js',
+  ...extensions.map((name) => `extensions/${name}`),
+];
+
+/** Their place has our icon. */
+const logos = ['code-icon', 'letterpress-light', 'letterpress-dark', 'letterpress-hcLight', 'letterpress-hcDark'];
+
+/** A change of a copied file. Its pattern must match exactly once. */
+export interface Replacement {
+  readonly purpose: string;
+  readonly pattern: RegExp;
+  replace(...groups: string[]): string;
+}
+
+/** Copies the browser's part of code-server into a folder. Throws if this version does not fit. */
+export function copyVsCode(codeServer: string, target: string): void {
+  const source = path.join(codeServer, 'lib', 'vscode');
+  for (const pattern of copied) {
+    const files = globSync(pattern, { cwd: source });
+    if (files.length === 0) throw new Error(`code-server has no ${pattern}`);
+    for (const file of files) cpSync(path.join(source, file), path.join(target, file), { recursive: true });
+  }
+
+  const icon = readFileSync(path.join(root, 'media', 'drydock.svg'), 'utf8');
+  for (const name of logos) {
+    const colour = name === 'code-icon' ? '#3b8eea' : '#8883';
+    writeFileSync(path.join(target, 'out', 'media', `${name}.svg`), icon.replace('currentColor', colour));
+  }
+
+  for (const [file, replacements] of Object.entries(listReplacements(source)))
+    writeFileSync(path.join(target, file), replaceAll(readFileSync(path.join(source, file), 'utf8'), replacements));
+}
+
+/** Applies replacements to a text. Throws if one does not match exactly once. */
+export function replaceAll(text: string, replacements: readonly Replacement[]): string {
+  return replacements.reduce((before, { purpose, pattern, replace }) => {
+    const [match, ...others] = before.matchAll(new RegExp(pattern, 'gs'));
+    if (match === undefined || others.length > 0)
+      throw new Error(`This replacement does not fit code-server's files: ${purpose}`);
+    return before.slice(0, match.index) + replace(...match.slice(1)) + before.slice(match.index + match[0].length);
+  }, text);
+}
+
+function listReplacements(source: string): Readonly<Record<string, readonly Replacement[]>> {
+  const readJson = (...names: string[]): unknown => JSON.parse(readFileSync(path.join(source, ...names), 'utf8'));
+  const builtIn = extensions.map((extensionPath) => ({
+    extensionPath,
+    packageJSON: readJson('extensions', extensionPath, 'package.json'),
+    packageNLS: readJson('extensions', extensionPath, 'package.nls.json'),
+  }));
+  return {
+    [workbench]: [
+      {
+        // code-server's start names its server, and takes folders and extensions from the page's address.
+        purpose: 'let the page start VS Code',
+        pattern:
+          /\(function\(\)\{let [\w$]+=[\w$]+\.document\.getElementById\("vscode-workbench-web-configuration"\).{0,500}?;([\w$]+)\([\w$]+\.document\.body,.{0,900}?=([\w$]+)\.parse\(new URL.{0,900}?\}\)\(\);export\{/,
+        replace: (create, uri) => `export{${create} as create,${uri} as URI,`,
+      },
+      {
+        purpose: 'keep the settings in the browser',
+        pattern: /(?<=\(this\.userDataPath\)\.with\(\{scheme:)([\w$]+)\.vscodeRemote/,
+        replace: (schemes) => `${schemes}.vscodeUserData`,
+      },
+      {
+        purpose: 'list only the extensions that are copied',
+        pattern:
+          /if\([\w$]+\.isBuilt\)([\w$]+)=\[\{extensionPath:"bat".*?\];else\{(?=let [\w$]+=[\w$]+\.document\.getElementById\("vscode-workbench-builtin-extensions"\))/,
+        replace: (list) => `${list}=${JSON.stringify(builtIn)};if(false){`,
+      },
+    ],
+    // Each Worker of the lab, also that of a container's program, inherits this policy.
+    [hostPage]: [
+      {
+        purpose: 'load scripts only from the site',
+        pattern: /' https: http:\/\/localhost:\* blob:;/,
+        replace: () => "' blob:;",
+      },
+      { purpose: 'connect only to the site', pattern: /connect-src [^;]+;/, replace: () => "connect-src 'self';" },
+    ],
+  };
+}
+
+/** The licences of what `copyVsCode` copies, as one text. */
+export function formatVsCodeNotice(codeServer: string): string {
+  const read = (...names: string[]) => readFileSync(path.join(codeServer, ...names), 'utf8').trim();
+  const licence = read('LICENSE');
+  const packages = ['@xterm/xterm', '@xterm/addon-*', '@vscode/iconv-lite-umd', 'vscode-oniguruma', 'vscode-textmate'];
+  const files = globSync(
+    [
+      ...packages.map((name) => `node_modules/${name}/{LICENSE,NOTICES}*`),
+      'extensions/theme-seti/ThirdPartyNotices.txt',
+    ],
+    { cwd: path.join(codeServer, 'lib', 'vscode') },
+  );
+  return [
+    'The editor is Code - OSS, as code-server builds it, with a few changes. It is not the product Visual Studio Code.',
+    `Code - OSS\n\n${licence.replace(/^Copyright .*$/m, 'Copyright (c) 2015 - present Microsoft Corporation')}`,
+    `code-server\n\n${licence}`,
+    'Codicons (codicon.ttf), Copyright (c) Microsoft Corporation, under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/',
+    ...files.sort().map((file) => `${file.replaceAll(path.sep, '/')}\n\n${read('lib', 'vscode', file)}`),
+    read('ThirdPartyNotices.txt'),
+  ].join(`\n\n${'-'.repeat(80)}\n\n`);
+}
