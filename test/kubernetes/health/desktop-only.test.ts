@@ -1,25 +1,24 @@
-import { expect, it } from 'vitest';
+// @module-tag also-long
+import { expect, it, onTestFinished } from 'vitest';
 import { desktopOnlyExitCode, desktopOnlyText } from '../../../src/base/index.ts';
-import { explainSymptom } from '../../../src/kubernetes/health/mistakes/find-mistakes.ts';
-import type { Setup, Symptom } from '../../../src/kubernetes/health/mistakes/mistake.ts';
+import { everyNth } from '../../support/gate-sample.ts';
+import { openClinic, tell } from './clinic.ts';
 
-const container = { name: 'main', image: 'node' };
-const setup: Setup = {
-  pod: { containers: [container] },
-  labels: {},
-  container,
-  path: ['containers', 0],
-  dataOf: () => undefined,
-  services: () => [],
-};
-const refusal = desktopOnlyText('node:fs');
-const notYours = 'This program needs something that a browser tab does not have.';
+const notYours = ['desktop-only', 'This program needs something that a browser tab does not have.'] as const;
+/** A script that prints what a refused program does, and then goes on with `rest`. */
+const refusal = (rest: string) => JSON.stringify(['sh', '-c', `echo "${desktopOnlyText('node:fs')}" >&2; ${rest}`]);
 
-it.each<[string, Symptom, string | undefined]>([
-  ['the program', { error: 'starting', log: `starting\n${refusal}`, exitCode: desktopOnlyExitCode }, notYours],
-  ['a script with its own exit code', { error: '', log: refusal, exitCode: 1 }, notYours],
-  ['a probe', { error: refusal, log: '', probe: 'readinessProbe' }, notYours],
-  ['a script that went on', { error: 'bad luck', log: `${refusal}\nbad luck`, exitCode: 1 }, undefined],
-])('blames the browser only for its own limit: %s', (_name, symptom, sentence) => {
-  expect(explainSymptom(setup, symptom)?.sentence.text).toBe(sentence);
+const cases = [
+  ['the program', `command: ${refusal(`exit ${desktopOnlyExitCode}`)}`, ...notYours],
+  ['a probe', `command: [sleep, 1d], readinessProbe: {exec: {command: ${refusal('exit 1')}}}`, ...notYours],
+  ['a script that goes on', `command: ${refusal('slep 1')}`, 'crash-no-command', 'slep'],
+] as const;
+
+it.each(everyNth(3, cases))('blames the browser only for its own limit: %s', async (_name, fields, id, text) => {
+  const clinic = await openClinic();
+  onTestFinished(() => clinic.close());
+  await clinic.apply(
+    `{apiVersion: v1, kind: Pod, metadata: {name: job}, spec: {containers: [{name: main, image: alpine, ${fields}}]}}`,
+  );
+  expect(tell(await clinic.reason(id, 200_000))).toContain(text);
 });
