@@ -3,6 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
 import path from 'node:path';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
+import { runtime, setRuntime } from '../../../src/editor/extension/runtime/runtime.ts';
+import { runToolInThread } from '../../../src/editor/web/run-tool.ts';
 import { bundlesFolder } from '../../../src/platform/browser/bundles.ts';
 import { root } from './computer.ts';
 
@@ -33,6 +35,8 @@ for (const [file, base64] of files) {
   writeFileSync(path.join(root, file), Buffer.from(base64, 'base64'));
 }
 for (const folder of [homedir(), tmpdir()]) mkdirSync(folder, { recursive: true });
+
+setRuntime({ ...runtime(), runTool: runToolInThread }); // the milestones build their images with it
 
 const lesson = new URL(import.meta.url).searchParams.get('lesson') ?? '';
 await playLesson(lesson, { program: { cliPath: path.join(bundlesFolder, 'cli.js') } }).catch(note);
