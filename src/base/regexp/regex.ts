@@ -1,3 +1,4 @@
+import { isStackOverflow } from '../caught-error.ts';
 import { isWordAt } from './characters.ts';
 import { type Assertion, type Node, RegexError, type Takes } from './syntax-tree.ts';
 import { parsePattern } from './parse.ts';
@@ -98,7 +99,7 @@ function parseAndCompile(pattern: string, wordEdges: boolean, sizeMax: number | 
     const plain = new Machine(compile(node, pattern, false, sizeMax));
     return { node, plain, size: plain.program.length + groupEdges(node) };
   } catch (error) {
-    if (error instanceof RangeError) throw new RegexError('expression nests too deeply', pattern); // stack overflow
+    if (isStackOverflow(error)) throw new RegexError('expression nests too deeply', pattern);
     throw error;
   }
 }

@@ -1,3 +1,4 @@
+import { isStackOverflow } from '../../base/index.ts';
 import { check } from './checker/check.ts';
 import { checkLiterals } from './checker/literals.ts';
 import type { Environment } from './environment.ts';
@@ -58,7 +59,7 @@ export function programOf(checked: Checked): Program | string {
         } catch (error) {
           if (error instanceof CostLimitExceeded)
             return { value: new CelError(costLimitText), cost: frame.cost, exceeded: true };
-          if (error instanceof RangeError)
+          if (isStackOverflow(error))
             return { value: new CelError('internal error: stack overflow'), cost: frame.cost, exceeded: false };
           throw error;
         }

@@ -1,4 +1,4 @@
-import { messageOf } from '../../../base/index.ts';
+import { isStackOverflow, messageOf } from '../../../base/index.ts';
 import { reviveStoredValue } from '../../../control-plane/apiserver/index.ts';
 import { BackupError, type Pause } from '../../../control-plane/etcd/backup/index.ts';
 import { allKeys, type KeyValue, type Operation, type Store } from '../../../control-plane/etcd/index.ts';
@@ -53,7 +53,7 @@ export async function planRestore({ store, source, lab, folders, pause }: Job) {
     return { before, changes: folders.length === 0 ? changes : notedChanges(changes, now, folders) };
   } catch (error) {
     // Anybody can write anything into a snapshot.
-    if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
+    if (!(error instanceof TypeError || isStackOverflow(error))) throw error;
     throw new BackupError(`an object to restore has fields of a wrong type: ${error.message}`);
   }
 }

@@ -1,4 +1,4 @@
-import { describeJsonError, messageOf, ownValue, serverText } from '../../../base/index.ts';
+import { describeJsonError, isStackOverflow, messageOf, ownValue, serverText } from '../../../base/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import type { Chart, Values } from './chart.ts';
 import { ChartError, type Place } from './chart-error.ts';
@@ -44,7 +44,7 @@ function report(source: string, values: Values, spend: Spend): string {
     const problems = problemsOf(values, schema as Schema | boolean, spend);
     return problems.map((problem) => lines(problem, '')).join('');
   } catch (error) {
-    if (error instanceof RangeError) return 'the references of the schema form a cycle';
+    if (isStackOverflow(error)) return 'the references of the schema form a cycle';
     return error instanceof SyntaxError
       ? describeJsonError(source).replace(/^unexpected end.*/, 'unexpected EOF')
       : messageOf(error);
