@@ -8,7 +8,8 @@ import {
   parseTimeMs,
 } from './call-arguments.ts';
 import * as names from './change-names.ts';
-import { Dirent, blockBytes, ownerId, Stats } from './stats.ts';
+import { ownerId } from './owner.ts';
+import { Dirent, blockBytes, Stats } from './stats.ts';
 import { FileError, fail, failWith, systemCall } from './file-error.ts';
 import { type Inode, rights } from './inode.ts';
 import { inodeAt, type LastLink, lookUp, realPathOf } from './look-up.ts';

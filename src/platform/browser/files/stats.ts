@@ -1,5 +1,6 @@
 import { constants } from './constants.ts';
 import type { Inode, InodeKind } from './inode.ts';
+import { ownerId } from './owner.ts';
 
 const kindBits = {
   file: constants.S_IFREG,
@@ -7,9 +8,6 @@ const kindBits = {
   link: constants.S_IFLNK,
   device: constants.S_IFCHR,
 };
-
-/** The id of the tab's one user, and of their group. */
-export const ownerId = 1000;
 
 /** The size of a block in `stat` and `statfs`. */
 export const blockBytes = 4096;

@@ -1,5 +1,6 @@
 /** The one process of a tab or a Worker. Its owner may set `env`, `argv`, `stdout` and the like. */
 import { onNextTick } from '../event-loop.ts';
+import { ownerId } from '../files/owner.ts';
 import { DesktopOnlyError } from '../refusals.ts';
 import { EventEmitter } from './events.ts';
 
@@ -49,8 +50,8 @@ export const process = Object.assign(new EventEmitter(), {
   stderr: consoleStream(2, console.error),
   cwd: (): string => '/',
   umask: (): number => 0o022,
-  getuid: (): number => 0,
-  getgid: (): number => 0,
+  getuid: (): number => ownerId,
+  getgid: (): number => ownerId,
   uptime: (): number => performance.now() / 1000,
   hrtime: Object.assign(hrtime, { bigint: elapsedNs }),
   // A browser measures neither.
