@@ -9,6 +9,7 @@ import { root } from '../root.ts';
 import { listSiteBuilds } from './bundles.ts';
 import { packOwnFiles, writeExtension } from './extension-files.ts';
 import { formatIndexPage, handbookFileOf } from './index-page.ts';
+import { writePageScripts } from './lab-pages.ts';
 import { copyVsCode, formatVsCodeNotice } from './vscode-files.ts';
 
 const languages = ['en', 'ko'] as const;
@@ -34,6 +35,7 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   const folders = { vscode: addFolder(site, 'vscode'), drydock: addFolder(site, assembleDrydock()) };
   const script = readFileSync(path.join(parts, 'plain', 'page.js'), 'utf8');
   writeFileSync(path.join(site, 'index.html'), formatIndexPage(folders, script));
+  writePageScripts(path.join(parts, 'plain'), site);
 
   const notices = [noticeOf([...pages, ...programs].flatMap(({ inputs }) => inputs)), formatVsCodeNotice(codeServer)];
   // A host may name no encoding for a text file.

@@ -3,10 +3,8 @@ import path from 'node:path';
 import { root } from '../root.ts';
 import { browserOptions, type Swaps } from './browser-build.ts';
 
-const web = './src/editor/web';
-
 /** The site's programs, by the name of their file. */
-export const siteEntries = {
+const siteEntries = {
   /** These share their chunks with each other. */
   extension: { main: 'src/editor/web/main.ts', handbook: 'webview/read/handbook.tsx' },
   /** Each of these is a Worker. A chunk that it shared with the extension would bring it code that it does not need. */
@@ -14,18 +12,24 @@ export const siteEntries = {
   node: { 'node-worker': 'src/editor/web/node-worker/main.ts' },
   jq: { jq: 'src/lab/jq/jq-worker.ts' },
   /** These run without the replacements of Node.js' modules. */
-  plain: { loader: 'src/editor/web/loader.ts', page: 'src/editor/web/page/main.ts' },
+  plain: {
+    loader: 'src/editor/web/loader.ts',
+    page: 'src/editor/web/page/main.ts',
+    'page-worker': 'src/editor/web/lab-pages/worker.ts',
+    'page-links': 'src/editor/web/lab-pages/links.ts',
+  },
 } as const;
 
 const extensionSwaps: Swaps = {
-  'vscode-languageclient/node': 'vscode-languageclient/browser', // only the desktop's runtime asks for it
-  './src/platform/real/running-labs.ts': `${web}/lab/running-labs.ts`,
-  './src/editor/extension/course/book/save-handbook.ts': `${web}/save-handbook.ts`,
+  'vscode-languageclient': './src/editor/web/language/client-state.ts',
+  'vscode-languageclient/node': './src/editor/web/language/client-state.ts', // only the desktop's runtime asks for it
+  './src/platform/real/running-labs.ts': './src/editor/web/lab/running-labs.ts',
+  './src/editor/extension/course/book/save-handbook.ts': './src/editor/web/save-handbook.ts',
 };
 
 const languageSwaps: Swaps = {
-  'vscode-languageserver/node': `${web}/language/server-host.ts`,
-  './src/editor/language/tool-files/node/tool-runner.ts': `${web}/language/server-host.ts`,
+  'vscode-languageserver/node': './src/editor/web/language/server-host.ts',
+  './src/editor/language/tool-files/node/tool-runner.ts': './src/editor/web/language/server-host.ts',
 };
 
 /** VS Code gives its API only to a CommonJS file. src/editor/web/loader.ts hands it on. */
@@ -37,13 +41,30 @@ const vscodeApi: Plugin = {
   },
 };
 
+/** Such a chunk has only a default export, so each name that `import()` takes from it would be undefined. */
+const refuseCommonJsChunks: Plugin = {
+  name: 'refuse-commonjs-chunks',
+  setup({ onEnd }) {
+    onEnd(({ metafile }) => ({
+      errors: Object.values(metafile?.outputs ?? {})
+        .filter(({ entryPoint = '' }) => metafile?.inputs[entryPoint]?.format === 'cjs')
+        .map(({ entryPoint }) => ({ text: `import() of ${entryPoint} needs an ES module in its place` })),
+    }));
+  },
+};
+
 /** The bundles that `registerBundle` provides. */
 const registered = ['./extension-main.js', './extension-terminal.js', './handbook.js', './chart-language.js'];
 
 /** esbuild's options for each of the site's builds, by a name. Each writes into a folder of that name below `folder`. */
 export function listSiteBuilds(folder: string): Readonly<Record<keyof typeof siteEntries, BuildOptions>> {
   const optionsOf = (name: keyof typeof siteEntries, swaps: Swaps = {}): BuildOptions => ({
-    ...browserOptions({ entryPoints: siteEntries[name], outdir: path.join(folder, name), swaps, plugins: [vscodeApi] }),
+    ...browserOptions({
+      entryPoints: siteEntries[name],
+      outdir: path.join(folder, name),
+      swaps,
+      plugins: [vscodeApi, refuseCommonJsChunks],
+    }),
     chunkNames: `${name}-[hash]`,
     external: registered,
   });

@@ -18,6 +18,7 @@ import { createWorkFolder, extensionPath, unpackOwnFiles } from './files/own-fil
 import { followLanguage, followLink } from './follow-link.ts';
 import { askAfterCrash } from './lab/crash-guard.ts';
 import { stopTabLabs } from './lab/tab-labs.ts';
+import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
 import { openStorage, watchStorage } from './storage.ts';
 import { createTabRuntime } from './tab-runtime.ts';
 import { watchBuild } from './watch-build.ts';
@@ -46,7 +47,7 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   });
   const { link, followsCrash } = await callPage('begin');
   initialiseLanguage(extensionPath, link.language ?? readSettings().language);
-  given.subscriptions.push(followLanguage());
+  given.subscriptions.push(followLanguage(), servePages(), linkBareAddresses());
   if (followsCrash) askAfterCrash();
   const api = activateExtension(context);
   followLink(link, globalState);

@@ -1,4 +1,3 @@
-import { DesktopOnlyError } from '../../platform/browser/refusals.ts';
 import { createHttp2Client } from '../extension/runtime/http2-client.ts';
 import type { Runtime } from '../extension/runtime/runtime.ts';
 import { availableInTab } from './available.ts';
@@ -20,8 +19,5 @@ export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
     runTool: async (...args) => (await import('./run-tool.ts')).runToolInThread(...args),
     startShell: (options) => startTabShell(options, loadShell, saveWork),
     createLanguageClient: async (_, options) => (await import('./language/client.ts')).createWorkerClient(options),
-    pageUrlOf() {
-      throw new DesktopOnlyError('Open in Browser');
-    },
   };
 }

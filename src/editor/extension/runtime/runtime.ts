@@ -20,8 +20,6 @@ export interface Runtime {
   readonly startShell: typeof startShellProcess;
   /** Resolves with a client that starts the language server when it is started itself. */
   createLanguageClient(extensionPath: string, options: LanguageClientOptions): Promise<BaseLanguageClient>;
-  /** The address at which the user's browser finds a page that the lab serves on localhost. */
-  pageUrlOf(localUrl: string): string;
 }
 
 const desktop: Runtime = {
@@ -34,7 +32,6 @@ const desktop: Runtime = {
   runTool: runDrydock,
   startShell: startShellProcess,
   createLanguageClient,
-  pageUrlOf: (localUrl) => localUrl,
 };
 
 let current = desktop;

@@ -1,7 +1,6 @@
 import * as vscode from 'vscode';
-import { runtime } from '../runtime/runtime.ts';
 
 /** Opens a page that the lab serves on localhost in the user's browser. Resolves with false if the user declines. */
 export async function openLabPage(localUrl: string): Promise<boolean> {
-  return vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(runtime().pageUrlOf(localUrl))));
+  return vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(localUrl)));
 }

@@ -16,6 +16,7 @@ interface PageScope {
     readonly documentElement: { lang: string; readonly dataset: Record<string, string | undefined> };
     readonly head: { append(element: PageElement): void };
     readonly body: unknown;
+    readonly activeElement: PageElement | null;
     createElement(name: string): PageElement;
     querySelector(selector: string): PageElement | null;
     querySelectorAll(selector: string): Iterable<PageElement>;

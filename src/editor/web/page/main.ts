@@ -2,6 +2,7 @@
 import { messageOf } from '../../../base/index.ts';
 import { acquireTabLock, takeOverTabLock } from '../../../platform/browser/storage/tab-lock.ts';
 import { realClock } from '../../../platform/real/clock.ts';
+import { resolveLabLink } from '../lab-pages/resolve-link.ts';
 import { browser, isPhone, listMissingFeatures, recall, remember } from './browser.ts';
 import { chooseLanguage, parseLink } from './link.ts';
 import type { NoticeName } from './notices.ts';
@@ -18,6 +19,7 @@ const startMsMax = 180_000;
 const downloadKeptMs = 60_000;
 
 const { document, location, navigator } = browser;
+const site = new URL('.', location.href).href;
 const link = parseLink(location.search);
 const language = link.language ?? chooseLanguage([recall('language'), ...navigator.languages]) ?? 'en';
 let shown: NoticeName | undefined;
@@ -28,7 +30,9 @@ document.documentElement.lang = language;
 if (link.lesson !== undefined)
   for (const anchor of document.querySelectorAll('#notices .handbook')) anchor.href += `#${link.lesson}/`;
 // It comes before VS Code's listener, which would ask before a tab closes that has nothing left to lose.
-browser.addEventListener('beforeunload', (event) => shown !== undefined && event.stopImmediatePropagation());
+browser.addEventListener('beforeunload', (event) => {
+  if (shown !== undefined && shown !== 'new-tab') event.stopImmediatePropagation();
+});
 browser.addEventListener('pagehide', () => arePrograms && remember('programs', undefined));
 start().catch((error: unknown) => end('failed', messageOf(error)));
 
@@ -46,7 +50,7 @@ async function start(): Promise<void> {
     for (const bar of document.querySelectorAll('#notices progress')) bar.value = share * editorShare;
   });
   void show('starting');
-  startWorkbench(workbench, folders, language, createCommands());
+  startWorkbench(workbench, folders, language, createCommands(), (url) => resolveLabLink(url, site, askForClick));
   realClock.schedule(startMsMax, () => shown === 'starting' && show('failed').then(() => location.reload()));
 }
 
@@ -88,6 +92,14 @@ function createCommands(): PageCommands {
       realClock.schedule(downloadKeptMs, () => URL.revokeObjectURL(href));
     },
   };
+}
+
+async function askForClick(address: string): Promise<void> {
+  if (hasEnded) return;
+  const focused = document.activeElement;
+  await show('new-tab', address);
+  void show(undefined);
+  focused?.focus();
 }
 
 function end(name: NoticeName, detail: string): void {

@@ -2,7 +2,8 @@ import type { Translate } from '../../../base/index.ts';
 import type { FinalNotice } from './page-commands.ts';
 
 /** What the page can show in place of the editor. */
-export type NoticeName = FinalNotice | 'loading' | 'starting' | 'insecure' | 'lacking' | 'phone' | 'elsewhere';
+export type NoticeName =
+  FinalNotice | 'loading' | 'starting' | 'insecure' | 'lacking' | 'phone' | 'elsewhere' | 'new-tab';
 
 /** A notice's texts. All but those that come while the site loads also link to the handbook. */
 export interface Notice {
@@ -31,6 +32,7 @@ export function listNotices(t: Translate): Readonly<Record<NoticeName, Notice>> 
       text: t('Drydock is open in another tab. If you continue here, that tab saves its work and stops.'),
       button: t('Continue here'),
     },
+    'new-tab': { text: t('The browser opens a new tab only after a click.'), button: t('Open the page') },
     'handed-over': {
       text: t('This tab has stopped, because Drydock was opened in another tab, or the site’s data was deleted.'),
       button: reload,

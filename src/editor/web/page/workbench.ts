@@ -26,7 +26,23 @@ const settings = {
   'window.confirmBeforeClose': 'always', // Ctrl-W is a key of the shell, and no page can keep it from closing the tab
   'window.title': '${dirty}${activeEditorShort}${separator}${appName}',
   'files.autoSave': 'off', // as on the desktop, because lessons say when to save
-  'terminal.integrated.hideOnStartup': 'always',
+  'terminal.integrated.gpuAcceleration': 'off', // a school's computer may draw WebGL in software
+  ...Object.fromEntries(
+    ['linux', 'osx', 'windows'].map((system) => [`terminal.integrated.defaultProfile.${system}`, 'Drydock (kubectl)']),
+  ),
+};
+
+const unpinned = (...ids: string[]) => ids.map((id) => ({ id, pinned: false, visible: false }));
+
+/** VS Code's stored state at the first visit. It hides the buttons for what a tab does not have. */
+const firstState = {
+  'workbench.activity.pinnedViewlets2': JSON.stringify([
+    ...['workbench.view.explorer', 'workbench.view.search'].map((id) => ({ id, pinned: true, visible: true })),
+    ...unpinned('workbench.view.scm', 'workbench.view.debug', 'workbench.view.extensions'),
+  ]),
+  'workbench.panel.pinnedPanels': JSON.stringify(unpinned('~remote.forwardedPortsContainer')),
+  'workbench.activity.showAccounts': 'false',
+  'workbench.statusbar.hidden': JSON.stringify(['status.host', 'status.workbench.keyboardLayout']),
 };
 
 /** Downloads VS Code. It calls `onProgress` with the share of its files that have arrived. */
@@ -56,6 +72,7 @@ export function startWorkbench(
   { vscode, drydock }: Folders,
   language: Language,
   commands: PageCommands,
+  resolveLink: (url: string) => Promise<string | undefined>,
 ): void {
   create(browser.document.body, {
     additionalBuiltinExtensions: [URI.parse(`${drydock}/${language}`)],
@@ -66,6 +83,13 @@ export function startWorkbench(
     },
     commands: Object.entries(commands).map(([name, handler]) => ({ id: pageCommandId(name), handler })),
     configurationDefaults: { ...settings, 'drydock.language': language },
+    profile: { name: 'Default', contents: JSON.stringify({ globalState: JSON.stringify({ storage: firstState }) }) },
+    // Each link passes this: those of the extension, of a terminal and of an editor.
+    async resolveExternalUri(uri: { toString(skipEncoding: true): string }) {
+      const resolved = await resolveLink(uri.toString(true));
+      return resolved === undefined ? uri : URI.parse(resolved);
+    },
+    additionalTrustedDomains: [new URL(vscode).origin],
     webviewEndpoint: `${vscode}/out/vs/workbench/contrib/webview/browser/pre`,
     productConfiguration: {
       nameShort: 'Drydock',

@@ -45,7 +45,11 @@ export async function startHostProxy(site: URL): Promise<HostProxy> {
   };
 }
 
-function sendToSite(site: URL, { method, url, headers }: http.IncomingMessage): http.ClientRequest {
+/** Starts a browser's request to the site's port on 127.0.0.1, under the site's name. The caller sends the body. */
+export function sendToSite(
+  site: URL,
+  { method, url, headers }: Pick<http.IncomingMessage, 'method' | 'url' | 'headers'>,
+): http.ClientRequest {
   const hasTls = site.protocol === 'https:';
   const address = { host: '127.0.0.1', port: Number(site.port || (hasTls ? 443 : 80)) };
   // Apps compare Origin with Host. The origin of another page stays as it is, so that they still refuse it.
