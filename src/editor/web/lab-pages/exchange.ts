@@ -37,6 +37,6 @@ interface Locks {
 export const locks = (): Locks => (navigator as unknown as { readonly locks: Locks }).locks;
 
 /** Calls a listener with each message of a channel. */
-export function listen<Message>(channel: BroadcastChannel, listener: (message: Message) => unknown): void {
-  channel.addEventListener('message', (event) => void listener((event as MessageEvent).data as Message));
+export function listen<Message>(channel: EventTarget, listener: (message: Message) => unknown): void {
+  channel.addEventListener('message', (event) => void listener(Reflect.get(event, 'data') as Message));
 }

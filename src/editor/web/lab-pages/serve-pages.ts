@@ -27,7 +27,7 @@ export function servePages(): Disposable {
 
 /** Makes `localhost:8888` in a terminal a link, because the browser's address bar can't reach it. */
 export function linkBareAddresses(): Disposable {
-  return vscode.window.registerTerminalLinkProvider<vscode.TerminalLink & { readonly text: string }>({
+  const provider: vscode.TerminalLinkProvider<vscode.TerminalLink & { readonly text: string }> = {
     provideTerminalLinks: ({ line }) =>
       findBareAddresses(line).map(({ index, text }) => ({
         startIndex: index,
@@ -38,7 +38,8 @@ export function linkBareAddresses(): Disposable {
     async handleTerminalLink({ text }) {
       await openLabPage(`http://${text}`);
     },
-  });
+  };
+  return vscode.window.registerTerminalLinkProvider(provider);
 }
 
 async function serveRequest(request: PageRequest, cookies: CookieJar): Promise<void> {
