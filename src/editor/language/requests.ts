@@ -216,8 +216,6 @@ export interface KindsParams {
 
 /** initializationOptions of the language server. */
 export interface LanguageServerOptions {
-  /** The scheme of the URIs of the user's files. Default: file. */
-  readonly fileScheme?: string;
   readonly language: 'en' | 'ko';
   /** English → the user's language. */
   readonly strings: Readonly<Record<string, string>>;

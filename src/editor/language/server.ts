@@ -17,6 +17,7 @@ import { openTextFolder, realClock } from '../../platform/real/index.ts';
 import { createClusterChecks } from './checks/cluster-checks.ts';
 import { isLiveFile } from './checks/live-file.ts';
 import type { Completion } from './completion/completion.ts';
+import { isLocalFileUri } from './documents/local-files.ts';
 import { mayBeOfChart } from './documents/purpose.ts';
 import { splitDocuments } from './documents/split.ts';
 import { stringifyObject } from './documents/stringify.ts';
@@ -71,8 +72,6 @@ const files = new Map<string, TextFile>();
 const deleted = new Set<string>();
 const baseSchema = loadApiSchema();
 let translate: Translate = inEnglish;
-let fileScheme = 'file';
-const isLocalFile = (uri: string): boolean => uri.startsWith(`${fileScheme}:`);
 let workspace: LanguageWorkspace = createLanguageWorkspace(baseSchema, translate);
 /** The texts of the files around the open ones, by URI. */
 let neighbours: ReadonlyMap<string, TextFile> = new Map();
@@ -117,7 +116,6 @@ const charts = new OpenCharts({
 });
 const toolFiles = new OpenToolFiles({
   files,
-  isLocalFile,
   isTaken: (uri) => charts.has(uri) || isLiveFile(uri),
   run: createToolRunner(() => startToolWorker(__dirname), schedule),
   translate: (...message) => translate(...message),
@@ -128,7 +126,6 @@ const announceManifestFiles = serveStructure(connection, files, (uri) => workspa
 
 connection.onInitialize((params) => {
   const options = params.initializationOptions as LanguageServerOptions | undefined;
-  fileScheme = options?.fileScheme ?? fileScheme;
   if (options?.strings !== undefined) translate = createTranslate(options.strings);
   workspace = createLanguageWorkspace(withGuides(baseSchema, options?.language ?? 'en'), translate);
   return {
@@ -175,7 +172,7 @@ connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
 
 /** Reads the manifests around the open files, which may have what these refer to. */
 async function readNeighbours(): Promise<void> {
-  const uris = [...files.keys()].filter(isLocalFile);
+  const uris = [...files.keys()].filter(isLocalFileUri);
   if (uris.length === 0) return;
   const params: NeighboursParams = { uris, listed: workspace.listedPaths() };
   const number = ++neighboursAsked;

@@ -39,16 +39,7 @@ async function open(file: string, text: string) {
   const files = new Map([[uri, { text }]]);
   const run = vi.fn(runTool);
   const schedule = () => ({ dispose() {} });
-  const isLocalFile = (uri: string) => uri.startsWith('file:');
-  const editor = new OpenToolFiles({
-    files,
-    isLocalFile,
-    isTaken: () => false,
-    run,
-    translate: inEnglish,
-    schedule,
-    show() {},
-  });
+  const editor = new OpenToolFiles({ files, isTaken: () => false, run, translate: inEnglish, schedule, show() {} });
   await Promise.all([editor.complete(uri, 0), editor.rendered(uri)]);
   return { editor, uri, files, run, problems: editor.problems(uri) };
 }

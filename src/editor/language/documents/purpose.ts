@@ -1,5 +1,6 @@
 import { isMap, isSeq, type Node } from 'yaml';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
+import { isLocalFileUri } from './local-files.ts';
 import { keyText, valueOf } from './nodes.ts';
 
 /**
@@ -20,7 +21,8 @@ const searchedCharactersMax = 8 * 1024;
 export const isToolFile = (file: string): boolean => toolFiles.test(file);
 
 /** True for the URI of a file that belongs to a chart if there is a Chart.yaml at the right place. */
-export const mayBeOfChart = (uri: string): boolean => /^file:.*\/(templates\/|(values|Chart)\.yaml$)/.test(uri);
+export const mayBeOfChart = (uri: string): boolean =>
+  isLocalFileUri(uri) && /\/(templates\/|(values|Chart)\.yaml$)/.test(uri);
 
 /** A key without the slips that leave it recognisable: capitals, pasted characters, a line number before it. */
 export const keyLetters = (key: string): string => key.toLowerCase().replace(/&\w+;|[^a-z]/g, '');

@@ -1,6 +1,7 @@
 import type { Disposable, Translate } from '../../../base/index.ts';
 import type { FileFailure } from '../../../tools/shared/index.ts';
 import type { Completion } from '../completion/completion.ts';
+import { isLocalFileUri } from '../documents/local-files.ts';
 import { fixAll } from '../fixes/fix-all.ts';
 import type { Problem } from '../problem.ts';
 import type { RenderedResult } from '../requests.ts';
@@ -11,8 +12,6 @@ import type { ToolJob, ToolResult } from './node/run-tool.ts';
 export interface ToolFileSurroundings {
   /** All open files. */
   readonly files: ReadonlyMap<string, { readonly text: string }>;
-  /** True for a file that the tools can read. */
-  isLocalFile(uri: string): boolean;
   /** True for a file that something else checks, whatever its name is. */
   isTaken(uri: string): boolean;
   run(job: ToolJob): Promise<ToolResult>;
@@ -111,8 +110,8 @@ export class OpenToolFiles {
 
   private async runUnlessOutdated(uri: string, isOutdated: () => boolean): Promise<ToolResult> {
     const tool = this.toolOf(uri);
-    if (tool === undefined || !this.around.isLocalFile(uri) || isOutdated()) return {};
-    const open = [...this.around.files].filter(([other]) => this.around.isLocalFile(other));
+    if (tool === undefined || !isLocalFileUri(uri) || isOutdated()) return {};
+    const open = [...this.around.files].filter(([other]) => isLocalFileUri(other));
     const result = await this.around.run({ tool, uri, texts: new Map(open.map(([other, { text }]) => [other, text])) });
     if (isOutdated()) return result;
     this.failures.set(uri, result.failure);

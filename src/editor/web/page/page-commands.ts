@@ -1,7 +1,7 @@
 import type { Language } from '../../../base/index.ts';
 
-/** The scheme of the URIs by which VS Code sees the tab's files. It keeps `file` for itself. */
-export const tabScheme = 'lab';
+export { tabScheme } from '../../language/documents/local-files.ts';
+
 /** The folder that the window has open. */
 export const workFolder = '/home/learner/work';
 /** The name of the database and of the Web Lock. */

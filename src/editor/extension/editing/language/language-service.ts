@@ -83,10 +83,7 @@ export function createLanguageService(
           localFilesLike('**/templates/**/{_*.tpl,NOTES.txt}'),
         ],
         outputChannel: log,
-        initializationOptions: (): LanguageServerOptions => ({
-          ...currentLanguage(),
-          fileScheme: runtime().fileScheme,
-        }),
+        initializationOptions: (): LanguageServerOptions => currentLanguage(),
         synchronize: {
           fileEvents: vscode.workspace.createFileSystemWatcher(
             '{**/*.yaml,**/*.yml,**/Kustomization,**/*.env,**/_*.tpl,**/charts/*.tgz,**/lessons/*/*.md}',
