@@ -16,7 +16,7 @@ export class DesktopOnlyError extends Error {
 export const refusals: Readonly<Record<string, readonly string[]>> = {
   child_process: ['execFile', 'execFileSync', 'fork', 'spawn', 'spawnSync'],
   module: ['createRequire'],
-  v8: ['getHeapStatistics', 'setFlagsFromString'],
+  v8: ['setFlagsFromString'],
   vm: ['runInNewContext'],
   zlib: ['brotliCompress', 'brotliDecompress', 'brotliDecompressSync'],
 };

@@ -73,6 +73,10 @@ const cases: Record<string, Case> = {
       win32.basename(file),
       win32.isAbsolute(file),
     ]),
+  'has room in its heap, which a shell asks for': ({ v8 }) => {
+    const heap = v8.getHeapStatistics();
+    return heap.used_heap_size + heap.external_memory < heap.heap_size_limit;
+  },
   'copies a value through bytes': ({ v8 }) => v8.deserialize(v8.serialize({ a: undefined, b: Uint8Array.of(1) })),
 };
 

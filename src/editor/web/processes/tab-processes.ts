@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import type { WebWorker } from '../../../platform/browser/bundles.ts';
+import { getHeapStatistics } from '../../../platform/browser/node/v8.ts';
 import { DesktopOnlyError } from '../../../platform/browser/refusals.ts';
 import type { Processes, ProgramFile } from '../../../platform/index.ts';
 import { startToolChild } from './tool-child.ts';
@@ -7,12 +8,6 @@ import { startWorkerChild } from './worker-child.ts';
 
 /** The programs of containers that need the computer's npm, or files that the site does not ship. */
 const desktopOnlyPrograms = new Set(['python', 'postgres', 'pg_dump', 'npm', 'npx', 'yarn', 'pnpm', 'corepack']);
-
-/** Only Chromium has this. */
-interface HeapFacts {
-  readonly memory?: { readonly usedJSHeapSize: number; readonly jsHeapSizeLimit: number };
-}
-const heapBytesDefault = 2 * 1024 ** 3;
 
 /** The processes of a lab in a tab. `node` gets a Worker, and the built-in tools run in this thread. */
 export function createTabProcesses(startWorker: () => WebWorker): Processes {
@@ -45,8 +40,8 @@ export function createTabProcesses(startWorker: () => WebWorker): Processes {
       return startWorkerChild(startWorker(), { entryPath, listCode, onMessage });
     },
     ownMemory() {
-      const { memory } = performance as HeapFacts;
-      return { usedBytes: memory?.usedJSHeapSize ?? 0, bytesMax: memory?.jsHeapSizeLimit ?? heapBytesDefault };
+      const { used_heap_size: usedBytes, heap_size_limit: bytesMax } = getHeapStatistics();
+      return { usedBytes, bytesMax };
     },
   };
 }
