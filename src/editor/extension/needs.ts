@@ -23,7 +23,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.stopCluster': [],
   'drydock.restartCluster': [],
   'drydock.resetCluster': [],
-  'drydock.killCluster': ['programs'],
+  'drydock.killCluster': [], // the lesson etcd-backup needs it, and a tab stops its lab in order
   'drydock.chooseCluster': ['otherClusters'],
   'drydock.chooseNamespace': ['otherClusters'],
   'drydock.chooseLab': [],
