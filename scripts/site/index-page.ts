@@ -16,6 +16,8 @@ const styles = `
 #notices h1 { font-size: 28px; font-weight: 600; }
 #notices progress { width: 100%; }
 #notices button { padding: 8px 20px; border: 0; border-radius: 4px; background: #005fb8; color: #fff; font: inherit; cursor: pointer; }
+#notices .phone button { border: 1px solid; background: none; color: inherit; }
+[data-notice=phone] .handbook { font-size: 20px; font-weight: 600; }
 #notices .detail { font-size: 13px; overflow-wrap: anywhere; }
 #notices section, [data-notice=none] #notices, [lang=en] #notices > [lang=ko], [lang=ko] #notices > [lang=en] { display: none; }
 ${shownNotices.join(', ')} { display: block; }

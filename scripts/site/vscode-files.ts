@@ -93,6 +93,24 @@ function listReplacements(source: string): Readonly<Record<string, readonly Repl
         replace: (schemes) => `${schemes}.vscodeUserData`,
       },
       {
+        // Otherwise an empty terminal panel stays empty, and its buttons do nothing.
+        purpose: "open the default profile, which is the lab's terminal",
+        pattern: /(?<=\}registerProcessSupport\([\w$]+\)\{)([\w$]+)&&/,
+        replace: (isSupported) => `this._setConnected(),(${isSupported}=true)&&`,
+      },
+      {
+        purpose: 'have the method that the replacement above calls',
+        pattern: /\}_setConnected\(\)\{/,
+        replace: () => '}_setConnected(){',
+      },
+      {
+        // Without a server, VS Code ignores the setting chat.disableAIFeatures here.
+        purpose: 'hide Copilot',
+        pattern:
+          /(?<=\.setForceHidden\([\w$]+\):[\w$]+\.Setup\.hidden\.bindTo\(this\.contextKeyService\)\.set\()[\w$]+/,
+        replace: () => 'true',
+      },
+      {
         purpose: 'list only the extensions that are copied',
         pattern:
           /if\([\w$]+\.isBuilt\)([\w$]+)=\[\{extensionPath:"bat".*?\];else\{(?=let [\w$]+=[\w$]+\.document\.getElementById\("vscode-workbench-builtin-extensions"\))/,
