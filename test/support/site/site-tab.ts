@@ -1,37 +1,98 @@
-import type { BrowserContext, Page } from 'playwright-core';
+import path from 'node:path';
+import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { onTestFinished } from 'vitest';
+import { systemKeys } from '../../../scripts/browser.ts';
+import { buildSite } from '../../../scripts/site/build-site.ts';
+import { serveSite } from '../../../scripts/site/serve.ts';
+import { waitFactor } from '../../../scripts/wait-limits.ts';
+import { waitMsMax } from '../window/walk.ts';
 
-/** What the tabs of a browser context have done that they should not, and what they have downloaded. */
-export interface SiteLog {
-  /** Requests to another host, failed requests, violations of a policy and uncaught errors. */
-  readonly problems: string[];
-  /** The URL of each file that was asked for. */
-  readonly urls: Set<string>;
+/** A built site that is served below a path. */
+export interface Site {
+  readonly folder: string;
+  readonly url: string;
 }
 
-/** Watches all tabs of a context, with their frames and Workers. */
-export function watchSite(context: BrowserContext, siteUrl: string): SiteLog {
-  const log: SiteLog = { problems: [], urls: new Set() };
+/** A browser's profile, and what its tabs, frames and Workers have done. */
+export interface Visitor {
+  readonly context: BrowserContext;
+  /** Requests outside the site, failed requests, violations of a policy and uncaught errors. */
+  readonly problems: string[];
+  /** The files that were asked for, as paths below the site's folder. */
+  readonly files: Set<string>;
+}
+
+/** VS Code logs this at each reload. */
+const shutdownNote = 'Long running operations during shutdown are unsupported in the web';
+
+/** Builds the site into a test's folder, and serves it until the test ends. */
+export async function startSite(scratch: string): Promise<Site> {
+  const folder = await buildSite(path.join(scratch, 'site'));
+  const { url, stop } = await serveSite(folder, { basePath: '/class/lab/' });
+  onTestFinished(stop);
+  return { folder, url };
+}
+
+/** Opens a new profile with the screen of a laptop. */
+export async function createVisitor(browser: Browser, site: Site, options: BrowserContextOptions): Promise<Visitor> {
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options });
+  context.setDefaultTimeout(waitMsMax * waitFactor());
+  const problems: string[] = [];
+  const files = new Set<string>();
   context.on('request', (request) => {
     const url = request.url();
-    if (url.startsWith(siteUrl)) log.urls.add(url.replace(/[?#].*/, ''));
-    else if (!/^(blob|data):/.test(url)) log.problems.push(`outside the site: ${url}`);
+    if (url.startsWith(site.url)) files.add(url.slice(site.url.length).replace(/[?#].*/, '') || 'index.html');
+    else if (!/^(blob|data):/.test(url)) problems.push(`outside the site: ${url}`);
   });
-  context.on(
-    'response',
-    (answer) => answer.status() >= 400 && log.problems.push(`${answer.status()}: ${answer.url()}`),
-  );
-  context.on('weberror', (error) => log.problems.push(`uncaught: ${error.error().stack}`));
-  context.on('console', (line) => line.type() === 'error' && log.problems.push(`console: ${line.text()}`));
-  return log;
+  context.on('response', (answer) => answer.status() >= 400 && problems.push(`${answer.status()}: ${answer.url()}`));
+  context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack}`));
+  context.on('console', (line) => {
+    if (line.type() === 'error' && !line.text().includes(shutdownNote)) problems.push(`console: ${line.text()}`);
+  });
+  return { context, problems, files };
 }
 
-/** The terminal that has the keys. */
-export const terminalOf = (page: Page) => page.locator('.terminal-wrapper.active .xterm:visible').first();
+/** Waits until the page has uncovered the editor. A busy machine starts slowly. */
+export const untilEditor = (page: Page): Promise<void> =>
+  page.locator('html[data-notice=none]').waitFor({ timeout: 3 * waitMsMax * waitFactor() });
 
-/** Types a line into the terminal, and waits until its screen shows a text. */
+/** The notice that covers the editor. */
+export const noticeOf = (page: Page, text: string): Locator =>
+  page.locator('#notices section:visible', { hasText: text });
+
+/** The first terminal in sight. */
+export const siteTerminalOf = (page: Page): Locator => page.locator('.terminal-wrapper.active .xterm:visible').first();
+
+/** Waits until that terminal's screen shows a text. */
+export const untilShown = (page: Page, text: string | RegExp): Promise<void> =>
+  siteTerminalOf(page).locator('.xterm-rows', { hasText: text }).waitFor();
+
+/** Types a line into that terminal, and waits until its screen shows a text. */
 export async function runInTerminal(page: Page, line: string, shown: string | RegExp): Promise<void> {
-  await terminalOf(page).click();
+  await typeInTerminal(page, line);
+  await untilShown(page, shown);
+}
+
+/** Types a line into that terminal. */
+export async function typeInTerminal(page: Page, line: string): Promise<void> {
+  await siteTerminalOf(page).locator('textarea').focus();
   await page.keyboard.insertText(line);
   await page.keyboard.press('Enter');
-  await terminalOf(page).locator('.xterm-rows', { hasText: shown }).waitFor();
 }
+
+/** Adds a line to the file in sight, without saving it. */
+export async function appendLine(page: Page, line: string): Promise<void> {
+  await page.locator('.editor-instance .monaco-editor:visible').first().click();
+  await page.keyboard.press(systemKeys.fileEnd);
+  await page.keyboard.insertText(`${line}\n`);
+  await page.locator('.tab.dirty').waitFor();
+}
+
+/** Saves the file that has the focus, and waits until VS Code calls it saved. */
+export async function saveFile(page: Page): Promise<void> {
+  await page.keyboard.press('ControlOrMeta+S');
+  await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+}
+
+/** Takes the focus from a terminal or a panel's page, so that VS Code gets the next keys. */
+export const focusFirstGroup = (page: Page): Promise<void> => page.locator('.tab.active .label-name').first().click();

@@ -1,0 +1,148 @@
+// @module-tag browser-only
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, renameSync } from 'node:fs';
+import path from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { openFile, webviewWith } from '../../scripts/browser.ts';
+import {
+  appendLine,
+  createVisitor,
+  focusFirstGroup,
+  noticeOf,
+  runInTerminal,
+  type Site,
+  startSite,
+  untilEditor,
+  untilShown,
+} from '../support/site/site-tab.ts';
+import { it } from '../support/window/fixture.ts';
+import { agree } from '../support/window/take-lesson.ts';
+import { partsOf } from '../support/window/walk.ts';
+
+it('the site says what it lacks, follows a link, and loses no work', async ({ browser, scratch, steps }) => {
+  const { step } = steps;
+  const site = await startSite(scratch);
+  await step('a phone is offered the handbook, whose lesson links to its lab', () => visitByPhone(browser, site));
+  await step('a browser that can’t run the lab is told why', () => visitWithoutFeatures(browser, site));
+
+  const { context, problems } = await createVisitor(browser, site, { locale: 'ko-KR' });
+  let page = await context.newPage();
+  await step('a link asks before it opens a step, and nothing else of it counts', async () => {
+    const payload = encodeURIComponent(JSON.stringify([['openFile', 'lab:/home/learner/work/kubia-rc.yaml']]));
+    await page.goto(`${site.url}?lesson=first-app&step=inside&lang=en&folder=lab:/tmp&payload=${payload}`);
+    await untilEditor(page);
+    await page.locator('.monaco-dialog-box', { hasText: 'Start at the step' }).waitFor();
+    await agree(page);
+    await webviewWith(page, 'h1:has-text("kubectl exec")', 120_000);
+    await webviewWith(page, '.pod:has-text("kubia"):has-text("Running")');
+    await partsOf(page).picture('site-link');
+    assert.equal(page.url(), site.url);
+    assert.equal(await page.locator('.tab', { hasText: /kubia-rc|Welcome/ }).count(), 0);
+  });
+  await step('a second tab takes over, with the first one’s unsaved text', async () => {
+    await focusFirstGroup(page);
+    await openFile(page, 'kubia-rc.yaml');
+    await appendLine(page, '# from-the-first-tab');
+    const first = page;
+    page = await context.newPage();
+    await page.goto(site.url);
+    await noticeOf(page, 'open in another tab').waitFor();
+    await partsOf(page).picture('site-elsewhere');
+    await page.getByRole('button', { name: 'Continue here' }).click();
+    await noticeOf(first, 'This tab has stopped').waitFor();
+    await first.close();
+    await untilEditor(page);
+    await untilShown(page, '$');
+    await focusFirstGroup(page);
+    await openFile(page, 'kubia-rc.yaml');
+    await page.locator('.view-line', { hasText: 'from-the-first-tab' }).waitFor();
+    assert.equal(await page.locator('.tab.dirty').count(), 0);
+    await partsOf(page).picture('site-taken-over');
+  });
+  await step('no request has left the site or failed, and nothing has thrown', async () =>
+    assert.deepEqual(problems, []),
+  );
+  await step('after a crash, the work is there, and Node.js programs can stay stopped', async () => {
+    await runInTerminal(
+      page,
+      'clear; until kubectl exec kubia -- curl -s localhost:8080; do sleep 1; done',
+      'hit kubia',
+    );
+    await runInTerminal(page, 'clear; echo last-words > kept.txt; echo wri""tten', /written.*\$/);
+    await crash(page);
+    page = await context.newPage();
+    await page.goto(site.url);
+    await untilEditor(page);
+    await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Leave them stopped' }).click();
+    await untilShown(page, '$');
+    await runInTerminal(page, 'cat kept.txt', 'last-words');
+    await runInTerminal(page, 'until kubectl logs kubia | grep drydock:; do sleep 1; done', 'You chose to leave');
+    await partsOf(page).picture('site-after-crash');
+  });
+  await step('a full quota is an error, until there is room again', () => fillQuota(page, site));
+  await step('a tab whose build is gone asks for a reload', async () => {
+    const build = readdirSync(site.folder).find((name) => name.startsWith('drydock-')) ?? '';
+    renameSync(path.join(site.folder, build), path.join(site.folder, 'gone'));
+    await runInTerminal(page, 'clear; minikube status; echo do""ne', 'done'); // its chunk is not loaded yet
+    await partsOf(page).toast('new version of Drydock').waitFor();
+  });
+});
+
+async function visitByPhone(browser: Browser, site: Site): Promise<void> {
+  const screen = { width: 390, height: 844 };
+  const phone = { locale: 'ko-KR', viewport: screen, screen, isMobile: true, hasTouch: true };
+  const { context, files } = await createVisitor(browser, site, phone);
+  const page = await context.newPage();
+  await page.goto(`${site.url}?lesson=pods`);
+  await noticeOf(page, '휴대전화에서는').waitFor();
+  await partsOf(page).picture('site-phone');
+  await page.getByRole('link', { name: '핸드북 읽기' }).click({ noWaitAfter: true });
+  // The document is too large for the snapshots of a trace, so its text is read from the disk.
+  await page.waitForURL(`${site.url}handbook-ko.html#pods/`, { waitUntil: 'commit' });
+  const handbook = readFileSync(path.join(site.folder, 'handbook-ko.html'), 'utf8');
+  assert.equal(
+    /<article id="pods\/">.*?class="to-lab"><a href="([^"]*)"/s.exec(handbook)?.[1],
+    './?lesson=pods&amp;lang=ko',
+  );
+  assert.ok(![...files].some((file) => file.startsWith('vscode-')), 'the phone has loaded the editor');
+  await context.close();
+}
+
+async function visitWithoutFeatures(browser: Browser, site: Site): Promise<void> {
+  const cases = {
+    'begins with https://': `Object.defineProperty(window, 'isSecureContext', { value: false })`,
+    'This browser lacks something': 'delete Navigator.prototype.locks',
+  };
+  for (const [text, script] of Object.entries(cases)) {
+    const { context } = await createVisitor(browser, site, { locale: 'de-DE' });
+    await context.addInitScript(script);
+    const page = await context.newPage();
+    await page.goto(site.url);
+    await noticeOf(page, text).waitFor();
+    await context.close();
+  }
+}
+
+/** Ends the tab's process, as too much memory does. */
+async function crash(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const crashed = page.waitForEvent('crash');
+  session.send('Page.crash').catch(() => undefined); // it gets no answer
+  await crashed;
+  await page.close();
+}
+
+async function fillQuota(page: Page, site: Site): Promise<void> {
+  const { toast, picture } = partsOf(page);
+  const session = await page.context().newCDPSession(page);
+  const setQuota = (quotaSize: number) =>
+    session.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin, quotaSize });
+  await setQuota(1);
+  // Chromium looks at the quota only now and then, so this writes until it does.
+  await runInTerminal(page, 'clear; echo fil""ling; while true; do date > full.txt; sleep 1; done', 'filling');
+  await toast('The browser has no room left').waitFor();
+  await picture('site-full');
+  await setQuota(1_000_000_000);
+  await toast('stored again').waitFor();
+  await page.keyboard.press('Control+C');
+}

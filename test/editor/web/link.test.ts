@@ -1,0 +1,15 @@
+import { describe, expect, it } from 'vitest';
+import { chooseLanguage, parseLink } from '../../../src/editor/web/page/link.ts';
+
+describe('a link to the site', () => {
+  it.each([
+    ['?lesson=first-app&step=run&lang=ko', { lesson: 'first-app', step: 'run', language: 'ko' }],
+    ['?step=run&lang=de&folder=/tmp', {}],
+    ['?lesson=../../home&step=run', {}],
+    ['?lesson=pods&step=https://example.com/', { lesson: 'pods' }],
+    ['?lesson=pods%0A', {}],
+  ])('reads %s', (query, link) => expect(parseLink(query)).toEqual(link));
+
+  it("takes the first of the browser's languages that Drydock speaks", () =>
+    expect(chooseLanguage([undefined, 'kok-IN', 'KO-kr', 'en'])).toBe('ko'));
+});
