@@ -1,4 +1,4 @@
-import type * as vscode from 'vscode';
+import * as vscode from 'vscode';
 import { type Disposable, lazyLoad, messageOf } from '../../base/index.ts';
 import { flush, onStorageState, openTabStorage } from '../../platform/browser/storage/tab-storage.ts';
 import { t } from '../extension/ui/l10n.ts';
@@ -41,13 +41,14 @@ export function watchStorage(globalState: vscode.Memento): WorkStorage {
   const listener = onStorageState((state) => {
     isFull = state === 'full';
     if (state === 'storing') void showInformation(t('All your changes are stored again.'));
-    else if (state !== 'stopped') void showError(describeFailure());
+    else if (state !== 'stopped') void showWithCourseMap(showError, describeFailure());
   });
 
   const askToPersist = lazyLoad(async () => {
     if ((await callPage('persist')) || globalState.get(toldKey) === true) return;
     void globalState.update(toldKey, true);
-    void showWarning(
+    void showWithCourseMap(
+      showWarning,
       t(
         'Your work is stored only in this browser, which may delete it when the disk is full or after a week without a visit. To keep a copy, choose “Export…” on the course map.',
       ),
@@ -60,4 +61,9 @@ export function watchStorage(globalState: vscode.Memento): WorkStorage {
     },
     dispose: () => listener.dispose(),
   };
+}
+
+/** The course map can export the work and delete labs. With a button, VS Code also shows all of a long text. */
+async function showWithCourseMap(show: typeof showError, text: string): Promise<void> {
+  if ((await show(text, t('Course Map'))) !== undefined) await vscode.commands.executeCommand('drydock.openCourse');
 }
