@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { openFile, webviewWith } from '../../scripts/browser.ts';
 import {
   appendLine,
   createVisitor,
@@ -22,6 +22,8 @@ import { goOn } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
 
 const firstAppBytesMax = 10_000_000;
+/** With these answers, the welcome page leads to the first lesson about Kubernetes. */
+const dockerAnswers = ['첫 번째 컨테이너만', '8080', '레지스트리에 올린 이미지'];
 
 it('a Korean learner begins on the site, and finds the work again after a reload', async ({
   browser,
@@ -69,8 +71,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     await webviewWith(page, 'h1:has-text("포트 포워딩으로 접속하기")');
     await webviewWith(page, '.pod:has-text("kubia"):has-text("실행 중")');
     await picture('site-reloaded');
-    await focusFirstGroup(page);
-    await openFile(page, 'kubia-rc.yaml');
+    await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).locator('.label-name').click();
     await page.locator('.view-line', { hasText: 'beside-2' }).waitFor();
   });
   await step('no request has left the site or failed, and nothing has thrown', async () =>
@@ -125,11 +126,12 @@ async function saveBesideLoops(page: Page): Promise<void> {
 }
 
 async function beginLesson(page: Page): Promise<void> {
-  await focusFirstGroup(page);
-  await runCommand(page, '레슨 열기');
-  await page.locator('.quick-input-widget input').first().fill('파드: 첫 번째 앱');
-  await page.locator('.quick-input-list .monaco-list-row', { hasText: '파드: 첫 번째 앱' }).first().click();
-  const lesson = await webviewWith(page, '.option');
+  await page.locator('.tab', { hasText: '시작 안내' }).locator('.label-name').click();
+  const welcome = await webviewWith(page, 'button.start');
+  await welcome.getByText('도커를 이미 안다면').click();
+  for (const answer of dockerAnswers) await welcome.locator('button.option', { hasText: answer }).click();
+  await welcome.locator('button.start:visible', { hasText: '쿠버네티스부터 시작하기' }).click();
+  const lesson = await webviewWith(page, '.bar');
   await lesson.locator('.option').first().click();
   await goOn(lesson);
 

@@ -3,11 +3,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { openFile, webviewWith } from '../../scripts/browser.ts';
+import { webviewWith } from '../../scripts/browser.ts';
 import {
   appendLine,
   createVisitor,
-  focusFirstGroup,
   noticeOf,
   runInTerminal,
   type Site,
@@ -19,12 +18,17 @@ import { it } from '../support/window/fixture.ts';
 import { agree } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
 
-it('the site says what it lacks, follows a link, and loses no work', async ({ browser, scratch, steps }) => {
+it('the site says why it does not start, and a second tab can take over', async ({ browser, scratch, steps }) => {
   const { step } = steps;
   const site = await startSite(scratch);
-  await step('a phone is offered the handbook, whose lesson links to its lab', () => visitByPhone(browser, site));
+  await step('a second tab takes over, with the first one’s unsaved text', () => takeOver(browser, site));
   await step('a browser that can’t run the lab is told why', () => visitWithoutFeatures(browser, site));
+  await step('a phone is offered the handbook, whose lesson links to its lab', () => visitByPhone(browser, site));
+});
 
+it('the site follows a link, and outlasts a crash and a full quota', async ({ browser, scratch, steps }) => {
+  const { step } = steps;
+  const site = await startSite(scratch);
   const { context, problems } = await createVisitor(browser, site, { locale: 'ko-KR' });
   let page = await context.newPage();
   await step('a link asks before it opens a step, and nothing else of it counts', async () => {
@@ -38,26 +42,6 @@ it('the site says what it lacks, follows a link, and loses no work', async ({ br
     await partsOf(page).picture('site-link');
     assert.equal(page.url(), site.url);
     assert.equal(await page.locator('.tab', { hasText: /kubia-rc|Welcome/ }).count(), 0);
-  });
-  await step('a second tab takes over, with the first one’s unsaved text', async () => {
-    await focusFirstGroup(page);
-    await openFile(page, 'kubia-rc.yaml');
-    await appendLine(page, '# from-the-first-tab');
-    const first = page;
-    page = await context.newPage();
-    await page.goto(site.url);
-    await noticeOf(page, 'open in another tab').waitFor();
-    await partsOf(page).picture('site-elsewhere');
-    await page.getByRole('button', { name: 'Continue here' }).click();
-    await noticeOf(first, 'This tab has stopped').waitFor();
-    await first.close();
-    await untilEditor(page);
-    await untilShown(page, '$');
-    await focusFirstGroup(page);
-    await openFile(page, 'kubia-rc.yaml');
-    await page.locator('.view-line', { hasText: 'from-the-first-tab' }).waitFor();
-    assert.equal(await page.locator('.tab.dirty').count(), 0);
-    await partsOf(page).picture('site-taken-over');
   });
   await step('no request has left the site or failed, and nothing has thrown', async () =>
     assert.deepEqual(problems, []),
@@ -87,6 +71,32 @@ it('the site says what it lacks, follows a link, and loses no work', async ({ br
     await partsOf(page).toast('new version of Drydock').waitFor();
   });
 });
+
+async function takeOver(browser: Browser, site: Site): Promise<void> {
+  const { context } = await createVisitor(browser, site, { locale: 'en-US' });
+  const first = await context.newPage();
+  await first.goto(site.url);
+  await untilEditor(first);
+  await first.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+  await first.locator('.explorer-item', { hasText: 'kubia-rc.yaml' }).dblclick();
+  await appendLine(first, '# from-the-first-tab');
+
+  const second = await context.newPage();
+  await second.goto(site.url);
+  await noticeOf(second, 'open in another tab').waitFor();
+  await partsOf(second).picture('site-elsewhere');
+  await second.getByRole('button', { name: 'Continue here' }).click();
+  await noticeOf(first, 'This tab has stopped').waitFor();
+  await first.close();
+
+  await untilEditor(second);
+  await second.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+  await second.locator('.explorer-item', { hasText: 'kubia-service.yaml' }).click();
+  await second.keyboard.press('Control+Backquote');
+  await untilShown(second, 'work $');
+  await runInTerminal(second, 'tail -1 kubia-rc.yaml', 'from-the-first-tab');
+  await context.close();
+}
 
 async function visitByPhone(browser: Browser, site: Site): Promise<void> {
   const screen = { width: 390, height: 844 };

@@ -22,8 +22,8 @@ export interface Visitor {
   readonly files: Set<string>;
 }
 
-/** VS Code logs this at each reload. */
-const shutdownNote = 'Long running operations during shutdown are unsupported in the web';
+/** VS Code logs the first at each reload. Chromium logs the second, because each panel also asks before it. */
+const reloadNotes = /Long running operations during shutdown|multiple 'beforeunload' confirmation panels/;
 
 /** Builds the site into a test's folder, and serves it until the test ends. */
 export async function startSite(scratch: string): Promise<Site> {
@@ -47,7 +47,7 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
   context.on('response', (answer) => answer.status() >= 400 && problems.push(`${answer.status()}: ${answer.url()}`));
   context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack}`));
   context.on('console', (line) => {
-    if (line.type() === 'error' && !line.text().includes(shutdownNote)) problems.push(`console: ${line.text()}`);
+    if (line.type() === 'error' && !reloadNotes.test(line.text())) problems.push(`console: ${line.text()}`);
   });
   return { context, problems, files };
 }
