@@ -1,0 +1,135 @@
+// @module-tag browser-only
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { webviewWith } from '../../scripts/browser.ts';
+import {
+  createVisitor,
+  focusFirstGroup,
+  noticeOf,
+  runInTerminal,
+  siteTerminalOf,
+  startSite,
+  typeInTerminal,
+  untilEditor,
+  untilShown,
+} from '../support/site/site-tab.ts';
+import { it } from '../support/window/fixture.ts';
+
+const formApp = readFileSync(new URL('testdata/form-app.yaml', import.meta.url), 'base64');
+
+it("the lab's pages open in other tabs of the browser", async ({ browser, scratch, steps: { step } }) => {
+  const site = await startSite(scratch);
+  const { context, problems } = await createVisitor(browser, site, { locale: 'en-US' });
+  const lab = await context.newPage();
+  let app = lab;
+
+  await step("a button opens a Service's page", async () => {
+    await lab.goto(site.url);
+    await untilEditor(lab);
+    const welcome = await webviewWith(lab, 'button.start');
+    await welcome.locator('button.start').first().click();
+    const first = await openTab(lab, () => welcome.getByRole('button', { name: 'Open my app' }).click());
+    await first
+      .getByText(/hello-\w+-\w+/)
+      .first()
+      .waitFor();
+    assert.ok(first.url().startsWith(`${site.url}page/`), first.url());
+    await first.close();
+  });
+  await step("a link in the terminal opens an Ingress, and the page's absolute paths reach it", async () => {
+    await focusFirstGroup(lab);
+    await lab.keyboard.press('Control+Backquote');
+    await untilShown(lab, 'work $');
+    const apply = `echo ${formApp} | base64 -d | kubectl apply -f -; kubectl wait --for=condition=Ready pod/form`;
+    await runInTerminal(lab, `${apply} --timeout=5m`, 'condition met');
+    const port = "$(kubectl get ingress form -o jsonpath='{.status.loadBalancer.ingress[0].ports[0].port}')";
+    await runInTerminal(lab, `clear; echo http://web.localhost:${port}/`, /web\.localhost:\d+/);
+    app = await openTab(lab, () => clickLink(lab, /web\.localhost:\d+/));
+    await untilTitle(app, /^web\.localhost/);
+  });
+  await step('a form is posted, and its redirect and cookie arrive', () => sign(app, 'one'));
+  await step("a link and a script's redirect with an absolute path stay in the app", async () => {
+    await app.getByText('Back').click();
+    await sign(app, 'two');
+    await app.getByText('Home').click();
+    await app.locator('input').waitFor();
+  });
+  await step('the app still works after the browser has stopped the service worker', async () => {
+    const session = await context.newCDPSession(app);
+    await session.send('ServiceWorker.enable');
+    await session.send('ServiceWorker.stopAllWorkers');
+    await app.goto(`${app.url()}thanks`);
+    await app.getByRole('heading', { name: 'text=two guest=7' }).waitFor();
+  });
+  await step('a host with TLS redirects to its https port', async () => {
+    await app.goto(app.url().replace('web.localhost', 'safe.localhost').replace('thanks', ''));
+    await untilTitle(app, /^safe\.localhost/);
+    assert.match(app.url(), /\/page\/https:safe\.localhost/);
+  });
+  await step('a new tab that the browser would block waits for a click', async () => {
+    await runInTerminal(lab, 'clear; kubectl port-forward form 8888:8080', 'Forwarding from 127.0.0.1:8888');
+    // Playwright's browser blocks no tab, and each of its calls counts as a click.
+    await lab.evaluate("Object.defineProperty(navigator.userActivation, 'isActive', { value: false })");
+    await clickLink(lab, /127\.0\.0\.1:8888/);
+    const opened = context.waitForEvent('page');
+    await noticeOf(lab, 'only after a click').locator('button').click();
+    app = await opened;
+    await untilTitle(app, /^127\.0\.0\.1:8888$/);
+    await untilEditor(lab);
+  });
+  await step('no request has left the site or failed', async () => {
+    // Playwright also reports the absolute paths that the service worker has answered.
+    const answered = ['/app.js', '/host'].map((path) => `outside the site: ${new URL(path, site.url)}`);
+    assert.deepEqual(new Set(problems), new Set(answered));
+  });
+  await step('a page says that nothing listens', async () => {
+    await siteTerminalOf(lab).locator('textarea').focus();
+    await lab.keyboard.press('Control+C');
+    await typeInTerminal(lab, 'echo en""ded');
+    await untilShown(lab, 'ended');
+    await app.reload();
+    await app.getByRole('heading', { name: 'Nothing answers at 127.0.0.1:8888' }).waitFor();
+  });
+  await step("a page says that the lab's tab is closed", async () => {
+    await lab.close();
+    await app.reload();
+    await app.getByRole('heading', { name: 'Drydock is not open' }).waitFor();
+  });
+});
+
+/** A slow machine may take so long after the click that the site asks for another one. */
+async function openTab(lab: Page, act: () => Promise<void>): Promise<Page> {
+  let tab: Page | undefined;
+  const opened = lab.context().waitForEvent('page');
+  void opened.then((page) => (tab = page)).catch(() => undefined); // the last line reports it
+  await act();
+  const button = noticeOf(lab, 'only after a click').locator('button');
+  await Promise.race([opened, button.waitFor()]);
+  if (tab === undefined) await button.click();
+  return opened;
+}
+
+/** Clicks the start of a text in the terminal, whose letters all have one width. */
+async function clickLink(lab: Page, link: RegExp): Promise<void> {
+  const row = siteTerminalOf(lab).locator('.xterm-rows > div', { hasText: link }).first();
+  const column = (await row.innerText()).search(link) + 2;
+  const cursor = await siteTerminalOf(lab).locator('.xterm-cursor').boundingBox();
+  const box = await row.boundingBox();
+  assert.ok(cursor && box);
+  await lab.mouse.move(box.x + column * cursor.width, box.y + box.height / 2, { steps: 3 });
+  await lab.locator('.xterm-cursor-pointer').first().waitFor();
+  await lab.keyboard.down('ControlOrMeta');
+  await lab.mouse.down();
+  await lab.mouse.up();
+  await lab.keyboard.up('ControlOrMeta');
+}
+
+async function sign(app: Page, text: string): Promise<void> {
+  await app.locator('input').fill(text);
+  await app.keyboard.press('Enter');
+  await app.getByRole('heading', { name: `text=${text} guest=7` }).waitFor();
+  assert.match(app.url(), /\/page\/web\.localhost[:\d]*\/thanks$/);
+}
+
+const untilTitle = (app: Page, title: RegExp) => app.waitForFunction(`${title}.test(document.title)`);
