@@ -54,7 +54,7 @@ export async function planRestore({ store, source, lab, folders, pause }: Job) {
   } catch (error) {
     // Anybody can write anything into a snapshot.
     if (!(error instanceof TypeError || isStackOverflow(error))) throw error;
-    throw new BackupError(`an object to restore has fields of a wrong type: ${error.message}`);
+    throw new BackupError(`an object to restore has fields of a wrong type: ${messageOf(error)}`);
   }
 }
 
