@@ -19,9 +19,11 @@ export interface WorkStorage extends Disposable {
 export async function openStorage(beforeHandOver: () => Promise<void>): Promise<boolean> {
   onStorageState((state) => state === 'stopped' && callPage('end', 'handed-over', ''));
   try {
-    const result = await openTabStorage({ roots: ['/home'], name: storageName, beforeHandOver });
+    const options = { roots: ['/home'], name: storageName, beforeHandOver };
+    let result = await openTabStorage(options);
+    // The page has seen the lock free. So this thread was too busy to get it in time, or a tab has started meanwhile.
+    if (result === 'open-elsewhere') result = await openTabStorage({ ...options, takeOver: true });
     if (result === 'opened') return true;
-    // The page has seen the lock free, so another tab has started at the same moment.
     await callPage('end', result === 'open-elsewhere' ? 'handed-over' : result, '');
   } catch (error) {
     await callPage('end', 'no-storage', messageOf(error));
