@@ -41,11 +41,10 @@ it("the lab's pages open in other tabs of the browser", async ({ browser, scratc
     await focusFirstGroup(lab);
     await lab.keyboard.press('Control+Backquote');
     await untilShown(lab, 'work $');
-    const apply = `echo ${formApp} | base64 -d | kubectl apply -f -; kubectl wait --for=condition=Ready pod/form`;
-    await runInTerminal(lab, `${apply} --timeout=5m`, 'condition met');
-    const port = "$(kubectl get ingress form -o jsonpath='{.status.loadBalancer.ingress[0].ports[0].port}')";
-    await runInTerminal(lab, `clear; echo http://web.localhost:${port}/`, /web\.localhost:\d+/);
-    app = await openTab(lab, () => clickLink(lab, /web\.localhost:\d+/));
+    await runInTerminal(lab, `echo ${formApp} | base64 -d | kubectl apply -f -`, /ingress\S+ created/);
+    const wait = 'until curl -sf web.localhost/host; do sleep 1; done';
+    await runInTerminal(lab, `${wait}; clear; echo http://web.localhost:$((80))/`, /web\.localhost:80.*work \$/);
+    app = await openTab(lab, () => clickLink(lab, /web\.localhost:\d+/, 'Follow link'));
     await untilTitle(app, /^web\.localhost/);
   });
   await step('a form is posted, and its redirect and cookie arrive', () => sign(app, 'one'));
@@ -71,7 +70,7 @@ it("the lab's pages open in other tabs of the browser", async ({ browser, scratc
     await runInTerminal(lab, 'clear; kubectl port-forward form 8888:8080', 'Forwarding from 127.0.0.1:8888');
     // Playwright's browser blocks no tab, and each of its calls counts as a click.
     await lab.evaluate("Object.defineProperty(navigator.userActivation, 'isActive', { value: false })");
-    await clickLink(lab, /127\.0\.0\.1:8888/);
+    await clickLink(lab, /127\.0\.0\.1:8888/, 'Open in Browser');
     const opened = context.waitForEvent('page');
     await noticeOf(lab, 'only after a click').locator('button').click();
     app = await opened;
@@ -110,15 +109,17 @@ async function openTab(lab: Page, act: () => Promise<void>): Promise<Page> {
   return opened;
 }
 
-/** Clicks the start of a text in the terminal, whose letters all have one width. */
-async function clickLink(lab: Page, link: RegExp): Promise<void> {
+/** Clicks the start of a link in the terminal, once its hover is shown. All letters there have one width. */
+async function clickLink(lab: Page, link: RegExp, hover: string): Promise<void> {
   const row = siteTerminalOf(lab).locator('.xterm-rows > div', { hasText: link }).first();
   const column = (await row.innerText()).search(link) + 2;
   const cursor = await siteTerminalOf(lab).locator('.xterm-cursor').boundingBox();
   const box = await row.boundingBox();
   assert.ok(cursor && box);
-  await lab.mouse.move(box.x + column * cursor.width, box.y + box.height / 2, { steps: 3 });
-  await lab.locator('.xterm-cursor-pointer').first().waitFor();
+  const x = box.x + column * cursor.width;
+  await lab.mouse.move(x, box.y + 4 * box.height); // xterm looks for links only when the pointer enters a row
+  await lab.mouse.move(x, box.y + box.height / 2);
+  await lab.locator('.monaco-hover:visible', { hasText: hover }).waitFor();
   await lab.keyboard.down('ControlOrMeta');
   await lab.mouse.down();
   await lab.mouse.up();
