@@ -108,8 +108,13 @@ export class FileGuard implements Disposable {
     const { lesson, step, progress, scene } = this.options.state();
     if (scene !== 'set') this.checkpoint = undefined; // Start over replaces the files
     // The project's files are the learner's own, so nothing replaces them.
-    const isGuarded = scene === 'set' && lesson.milestone === undefined && !progress.doneSteps.includes(step.id);
+    const isGuarded = scene === 'set' && lesson.milestone === undefined;
     if (!isGuarded || this.timer === undefined) return;
+    if (progress.doneSteps.includes(step.id)) {
+      // The step has just passed. Its work must survive a slip before the next step opens.
+      if (this.checkpoint?.stepId === step.id) this.checkpoint = await this.takeCheckpoint(`after ${step.id}`);
+      return;
+    }
     if (this.checkpoint?.stepId !== step.id) {
       this.checkpoint = await this.takeCheckpoint(step.id);
       this.found = [];

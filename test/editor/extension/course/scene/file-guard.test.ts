@@ -17,7 +17,11 @@ async function open(shownStep: string, folder = temporaryFolder()) {
   await copyLessonFiles(source, folder, false);
   const { clock } = createSimulatedWorld(1);
   const editor = { isUnsaved: false };
-  const state = stateWithoutCluster(lesson, { ...noProgress, shownStep });
+  let state = stateWithoutCluster(lesson, { ...noProgress, shownStep });
+  const pass = () => {
+    state = stateWithoutCluster(lesson, { ...noProgress, shownStep, doneSteps: [shownStep] });
+    return guard.review();
+  };
   const window = { state: () => state, isUnsaved: () => editor.isUnsaved, onChange: () => undefined };
   const guard = new FileGuard({ clock, source, folder, ...window });
   onTestFinished(() => guard.dispose());
@@ -28,7 +32,8 @@ async function open(shownStep: string, folder = temporaryFolder()) {
     await guard.review();
     return guard.damaged.map(({ damage }) => damage);
   };
-  return { guard, folder, editor, damageAfter, save: (text: string) => writeFileSync(path.join(folder, file), text) };
+  const save = (text: string) => writeFileSync(path.join(folder, file), text);
+  return { guard, folder, editor, damageAfter, save, pass };
 }
 
 it.each([
@@ -69,6 +74,20 @@ it.each(['path', 'port'])(
     expect(readFileSync(path.join(folder, 'drydock-backup', '1', file), 'utf8')).toBe('oops');
   },
 );
+
+it('restores the work with which a step passed, and backs up the unsaved text', async () => {
+  const { folder, save, pass } = await open('path');
+  save(`${shipped}# mine\n`);
+  await pass();
+  save('oops');
+
+  const { guard } = await open('port', folder);
+  await guard.review(true);
+  await guard.restore(file, 'typed');
+  expect(readFileSync(path.join(folder, file), 'utf8')).toBe(`${shipped}# mine\n`);
+  const backups = ['1', '2'].map((name) => readFileSync(path.join(folder, 'drydock-backup', name, file), 'utf8'));
+  expect(backups).toEqual(['oops', 'typed']);
+});
 
 it('restores only a file that it has reported, also without its folder', async () => {
   const { guard, folder, damageAfter } = await open('port');
