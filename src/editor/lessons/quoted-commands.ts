@@ -10,7 +10,7 @@ import type { LessonState } from './session/session-state.ts';
 export function commandsBeforeResult({ step, progress, terminalLines = [] }: LessonState): readonly LessonCommand[] {
   if (progress.solvedStep === step.id || terminalLines.every(({ isAfterTick }) => isAfterTick)) return [];
   const typed = terminalLines.flatMap(({ line }) => readTypedLine(line));
-  return step.commands.filter(
-    ({ run, isQuoted, lacksValue }) => isQuoted && !lacksValue && !typed.some(({ text }) => hasWordsOf(run, text)),
-  );
+  const hasRun = (line: string): boolean =>
+    readTypedLine(line).every((wanted) => typed.some(({ text }) => hasWordsOf(wanted.text, text)));
+  return step.commands.filter(({ run, isQuoted, lacksValue }) => isQuoted && !lacksValue && !hasRun(run));
 }

@@ -22,3 +22,15 @@ it.each<[string, readonly SessionEvent[], readonly string[]]>([
   const end = events.reduce((state, event) => reduce(lesson, state, event), start);
   expect(commandsBeforeResult({ ...end, scene: 'set' }).map(({ run }) => run)).toEqual(awaited);
 });
+
+it('a result that describes a pipeline appears once all its commands have run', () => {
+  const run = 'helm list | grep web';
+  const start: SessionState = { ...stateWithoutCluster(lesson, open), scene: 'set' };
+  const awaitedAfter = (line: string) => {
+    const end = [ran(line), tick].reduce((state, event) => reduce(lesson, state, event), start);
+    const commands = end.step.commands.flatMap((command) => (command.isQuoted ? { ...command, run } : []));
+    return commandsBeforeResult({ ...end, scene: 'set', step: { ...end.step, commands } }).map((one) => one.run);
+  };
+  expect(awaitedAfter('helm list')).toEqual([run]);
+  expect(awaitedAfter(run)).toEqual([]);
+});
