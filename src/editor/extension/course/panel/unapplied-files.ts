@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { type Disposable, jsonEqual } from '../../../../base/index.ts';
-import { hasReason, type KubernetesObject, type StatefulSet } from '../../../../kubernetes/api/index.ts';
+import { hasReason, type KubernetesObject, type StatefulSet, StatusError } from '../../../../kubernetes/api/index.ts';
 import { type LessonState, type LessonStep, readSceneManifests } from '../../../lessons/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { ChangeCheck } from '../../cluster/apply/change-check.ts';
@@ -143,11 +143,11 @@ export class UnappliedFiles implements Disposable {
     if (live === undefined || live.metadata.deletionTimestamp !== undefined) return undefined;
 
     const input = `${live.metadata.resourceVersion} ${text}`;
-    if (this.dryRuns.get(key)?.input !== input)
-      this.dryRuns.set(key, {
-        input,
-        isImmutable: await changesImmutableField(session, { resource, namespace, body }),
-      });
+    if (this.dryRuns.get(key)?.input !== input) {
+      const isImmutable = await changesImmutableField(session, { resource, namespace, body });
+      if (isImmutable === undefined) return undefined; // the next poll asks again
+      this.dryRuns.set(key, { input, isImmutable });
+    }
     if (!this.dryRuns.get(key)?.isImmutable) return undefined;
     return {
       kind: resource.kind,
@@ -186,13 +186,18 @@ export class UnappliedFiles implements Disposable {
   }
 }
 
-/** False if the manifest has another mistake too: after a deletion, it could not be created either. */
-async function changesImmutableField(session: ClusterSession, target: Target): Promise<boolean> {
+/**
+ * False if the manifest has another mistake too: after a deletion, it could not be created either. Undefined if the
+ * server gives no verdict.
+ */
+async function changesImmutableField(session: ClusterSession, target: Target): Promise<boolean | undefined> {
   try {
     // Checks ignore a dry run without a command, so this does not count as the learner's request.
     await sendManifest(session, target, { dryRun: 'All', force: true });
     return false;
   } catch (error) {
+    const isRefusal = error instanceof StatusError && error.code < 500;
+    if (!isRefusal) return undefined;
     const causes = hasReason(error, 'Invalid') ? (error.status.details?.causes ?? []) : [];
     return causes.length > 0 && causes.every(({ message = '' }) => immutableWording.test(message));
   }
