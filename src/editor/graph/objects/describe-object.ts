@@ -9,7 +9,12 @@ type State = Pick<ObjectItem, 'health' | 'state'>;
 
 /** Kubernetes' own words, which stay in English. */
 const verbatim = (text: string): Message | undefined => (text === '' ? undefined : { text: '{0}', values: [text] });
-const joined = (texts: readonly string[]): string => [...new Set(texts)].slice(0, 8).join(', ');
+const joinedMax = 8;
+const joined = (texts: readonly string[]): string =>
+  [...new Set(texts)]
+    .slice(0, joinedMax + 1)
+    .map((text, index) => (index === joinedMax ? '…' : text))
+    .join(', ');
 const allAt = (object: unknown, pattern: string): string => joined(findAll(object, pattern).map(({ text }) => text));
 
 /** How an object of the cluster is. kind: '' for a custom kind. */
