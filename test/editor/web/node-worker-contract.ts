@@ -7,7 +7,14 @@ import type { WebWorker } from '../../../src/platform/browser/bundles.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { buildPreload } from '../../images/nodejs/node-lab.ts';
 import { createLab, filesMount, type Lab, logHas } from '../../nodes/containers/lab.ts';
-import { isSampled, itIfLong } from '../../support/gate-sample.ts';
+
+/** Which cases run. */
+interface Sample {
+  isSampled(name: string, sample: readonly string[]): boolean;
+  itIfLong(title: string, run: () => Promise<void>): void;
+}
+
+const allCases: Sample = { isSampled: () => true, itIfLong: it };
 
 /** The Worker's script, as the site's build makes it. */
 export async function buildNodeWorker(): Promise<string> {
@@ -90,7 +97,11 @@ async function startContainer(lab: Lab) {
 }
 
 /** The tests of `node` in a Worker. The lab runs in this process. Only a browser tells the place of a syntax error. */
-export function describeNodeWorker(startWorker: () => WebWorker, kind: 'browser' | 'thread'): void {
+export function describeNodeWorker(
+  startWorker: () => WebWorker,
+  kind: 'browser' | 'thread',
+  { isSampled, itIfLong } = allCases,
+): void {
   const createTabLab = () =>
     createLab({
       world: { ...createRealWorld('/nonexistent'), processes: createTabProcesses(startWorker) },

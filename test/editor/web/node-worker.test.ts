@@ -7,6 +7,7 @@ import { decodeText } from '../../../src/base/index.ts';
 import { WorkerOutput } from '../../../src/editor/web/processes/worker-output.ts';
 import type { WebWorker } from '../../../src/platform/browser/bundles.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import * as sample from '../../support/gate-sample.ts';
 import { buildNodeWorker, describeNodeWorker } from './node-worker-contract.ts';
 
 /** Gives a thread of Node.js the globals of a web Worker. */
@@ -31,18 +32,22 @@ beforeAll(async () => {
   writeFileSync(scriptPath, webScope + (await buildNodeWorker()));
 });
 
-describeNodeWorker(() => {
-  const thread = new Worker(scriptPath);
-  const worker: WebWorker = {
-    onmessage: null,
-    onerror: null,
-    postMessage: (message) => thread.postMessage(message),
-    terminate: () => void thread.terminate(),
-  };
-  thread.on('message', (data) => worker.onmessage?.({ data }));
-  thread.on('error', (error) => worker.onerror?.({ message: String(error), preventDefault() {} }));
-  return worker;
-}, 'thread');
+describeNodeWorker(
+  () => {
+    const thread = new Worker(scriptPath);
+    const worker: WebWorker = {
+      onmessage: null,
+      onerror: null,
+      postMessage: (message) => thread.postMessage(message),
+      terminate: () => void thread.terminate(),
+    };
+    thread.on('message', (data) => worker.onmessage?.({ data }));
+    thread.on('error', (error) => worker.onerror?.({ message: String(error), preventDefault() {} }));
+    return worker;
+  },
+  'thread',
+  sample,
+);
 
 it('bounds the output that nobody reads, says so, and goes on after a read', async () => {
   const output = new WorkerOutput();

@@ -1,3 +1,4 @@
+// @module-tag also-long
 import * as nodeCrypto from 'node:crypto';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';

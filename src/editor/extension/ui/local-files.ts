@@ -5,7 +5,7 @@ import { runtime } from '../runtime/runtime.ts';
 export function fileUri(path: string): vscode.Uri {
   const uri = vscode.Uri.file(path);
   const { fileScheme } = runtime();
-  return uri.scheme === fileScheme ? uri : uri.with({ scheme: fileScheme });
+  return fileScheme === 'file' ? uri : uri.with({ scheme: fileScheme });
 }
 
 /** True if `node:fs` can read the file at the URI's `fsPath`. */
