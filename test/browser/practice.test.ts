@@ -255,6 +255,9 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     await page.locator('.quick-input-widget .monaco-button', { hasText: 'OK' }).click();
   };
   await step('a teacher sees who is stuck where, and which files are no exports', async () => {
+    // In a map that is open already, the command could turn the page back after the first click.
+    await runCommand(page, 'View: Close All Editors');
+    await page.locator('.tab').first().waitFor({ state: 'detached' });
     const map = await openPractice(page);
     await press(map, 'What I have done');
     await press(map, 'Export…');

@@ -25,6 +25,9 @@ export interface Visitor {
 /** VS Code logs the first at each reload. Chromium logs the second, because each panel also asks before it. */
 const reloadNotes = /Long running operations during shutdown|multiple 'beforeunload' confirmation panels/;
 
+/** VS Code sometimes creates a file of its own log twice. */
+const logFileRace = /Unable to create file 'vscode-log:/;
+
 /** Builds the site into a test's folder, and serves it until the test ends. */
 export async function startSite(scratch: string): Promise<Site> {
   const folder = await buildSite(path.join(scratch, 'site'));
@@ -47,7 +50,8 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
   context.on('response', (answer) => answer.status() >= 400 && problems.push(`${answer.status()}: ${answer.url()}`));
   context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack}`));
   context.on('console', (line) => {
-    if (line.type() === 'error' && !reloadNotes.test(line.text())) problems.push(`console: ${line.text()}`);
+    const isKnown = [reloadNotes, logFileRace].some((note) => note.test(line.text()));
+    if (line.type() === 'error' && !isKnown) problems.push(`console: ${line.text()}`);
   });
   return { context, problems, files };
 }
