@@ -75,7 +75,7 @@ async function checkFaults(panel: GraphPage, scene: GraphScene): Promise<void> {
   await panel.post({ ...point, hidesFaults: true, about });
   await page.locator('.is-about').waitFor();
   assert.deepEqual(await labels(':is(.stopped, .inside-wire.down)'), []);
-  assert.deepEqual(await labels('.is-about'), ['Scheduler: chooses each pod’s node']);
+  assert.deepEqual(await labels('.is-about'), ['Scheduler: state hidden']);
   assert.deepEqual(await layoutProblems(page), []);
   await panel.post({ ...point, about: { apiVersion: 'v1', kind: 'Node', name: 'node-2' } });
   await page.locator('.node.is-about', { hasText: 'node-2' }).waitFor();

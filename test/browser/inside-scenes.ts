@@ -11,7 +11,8 @@ import type { GraphScene } from './graph-scenes.ts';
 const kinds = ['Node', 'Deployment', 'ReplicaSet', 'Service', 'Pod', 'Fault'] as const;
 const command = 'kubectl apply';
 
-const applyWeb = (replicas: number): readonly ApiRequest[] => [
+/** The requests of `kubectl apply` for a Deployment and its Service. */
+export const applyWeb = (replicas: number): readonly ApiRequest[] => [
   { verb: 'create', ...deployments, body: webDeployment(replicas), command },
   {
     verb: 'create',
@@ -21,14 +22,15 @@ const applyWeb = (replicas: number): readonly ApiRequest[] => [
     command,
   },
 ];
-const fault = (name: string, spec: object): ApiRequest => ({
+/** The request that creates a Fault. */
+export const fault = (name: string, spec: object): ApiRequest => ({
   verb: 'create',
   ...resourceRefs.Fault,
   body: { metadata: { name }, spec },
 });
 
 /** Runs a cluster in virtual time, sends it groups of requests, and returns what the extension would send then. */
-async function record(nodes: number, ...groups: readonly (readonly ApiRequest[])[]): Promise<GraphScene> {
+export async function record(nodes: number, ...groups: readonly (readonly ApiRequest[])[]): Promise<GraphScene> {
   const lab = await bootSimulatedLab({ nodes, systemPods: true });
   let replay: GraphReplay | undefined;
   recordReplays(lab, (message) => (replay = { ...message, isFresh: false }));
@@ -51,7 +53,8 @@ async function record(nodes: number, ...groups: readonly (readonly ApiRequest[])
   return { items, more: [{ type: 'moments', reset: true, moments }, ...(replay === undefined ? [] : [replay])] };
 }
 
-function threePlanes(): GraphHostMessage {
+/** Three control planes, of which the last is stopped. */
+export function threePlanes(): GraphHostMessage {
   const member = (number: number, role: MemberState['role'], isUp: boolean): MemberState => ({
     name: `etcd-${number}`,
     state: isUp ? 'Running' : 'Stopped',

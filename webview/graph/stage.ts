@@ -343,7 +343,7 @@ export class Stage implements DrawnGrid {
       open: lesson.packet === undefined ? step.boxes.abouts : new Map(),
       can: {
         change: canChange,
-        break: canChange && lab.abilities.canBreak,
+        break: canChange && lab.abilities.canBreak && !census.hidesFaults, // the menu would name the fault
         hurry: canChange && lab.abilities.canHurry,
       },
       post: this.post,

@@ -200,6 +200,7 @@ export class GraphState {
 
     const { lab, lesson, step } = this;
     step.point = point;
+    for (const census of [lab.census, this.census]) census.hidesFaults = point.hidesFaults === true;
     lesson.filter.follow(lab.isLoaded ? lab.census : undefined, nowMs, point);
     lab.census.hold(new Set(point.marks.map(({ ref }) => `${ref.namespace ?? ''}/${ref.name}`)), nowMs);
 

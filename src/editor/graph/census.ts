@@ -71,6 +71,7 @@ export class Census {
     | undefined;
   private waitingSinceMs: number | undefined;
   private derived: Derived = {};
+  private areFaultsHidden = false;
   /** Which pods get requests. */
   readonly traffic = new Traffic();
   /** Grows when something other than pods and their requests has changed. */
@@ -130,8 +131,19 @@ export class Census {
     return [...this.items.values()].filter((item) => item.kind === kind) as never;
   }
 
+  /** While this is true, `faults` is empty, so the views show only what the cluster itself has noticed. */
+  get hidesFaults(): boolean {
+    return this.areFaultsHidden;
+  }
+
+  set hidesFaults(isHidden: boolean) {
+    if (isHidden !== this.areFaultsHidden) this.noteChange();
+    this.areFaultsHidden = isHidden;
+  }
+
   /** What the user has broken and not mended yet. */
   get faults(): readonly FaultItem[] {
+    if (this.areFaultsHidden) return [];
     return (this.derived.faults ??= this.all('Fault').filter(({ isOver }) => isOver !== true));
   }
 

@@ -152,7 +152,7 @@ export interface GraphPoint {
   readonly tab?: { readonly view: GraphView; readonly turn: string };
   /** The PacketTrace whose way the step shows. */
   readonly packet?: ObjectRef;
-  /** True while the learner has to find out which component is stopped. */
+  /** True while the cause may be a broken node or component. No component shows a state then, and nodes only their STATUS. */
   readonly hidesFaults?: boolean;
   /** What the close level must not tell, because the step asks for it. */
   readonly hiddenFacts?: readonly Fact[];

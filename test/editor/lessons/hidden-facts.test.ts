@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { hiddenCauseOf } from '../../../src/editor/extension/editing/documents/hidden-cause.ts';
-import { hiddenFactsOf } from '../../../src/editor/extension/course/workplace/hidden-facts.ts';
+import { hiddenFactsOf, hidesFaults } from '../../../src/editor/extension/course/workplace/hidden-facts.ts';
 import { causeFacts } from '../../../src/editor/graph/index.ts';
 import { isAboutGraph, layoutOf, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
@@ -34,6 +34,28 @@ it.each([
   );
   expect(steps.flatMap((step) => hiddenFactsOf(step, false, undefined))).toEqual(expected);
 });
+
+it.each([
+  ['usesWholeCluster: true', 'repair', 0, true],
+  ['usesWholeCluster: true', 'repair', 1, false],
+  ['usesWholeCluster: true', 'repair, hasNoRiddle: true', 0, false],
+  ['usesWholeCluster: true', 'do, leavesRiddle: true', 0, false],
+  ['usesWholeCluster: false', 'repair', 0, false],
+])(
+  'a lesson with %s, in a step of the type %s with %i open hints, hides faults: %s',
+  (field, type, hints, expected) => {
+    const lesson = parseLesson(
+      `{ id: mine, minutes: 5, namespace: mine, ${field}, steps: [
+      { id: s, type: ${type}, checks: [{ id: c, pods: app=web, ready: 1 }] }, { id: t, type: explain }] }`,
+      '# Mine\n\n## s: Title\n\nRepair it.\n\n- check c: It runs\n\n## t: Why\n\n- compare: Text\n',
+    );
+    const [isHidden] = lesson.steps.map((step) => {
+      const view = { ...step, isDone: false, hints: Array.from({ length: hints }) };
+      return hidesFaults(lesson, step, hiddenCauseOf(lesson, view as never, step));
+    });
+    expect(isHidden).toBe(expected);
+  },
+);
 
 describe('beside the course, the graph', () => {
   const steps = english.flatMap((lesson) =>

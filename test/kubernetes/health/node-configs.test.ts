@@ -252,6 +252,7 @@ it.each([
 ])('%s names the command that brings the kubelet back', async (id, line, sentence) => {
   const reason = await breakNode('node-2', line);
   expect([reason.id, say(reason.sentence)]).toEqual([id, sentence]);
+  expect(reason.down).toEqual(id === 'kubelet-swap' ? ['kubelet'] : ['kubelet', 'containerd']);
   await follow(reason);
   await lab.advance(11_000);
   expect((await lab.status('node-2')).kubelet.state).toBe('Running');
@@ -273,6 +274,7 @@ it.each([
 ])('%s explains %s', async (id, line, sentence, logged) => {
   const reason = await breakNode('node-2', configureContainerd(line));
   expect([reason.id, say(reason.sentence)]).toEqual([id, sentence]);
+  expect(reason.down).toEqual(['kubelet', 'containerd']);
   expect(await follow(reason)).toContain(logged);
 });
 

@@ -108,8 +108,8 @@ function ContainerCard({ container, network, scene }: ContainerProps): JSX.Eleme
         </div>
       </div>
       <div class="dk-ports">
-        {words.ports.map(({ outer, inner, isClosed }) => (
-          <div key={outer} class={isClosed ? 'dk-port dk-closed' : 'dk-port'}>
+        {words.ports.map(({ outer, inner, state }) => (
+          <div key={outer} class={`dk-port dk-${state}`}>
             <span>{outer}</span> <span>{inner}</span>
           </div>
         ))}

@@ -10,7 +10,11 @@ export interface ContainerWords {
   readonly state: string;
   readonly image: string | undefined;
   readonly listens: string | undefined;
-  readonly ports: readonly { readonly outer: string; readonly inner: string; readonly isClosed: boolean }[];
+  readonly ports: readonly {
+    readonly outer: string;
+    readonly inner: string;
+    readonly state: 'open' | 'closed' | 'hidden';
+  }[];
   /** Undefined: hidden or unknown. */
   readonly files: readonly string[] | undefined;
   readonly mounts: readonly string[];
@@ -33,10 +37,10 @@ export function describeContainer(container: ContainerSummary, { hidden, reasons
     listens: hidden.has('port') ? undefined : listeningText(container),
     ports: container.ports.map(({ hostPort, containerPort }) => {
       const outer = `localhost:${hostPort}`;
-      if (hidden.has('port')) return { outer, inner: '', isClosed: false };
+      if (hidden.has('port')) return { outer, inner: translate('to port {0}', '?'), state: 'hidden' };
       const isClosed = !container.openPorts.includes(containerPort);
       const inner = isClosed ? translate('port {0}: closed', containerPort) : translate('to port {0}', containerPort);
-      return { outer, inner, isClosed };
+      return { outer, inner, state: isClosed ? 'closed' : 'open' };
     }),
     files: hidden.has('layers') ? undefined : container.ownLayer && fileTexts(container.ownLayer),
     mounts: hidden.has('volumes') ? [] : container.mounts.map((mount) => `${sourceText(mount)} → ${mount.target}`),

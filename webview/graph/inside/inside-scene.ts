@@ -30,6 +30,7 @@ export interface InsideScene {
   readonly about: ObjectRef | undefined;
   readonly selection: Selection | undefined;
   readonly isOtherCluster: boolean;
+  /** No component shows a state, and nothing is replayed. */
   readonly hidesFaults: boolean;
   /** A lesson asks for a cause that the view must not give away. */
   readonly hasHiddenCause: boolean;
@@ -46,7 +47,9 @@ export function replaySoFar(
   const steps = frame?.replay.steps.slice(0, frame.index + 1) ?? [];
   const nodes = cluster.nodes.filter(({ isSilent, isCut }) => !isSilent && !isCut).map(({ item }) => item.name);
   const expand = (part: PartId): readonly PartId[] =>
-    partsNamedBy(part, nodes).filter((each) => each === part || !cluster.stopped.has(each));
+    partsNamedBy(part, nodes).filter(
+      (each) => each === part || !(cluster.stopped.has(each) || cluster.unknown.has(each)),
+    );
   const notes = new Map<PartId, string>();
   for (const step of steps)
     for (const [part, note] of step.notes)

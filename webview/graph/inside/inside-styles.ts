@@ -20,14 +20,14 @@ export const insideStyles = `
 .diagram .node.troubled > .note, .diagram .note.trouble, .diagram .part.stopped > .note { fill: var(--red); }
 .diagram .part > .shape { fill: color-mix(in srgb, var(--ink) calc(7% * var(--tint)), var(--page)); stroke: var(--edge); transition: fill .24s, stroke .24s; }
 .diagram .part.is-api > .shape { fill: color-mix(in srgb, var(--now) calc(12% * var(--tint)), var(--page)); stroke: var(--now); }
-.diagram .part.noted > .note, .diagram .part:is(.is-api, .actor) > .note { fill: var(--ink); }
+.diagram .part.noted > .note, .diagram .part:is(.is-api, .actor):not(.untold) > .note { fill: var(--ink); }
 .diagram .part.active > .shape { stroke: var(--now); }
 .diagram .part.actor > .shape { fill: color-mix(in srgb, var(--now) calc(22% * var(--tint)), var(--page)); stroke-width: 2; }
-.diagram .part:is(.active, .is-api) > .icon:not(.cross) { stroke: var(--vscode-textLink-foreground); }
+.diagram .part:is(.active, .is-api:not(.untold)) > .icon:not(.cross) { stroke: var(--vscode-textLink-foreground); }
 .diagram .part.failed > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); }
 .diagram .part.stopped > .shape { fill: color-mix(in srgb, var(--red) calc(9% * var(--tint)), var(--page)); stroke: var(--red); stroke-dasharray: 4 3; }
-.diagram :is(.part.silent, .part.absent, .node.absent) > .shape { fill: var(--page); stroke: var(--edge); stroke-dasharray: 4 3; }
-.diagram .part:is(.silent, .absent) > text { fill: var(--muted); }
+.diagram :is(.part.silent, .part.absent, .part.untold, .node.absent) > .shape { fill: var(--page); stroke: var(--edge); stroke-dasharray: 4 3; }
+.diagram .part:is(.silent, .absent, .untold) > text { fill: var(--muted); }
 .diagram :is([role=button], .inside-pod):hover > .shape { stroke: var(--ink); }
 .diagram .is-about.is-about > .shape { stroke: var(--vscode-charts-purple); stroke-width: 3; }
 .diagram :is([aria-pressed=true], :focus-visible, .selected):is(.part, .node, .inside-pod) > .shape.shape { stroke: var(--ink); stroke-width: 2; }

@@ -1,6 +1,12 @@
 import { type JSX, render } from 'preact';
 import { describeCluster, diagramSize, nodesThatFit, ReplayPlayer } from '../../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphMembers, GraphPoint, GraphReason } from '../../../src/editor/protocol/index.ts';
+import type {
+  GraphHostMessage,
+  GraphMembers,
+  GraphPoint,
+  GraphReason,
+  GraphReplay,
+} from '../../../src/editor/protocol/index.ts';
 import { addStyles, element } from '../../shared/dom.ts';
 import { toSvgFile } from '../../shared/save-svg.ts';
 import { translate } from '../../shared/translate.ts';
@@ -34,6 +40,7 @@ class InsideView implements ViewPart {
   private readonly bar = element('div', { class: 'inside-bar' });
   private room = { width: 0, height: 0 };
   private point: GraphPoint | undefined;
+  private offered: GraphReplay['replay'];
   private members: GraphMembers['members'] = [];
   private reasons: readonly GraphReason[] = [];
   private chosen: InsideChoices = {};
@@ -66,13 +73,17 @@ class InsideView implements ViewPart {
           this.stopTimer();
           if (message.isFresh) this.chosen.selection = undefined;
         }
-        this.player.load(message.replay, message.isFresh);
+        this.offered = message.replay;
+        this.loadReplay(message.isFresh);
         break;
-      case 'point':
+      case 'point': {
+        const hidFaults = this.hidesFaults;
         this.point = message;
+        if (hidFaults !== this.hidesFaults) this.loadReplay(false);
         break;
+      }
       case 'members':
-        this.members = message.members.length > 1 ? message.members : [];
+        this.members = message.members;
         break;
       case 'reasons':
         this.reasons = message.reasons;
@@ -119,6 +130,15 @@ class InsideView implements ViewPart {
 
   showFilter(): void {
     this.draw();
+  }
+
+  private get hidesFaults(): boolean {
+    return this.point?.hidesFaults === true;
+  }
+
+  /** A replay would light up the components that work, and so mark the one that does not. */
+  private loadReplay(isFresh: boolean): void {
+    this.player.load(this.hidesFaults ? undefined : this.offered, isFresh);
   }
 
   private askForReplay(): void {
@@ -215,11 +235,13 @@ class InsideView implements ViewPart {
   }
 
   private describe(nodesMax: number): InsideScene {
-    const { player, point, context, isOtherCluster } = this;
+    const { player, point, context, isOtherCluster, hidesFaults, hasHiddenCause } = this;
     const { pinnedNode, selection } = this.chosen;
     const { frame } = player;
     const isNow = context.pastRevision() === undefined;
-    const [about, hidesFaults] = [point?.about, point?.hidesFaults === true];
+    const about = point?.about;
+    // Nobody knows how the members were in the past.
+    const members = isNow && !hidesFaults ? this.members : [];
     const showsLivePods = isNow && player.isAtEnd;
     const cluster = describeCluster(context.census(), {
       frame,
@@ -229,16 +251,14 @@ class InsideView implements ViewPart {
       nodesMax,
       pinnedNode,
       reasons: isNow ? this.reasons : [],
+      members,
       hiddenApps: context.lessonFilter().hiddenIn(context.census()),
     });
-    // Nobody knows how the members were in the past.
-    const members = isNow ? this.members : [];
-    const hasHiddenCause = this.hasHiddenCause || hidesFaults;
     return {
       cluster,
       frame,
       ...replaySoFar(cluster, frame),
-      members,
+      members: members.length > 1 ? members : [],
       about,
       selection,
       isOtherCluster,

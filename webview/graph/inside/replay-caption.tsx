@@ -82,12 +82,16 @@ interface CaptionProps {
 
 /** The sentence of the current step. Without a step, it offers the latest change or says how to make one. */
 export function ReplayCaption({ scene, offered, explainChoice }: CaptionProps): JSX.Element {
-  const { frame, steps, isOtherCluster, hasHiddenCause } = scene;
+  const { frame, steps, isOtherCluster, hasHiddenCause, hidesFaults } = scene;
   const step = steps.at(-1);
   if (frame === undefined || step === undefined)
     return (
       <>
-        <p class="sentence">{offerOf(offered, isOtherCluster)}</p>
+        <p class="sentence">
+          {hidesFaults
+            ? translate('While you look for the cause, no component shows its state. Any of them may be broken.')
+            : offerOf(offered, isOtherCluster)}
+        </p>
         <p class="more">
           <span>{translate('Click a component to see what it does.')}</span>
         </p>

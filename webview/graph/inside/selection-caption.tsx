@@ -115,9 +115,8 @@ const shellOn = (name: string): Link => [
 
 function partDetails(scene: InsideScene, part: PartId): Details {
   const [kind, node] = [kindOfPart(part), nodeOfPart(part)];
-  const { title, state } = wordsOf(scene, part);
-  // A stopped component has no pod, so a missing link would give it away.
-  const pods = scene.hidesFaults ? [] : (scene.cluster.componentPods.get(part) ?? []);
+  const { title, now, state } = wordsOf(scene, part);
+  const pods = scene.cluster.componentPods.get(part) ?? [];
   const logs = pods.map((pod, index) =>
     openLog(pods.length === 1 ? translate('Open log') : translate('Log {0}', index + 1), pod),
   );
@@ -130,7 +129,7 @@ function partDetails(scene: InsideScene, part: PartId): Details {
   const ref = scene.cluster.explained.get(part);
   const repairs: readonly Link[] = ref ? [[translate('Why?'), { type: 'askWhy', ref }]] : restartLinks(kind);
   return {
-    title: state === 'stopped' ? `${title} (${translate('stopped')})` : title,
+    title: state === 'stopped' || state === 'untold' ? `${title} (${now[0]})` : title,
     text: roleOf(part),
     links: [...(state === 'stopped' ? repairs : []), ...logs, ...events, learn(lessonOfPart[kind])],
   };

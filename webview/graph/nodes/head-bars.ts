@@ -30,17 +30,14 @@ function labels(heads: readonly Head[]): readonly HTMLElement[] {
   const [first, last] = [heads[0], heads.at(-1)] as [Head, Head]; // a grid has at least one column
   const taken: number[] = [];
   const made: HTMLElement[] = [];
-  const put = ({ name, column: { x, width } }: Head, isBad: boolean) => {
+  const put = ({ name, isSilent, column: { x, width } }: Head, isBad: boolean) => {
     const isLast = x + labelWidth > last.column.x + last.column.width;
     const left = isLast ? x + width - labelWidth : x;
     if (taken.some((other) => Math.abs(other - left) < labelWidth + (isBad ? 40 : 4))) return;
     taken.push(left);
     const look = `label${isBad ? ' bad' : ''}${isLast ? ' last' : ''}`;
-    const label = element(
-      'div',
-      { class: look, 'aria-hidden': 'true' },
-      isBad ? `${name} ${translate('stopped')}` : name,
-    );
+    const word = isSilent ? translate('unreachable') : translate('unhealthy');
+    const label = element('div', { class: look, 'aria-hidden': 'true' }, isBad ? `${name} ${word}` : name);
     made.push(setPixels(label, isLast ? { left, width: labelWidth } : { left }));
   };
   for (const head of heads) if (head.trouble !== '') put(head, true);

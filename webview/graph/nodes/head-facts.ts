@@ -21,9 +21,12 @@ export interface Head {
   readonly memory: number;
   /** What is wrong with the node, in a few words. */
   readonly trouble: string;
+  readonly isSilent: boolean;
   /** For how long the node has been silent, if it is and that is known. */
   readonly silentMs: number | undefined;
   readonly canHurry: boolean;
+  /** Empty while faults are hidden, because a taint can be the cause, or name it. */
+  readonly taints: readonly string[];
 }
 
 /** How many pods are on a node. */
@@ -44,7 +47,8 @@ export function describeHeads(
       return there === 0 ? 0 : sumOf((name) => census.load(name)[resource]) / there;
     };
     const node = nodes.get(column.nodes[0] ?? '');
-    const isSilent = column.nodes.some(census.isSilent);
+    // The STATUS of `kubectl get nodes` is NotReady for a silent node too.
+    const isSilent = !census.hidesFaults && column.nodes.some(census.isSilent);
     const silentMs = isSilent && node !== undefined ? census.silentMs(node.name, Date.now()) : undefined;
     return {
       column,
@@ -57,7 +61,9 @@ export function describeHeads(
       cpu: shareOf('cpuMilli'),
       memory: shareOf('memoryBytes'),
       trouble: node === undefined ? '' : troubleOf(node, census, isSilent, silentMs),
+      isSilent,
       silentMs,
+      taints: (!census.hidesFaults && node?.taints) || [],
       canHurry: isSilent && can.hurry && census.all('Clock')[0]?.speed === 1,
     };
   });
@@ -66,10 +72,10 @@ export function describeHeads(
 /** What is wrong with a node, the worst first. */
 function troubleOf({ name, state }: NodeItem, census: Census, isSilent: boolean, silentMs: number | undefined): string {
   if (isSilent)
-    return silentMs === undefined ? translate('stopped') : translate('silent for {0}', durationText(silentMs));
+    return silentMs === undefined ? translate('unreachable') : translate('silent for {0}', durationText(silentMs));
   const fault = census.faults.find(({ node, peer }) => node === name || peer === name);
   if (fault !== undefined) return faultWord(fault, name);
-  return state === 'notReady' ? translate('not ready') : '';
+  return state === 'ready' ? '' : translate('not ready');
 }
 
 /** `3 pods`, or `3 pods +6 for Kubernetes` where the list of all pods shows 9. */
@@ -86,8 +92,8 @@ export const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory)
 export const hasLoad = ({ node }: Head): boolean => node !== undefined && node.cpuMilli > 0;
 
 /** `taint gpu:NoExecute +1`, or '' if the node has none. isShort: only the key of the first one, without its prefix. */
-export function taintsText({ node }: Head, isShort: boolean): string {
-  const [first, ...others] = node?.taints ?? [];
+export function taintsText({ taints }: Head, isShort: boolean): string {
+  const [first, ...others] = taints;
   if (first === undefined) return '';
   const text = translate('taint {0}', isShort ? first.replace(/^.*\/|[=:].*$/g, '') : first);
   return others.length === 0 ? text : `${text} +${others.length}`;
@@ -101,6 +107,6 @@ export function headText(head: Head): string {
   if (hasLoad(head)) parts.push(cpuText(head), memoryText(head));
   if (trouble !== '') parts.push(trouble);
   if (node?.isCordoned) parts.push(translate('cordoned'));
-  for (const taint of node?.taints ?? []) parts.push(translate('taint {0}', taint));
+  for (const taint of head.taints) parts.push(translate('taint {0}', taint));
   return `${name}: ${parts.join(', ')}`;
 }

@@ -94,7 +94,7 @@ function stateText(head: Head, isClose: boolean): string {
   if (trouble !== '') return trouble;
   if (node?.isCordoned) return translate('cordoned');
   if (width < numberMax) return String(pods);
-  if (node?.taints !== undefined) return taintsText(head, width < systemMin);
+  if (head.taints.length > 0) return taintsText(head, width < systemMin);
   if (pods === 0 && head.finished > 0) return finishedText(head);
   if (width < smallMax) return podsText(pods);
   if (node === undefined) return translate('no node yet');
@@ -129,7 +129,7 @@ function nodeHead(head: Head, scene: Scene): HTMLElement {
   const line = element(
     'div',
     {
-      class: trouble !== '' ? 'state bad' : node?.taints === undefined ? 'state' : 'state tainted',
+      class: trouble !== '' ? 'state bad' : head.taints.length === 0 ? 'state' : 'state tainted',
       title: headText(head) + note,
     },
     stateText(head, isClose),

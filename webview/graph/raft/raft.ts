@@ -19,15 +19,30 @@ const stepMs = 100;
 export function createRaft({ post }: PanelContext): TabPart {
   addStyles(raftStyles);
   const [sentence, members, wires, log] = [createSentence(post), createMembers(post), createWires(), createLog()];
+  const tiers = element('div', { class: 'tiers', tabindex: '0' }, members.root, wires.root, log.root);
+  const notice = element('div', { class: 'notice', role: 'status', hidden: true });
   const root = element(
     'section',
     { class: 'raft', 'aria-label': translate('The members of etcd'), hidden: true },
     sentence.root,
-    element('div', { class: 'tiers', tabindex: '0' }, members.root, wires.root, log.root),
+    tiers,
+    notice,
   );
   let known: GraphMembers | undefined;
   let open: { readonly replay: RaftReplay; readonly timer: ReturnType<typeof setInterval> } | undefined;
+  let hidesFaults = false;
+  /** Its static pod does not work. The members know nothing of that. */
+  let isDown = false;
 
+  /** Puts a sentence in the place of the members while they would tell a secret or a false state. */
+  const showNotice = () => {
+    const text = hidesFaults
+      ? translate('While you look for the cause, the states of etcd’s members are hidden.')
+      : translate('etcd does not run.');
+    notice.hidden = !hidesFaults && !isDown;
+    if (notice.textContent !== text) notice.textContent = text;
+    for (const part of [sentence.root, tiers]) part.hidden = !notice.hidden;
+  };
   const draw = () => {
     if (open === undefined || known === undefined || known.members.length === 0 || document.hidden) return;
     const shown = open.replay.membersAt(performance.now());
@@ -55,6 +70,9 @@ export function createRaft({ post }: PanelContext): TabPart {
     receive(message) {
       const nowMs = performance.now();
       if (message.type === 'raft') requestAnimationFrame(() => post({ type: 'raftDrawn' }));
+      if (message.type === 'point') hidesFaults = message.hidesFaults === true;
+      if (message.type === 'reasons') isDown = message.reasons.some(({ down }) => down?.includes('etcd'));
+      if (message.type === 'point' || message.type === 'reasons') showNotice();
       if (message.type === 'members') {
         known = message;
         open?.replay.setMembers(message.members, nowMs);

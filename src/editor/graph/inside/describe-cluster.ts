@@ -1,8 +1,16 @@
 import { isSystemNamespace, type ObjectRef } from '../../../kubernetes/api/index.ts';
 import type { Census } from '../census.ts';
-import type { FaultItem, NodeItem, PodItem, ServiceItem } from '../graph-item.ts';
+import type { FaultItem, NodeItem, ServiceItem } from '../graph-item.ts';
 import { appOfSubject } from '../subject.ts';
 import { type InsidePod, podKeyOf, podsByNode } from './node-pods.ts';
+import {
+  findPartStates,
+  noStates,
+  partOf,
+  partsByComponent,
+  type PartStates,
+  type StateSources,
+} from './part-states.ts';
 import type { PartId, ReplayFrame } from './replay.ts';
 
 /** A node in the diagram. */
@@ -20,20 +28,15 @@ export interface InsideNode {
 }
 
 /** What the diagram shows of a cluster. */
-export interface InsideCluster {
+export interface InsideCluster extends PartStates {
   /** The nodes that are drawn, by name. */
   readonly nodes: readonly InsideNode[];
   /** The nodes that have no room. */
   readonly folded: readonly InsideNode[];
   /** The user's pods that have no node. */
   readonly waiting: readonly InsidePod[];
-  readonly stopped: ReadonlySet<PartId>;
   /** The parts that kubeadm has not set up yet. */
   readonly absent: ReadonlySet<PartId>;
-  /** The stopped parts that a reason explains, with their nodes. */
-  readonly explained: ReadonlyMap<PartId, ObjectRef>;
-  /** The pods that components run in. A part has several if there are several control planes. */
-  readonly componentPods: ReadonlyMap<PartId, readonly PodItem[]>;
   /** The part that the lesson's step is about. */
   readonly aboutPart: PartId | undefined;
   /** How many pods the user's workloads want, and how many they have. */
@@ -43,29 +46,20 @@ export interface InsideCluster {
 }
 
 /** What decides the diagram, besides the cluster's objects. */
-export interface InsideOptions {
+export interface InsideOptions extends StateSources {
   readonly frame: ReplayFrame | undefined;
   /** True: pods are shown as the census has them, also during a replay. */
   readonly showsLivePods: boolean;
   readonly about: ObjectRef | undefined;
-  /** Only what the cluster itself has noticed is shown. */
+  /** Nothing is told of components, and of a node only whether it is ready. */
   readonly hidesFaults: boolean;
   /** How many nodes have room. If there are more, the box of the others takes one of these places. */
   readonly nodesMax: number;
   /** The node that the user has asked for. */
   readonly pinnedNode: string | undefined;
-  /** The reasons of now. Those of nodes name the parts that are down. */
-  readonly reasons?: readonly { readonly id?: string; readonly object: ObjectRef; readonly down?: readonly string[] }[];
   /** The ids of apps that are left out. */
   readonly hiddenApps?: ReadonlySet<string>;
 }
-
-const partsByComponent: ReadonlyMap<string, PartId> = new Map([
-  ['kube-apiserver', 'api'],
-  ['etcd', 'etcd'],
-  ['kube-controller-manager', 'controllers'],
-  ['kube-scheduler', 'scheduler'],
-]);
 
 /** Describes a cluster for the diagram. Takes one pass over its pods. */
 export function describeCluster(census: Census, options: InsideOptions): InsideCluster {
@@ -79,29 +73,21 @@ export function describeCluster(census: Census, options: InsideOptions): InsideC
     subjects,
     hiddenApps,
   });
-  const faults = hidesFaults ? [] : census.faults;
-  const joined = census.nodes.map((item) => describeNode(item, own.get(item.name) ?? [], faults));
+  const joined = census.nodes.map((item) => {
+    const pods = own.get(item.name) ?? [];
+    return hidesFaults ? { ...describeNode(item, pods, []), isSilent: false } : describeNode(item, pods, census.faults);
+  });
   const { all, absent } = withOutsiders(joined, hidesFaults ? [] : options.reasons);
-  const stopped = new Set(
-    faults.flatMap(({ type, component = '', node }) => (type === 'ComponentStopped' && partOf(component, node)) || []),
-  );
-  const explained = new Map<PartId, ObjectRef>();
-  for (const { object, down = [] } of hidesFaults ? [] : (options.reasons ?? []))
-    for (const part of down.flatMap((component) => partOf(component, object.name) ?? [])) {
-      explained.set(part, object);
-      stopped.add(part);
-    }
+  const states = hidesFaults ? noStates : findPartStates(census, system, options);
   const aboutPart = about && partAbout(about, all);
   const aboutNode = about?.kind === 'Node' ? about.name : aboutPart?.split('/')[1];
-  const shown = chooseNodes(all, options, aboutNode, stopped);
+  const shown = chooseNodes(all, options, aboutNode, states.stopped);
   return {
     nodes: all.filter((node) => shown.has(node)).map((node) => ({ ...node, pods: byAge(node.pods) })),
     folded: all.filter((node) => !shown.has(node)),
     waiting: byAge(own.get('') ?? []),
     absent,
-    stopped,
-    explained,
-    componentPods: podsByPart(system),
+    ...states,
     aboutPart,
     ...countWorkloads(apps),
     serviceCount: apps.flatMap(({ services }) => services).filter(isUsersService).length,
@@ -166,20 +152,6 @@ function describeNode(item: NodeItem, pods: readonly InsidePod[], faults: readon
     isCut: own.some(({ type, peer }) => type === 'NetworkCut' && peer === undefined),
     fault: own.find(({ type }) => type !== 'ComponentStopped'),
   };
-}
-
-function partOf(component: string, node: string | undefined): PartId | undefined {
-  if (component === 'kubelet') return `kubelet/${node}`;
-  return component === 'kube-proxy' ? `proxy/${node}` : partsByComponent.get(component);
-}
-
-function podsByPart(pods: readonly PodItem[]): ReadonlyMap<PartId, readonly PodItem[]> {
-  const parts = new Map<PartId, readonly PodItem[]>();
-  for (const pod of pods) {
-    const part = partOf(pod.labels['component'] ?? pod.labels['k8s-app'] ?? '', pod.node);
-    if (part !== undefined) parts.set(part, [...(parts.get(part) ?? []), pod]);
-  }
-  return parts;
 }
 
 /** Goes by the name of a mirror pod, because a stopped component has no pod. */

@@ -17,6 +17,8 @@ import type { HealthView } from '../viewed-objects.ts';
 interface Finding extends Diagnosis, Pick<Reason, 'next'> {
   /** What to type on the node. It has nothing that a user has written. */
   readonly command: string;
+  /** The service that the kubelet needs, if that is what does not work. */
+  readonly service?: 'containerd';
 }
 
 const journal = 'journalctl -u kubelet -n 20';
@@ -50,8 +52,8 @@ export function nodeConfigReason(config: NodeConfig, view?: HealthView): Reason 
   const isKubelet = hasBrokenKubelet(config);
   const finding = isKubelet ? kubeletFinding(node, kubelet) : pod && staticPodFinding(pod, changedFiles);
   if (finding === undefined) return undefined;
-  const { command, ...told } = finding;
-  const down = [...(isKubelet ? ['kubelet'] : []), ...names];
+  const { command, service, ...told } = finding;
+  const down = [...(isKubelet ? ['kubelet'] : []), ...(service ? [service] : []), ...names];
   const isRemoved = kubelet.state === 'NotJoined' && view?.get('Node', undefined, node) === undefined;
   return {
     ...(isRemoved ? { health: 'none', advice: 'observation' } : { health: 'error' }),
@@ -170,6 +172,7 @@ function machineFinding(node: string, line: string, file: string | undefined): O
   if (file === undefined)
     return {
       id: 'containerd-stopped',
+      service: 'containerd',
       lesson: 'join-node/what-makes-a-node',
       sentence: message('The kubelet of {0} cannot start, because containerd is stopped.', node),
       command: 'systemctl enable --now containerd',
@@ -177,6 +180,7 @@ function machineFinding(node: string, line: string, file: string | undefined): O
   if (file !== '/etc/containerd/config.toml') return undefined;
   return {
     id: 'containerd-config',
+    service: 'containerd',
     lesson: 'join-node/what-makes-a-node',
     sentence: line.includes('Unimplemented')
       ? message('The kubelet of {0} cannot start, because containerd’s CRI plugin is disabled.', node)

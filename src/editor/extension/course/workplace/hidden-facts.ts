@@ -1,5 +1,5 @@
 import { causeFacts, type Fact } from '../../../graph/index.ts';
-import type { LessonCheck, LessonStep } from '../../../lessons/index.ts';
+import { isBrokenCluster, type Lesson, type LessonCheck, type LessonStep } from '../../../lessons/index.ts';
 import type { HiddenCause } from '../../editing/documents/hidden-cause.ts';
 
 /** The paths of the fields whose values each fact shows, such as `status.podIP` for an address. */
@@ -24,6 +24,13 @@ export function hiddenFactsOf(step: LessonStep, isDone: boolean, cause: HiddenCa
     cause !== undefined && (step.type === 'repair' || step.leavesHiddenCause || cause.quiet !== undefined);
   const asked = isDone ? [] : (step.hides ?? step.checks.flatMap(factsAskedBy));
   return [...new Set([...(hasMistake ? causeFacts : []), ...asked])];
+}
+
+/** True if the hidden cause may be a broken node or component. One that is left for a later step is still marked. */
+export function hidesFaults(lesson: Lesson, step: LessonStep, cause: HiddenCause | undefined): boolean {
+  if (cause === undefined) return false;
+  if (isBrokenCluster(lesson) || cause.isWholeLab) return true;
+  return lesson.usesWholeCluster && step.type === 'repair' && !cause.isForLater;
 }
 
 /** The default of `hides`: what would show the value that an `answer` check asks for. */

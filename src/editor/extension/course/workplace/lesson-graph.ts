@@ -1,6 +1,6 @@
 import type * as vscode from 'vscode';
 import { parseTime, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { isBrokenCluster, type Lesson, type LessonState } from '../../../lessons/index.ts';
+import type { Lesson, LessonState } from '../../../lessons/index.ts';
 import type { GraphPoint, LessonStepView } from '../../../protocol/index.ts';
 import type { Discovery } from '../../cluster/connection/discovery.ts';
 import { isLessonLab, isMachinesLab } from '../../cluster/lab/lab-ids.ts';
@@ -8,7 +8,7 @@ import { checkedObjects, pointAt, pointNowhere, refOfFound, stageOf } from '../s
 import { lessonNamespaces, namesInDefault } from '../scene/lesson-namespaces.ts';
 import { isDoneWithFile } from './lesson-workplace.ts';
 import { hiddenCauseOf } from '../../editing/documents/hidden-cause.ts';
-import { hiddenFactsOf } from './hidden-facts.ts';
+import { hiddenFactsOf, hidesFaults } from './hidden-facts.ts';
 import type { LessonTools } from './lesson-tools.ts';
 
 /** Tells the graph what the visible texts speak of. pointed: the object in the text under the learner's pointer. */
@@ -33,7 +33,6 @@ export function toGraphPoint(
   const { lesson, progress } = state;
   const refOf = (id: string) => refOfFound(progress.found[id], discovery);
   const hiddenCause = hiddenCauseOf(lesson, step, state.step);
-  const hidesFaults = isBrokenCluster(lesson) && hiddenCause !== undefined;
   const [namespace, ...moreNamespaces] = lessonNamespaces(lesson);
   const point = pointAt(step, namespace, pointed, refOf);
   const checked = checkedObjects(state.step.checks, discovery);
@@ -44,7 +43,7 @@ export function toGraphPoint(
     moreNamespaces,
     namesInDefault: namesInDefault(lesson),
     checked,
-    hidesFaults,
+    hidesFaults: hidesFaults(lesson, state.step, hiddenCause),
     hiddenFacts: hiddenFactsOf(state.step, step.isDone, hiddenCause),
     showsCpu: usesMetrics(lesson),
     showsLabels: lesson.showsLabels === true,
