@@ -46,7 +46,7 @@ steps:
     objects:
       - { id: client, object: pods/client }
       - { id: server, object: pods/server }
-      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=pod-network,from=client,to=server,sent=true" }
+      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=pod-network,from=client,to=server,sent=true,verdict=Delivered" }
     checks:
       - { id: asked, logs: run=server, contains: "from ::ffff:10.244.", grows: true }
       - { id: caller, answer: pods/client, path: status.podIP }

@@ -37,7 +37,7 @@ steps:
     objects:
       - { id: second, object: nodes/node-2 }
       - { id: third, object: nodes/node-3 }
-      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=service-types,from=client,sent=true" }
+      - { id: packet, new: "packettraces.lab.drydock.dev -l namespace=service-types,from=client,port={{web.spec.ports.0.nodePort}},sent=true,verdict=Delivered" }
     checks:
       - id: asked
         cel: objects.exists(p, p.spec.to.address in ['{{second.status.addresses.0.address}}', '{{third.status.addresses.0.address}}'])

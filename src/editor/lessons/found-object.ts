@@ -49,9 +49,7 @@ export function findObject(
   const preferred = prefer === undefined ? candidates : pool.filter(isPreferred);
   if (preferred.length === 0 && candidates.some(({ metadata }) => metadata.uid === known?.uid)) return known;
   const fitting = preferred.length > 0 ? preferred : candidates;
-  // By name, because the caches of two windows have their objects in different orders.
-  const [first] = fitting.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
-  const object = fitting.find(({ metadata }) => metadata.uid === known?.uid) ?? first;
+  const object = followsLatest(wanted) ? latestOf(fitting) : knownOrFirstOf(fitting, known);
   if (object === undefined) return known;
   const { name, namespace, uid } = object.metadata;
   const values = wanted.paths.flatMap((path) => {
@@ -60,6 +58,23 @@ export function findObject(
   });
   const place = namespace === undefined ? {} : { namespace };
   return { group, resource, ...place, name, uid, values: Object.fromEntries(values) };
+}
+
+/** True for a packet. Each request is a new object, and the learner means the last one, also when the step is done. */
+export const followsLatest = ({ resource, which }: LessonObject): boolean =>
+  resource.resource === 'packettraces' && which !== 'gone';
+
+function latestOf(objects: readonly KubernetesObject[]): KubernetesObject | undefined {
+  return objects.toSorted((a, b) => Number(a.metadata.resourceVersion) - Number(b.metadata.resourceVersion)).at(-1);
+}
+
+function knownOrFirstOf(
+  objects: readonly KubernetesObject[],
+  known: FoundObject | undefined,
+): KubernetesObject | undefined {
+  // By name, because the caches of two windows have their objects in different orders.
+  const [first] = objects.toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1));
+  return objects.find(({ metadata }) => metadata.uid === known?.uid) ?? first;
 }
 
 /** The compiler's error for the first `prefer` that is not valid CEL. */

@@ -147,12 +147,15 @@ function traceOf(entry: Entry): PacketTrace {
   const [, namespace, service] = /^(.*?)\/([^:]*)/.exec(servicePortName ?? '') ?? [];
   const from = endOf(sender, packet.sourceIp);
   const destination = endOf(receiver, record.destinationIp);
-  const to = asked ?? (service && namespace ? { service, namespace, address: packet.destinationIp } : destination);
+  const target = asked ?? (service && namespace ? { service, namespace, address: packet.destinationIp } : destination);
+  // A node port or a host port leads to a Service or a pod whose own address nobody has called.
+  const wasCalled = service ? record.isToService : record.destinationIp === packet.destinationIp;
+  const to = asked ?? (wasCalled ? target : { address: packet.destinationIp });
   const verdict = verdicts[record.verdict];
   const labels = {
-    namespace: from.namespace ?? to.namespace,
+    namespace: from.namespace ?? target.namespace,
     from: from.pod ?? from.node ?? 'outside',
-    to: to.service ?? to.pod ?? to.node ?? to.address,
+    to: target.service ?? target.pod ?? target.node ?? target.address,
     port: String(packet.destinationPort),
     verdict,
     sent: String(asked === undefined),

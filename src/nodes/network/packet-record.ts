@@ -17,10 +17,13 @@ export function newRecord(
   });
   const last = way[cut];
   const { destinationIp } = fate.packet;
+  const servicePortName = fate.translation?.servicePortName ?? missedPortOf(topology, fate);
+  const isToDns = packet.destinationIp === topology.dns?.ip;
   return {
     packet,
     sender: plainOwner(sender.namespace),
-    servicePortName: fate.translation?.servicePortName ?? missedPortOf(topology, fate),
+    servicePortName,
+    isToService: servicePortName !== undefined && (isToDns || servicePortAt(topology, packet) !== undefined),
     destinationIp,
     receiver: plainOwner(fate.receiver ?? topology.namespaces.get(destinationIp)),
     hops:
@@ -31,7 +34,11 @@ export function newRecord(
 
 /** The port of a Service that a lost packet was for, if other nodes have the rule that its own node lacks. */
 function missedPortOf(topology: Topology, { verdict, packet }: Fate): string | undefined {
-  if (verdict !== 'dropped') return undefined;
+  return verdict === 'dropped' ? servicePortAt(topology, packet) : undefined;
+}
+
+/** The port of a Service that has the packet's address and port, in the rules of any node. */
+function servicePortAt(topology: Topology, packet: Packet): string | undefined {
   for (const { rules } of topology.routers) {
     const found = rules.byIp
       .get(packet.destinationIp)

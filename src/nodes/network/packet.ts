@@ -100,6 +100,8 @@ export interface PacketRecord {
   /** Undefined: somebody outside of the cluster. */
   readonly sender: AddressOwner | undefined;
   readonly servicePortName: string | undefined;
+  /** It was sent to an address of that Service, and not to a node port. */
+  readonly isToService: boolean;
   /** Whom it was for at the end, also if it did not arrive. */
   readonly destinationIp: string;
   readonly receiver: AddressOwner | undefined;

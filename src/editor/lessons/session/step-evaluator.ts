@@ -4,11 +4,11 @@ import { listRequests } from '../checks/request.ts';
 import type { ClusterView } from '../checks/shared/cluster-view.ts';
 import { evaluateStep, isDue, renewBaseline, takeBaseline } from '../evaluate-step.ts';
 import { createExitCodeTracker, type ExitCodeTracker, needsSuccess } from './exit-codes.ts';
-import { findObject, type FoundObject, objectKey } from '../found-object.ts';
+import { findObject, followsLatest, type FoundObject, objectKey } from '../found-object.ts';
 import { currentPortOf, mappingsOfObjects } from '../host-ports.ts';
 import { withClusterValues, withEmptyBoxes } from './infer-values.ts';
 import type { Baseline } from '../lesson-check.ts';
-import { allChecksOf, hostPortsOf, isBrokenCluster, type LessonStep } from '../lesson.ts';
+import { allChecksOf, hostPortsOf, isBrokenCluster, type LessonObject, type LessonStep } from '../lesson.ts';
 import { followCommands, requestKey, withCommands } from '../own-commands.ts';
 import { createInquiry, needsInquiry } from './poll-checks.ts';
 import { Poller } from './poller.ts';
@@ -123,6 +123,7 @@ export class StepEvaluator implements Disposable {
     }
     const state = this.store.state();
     const { step, progress } = state;
+    if (!this.isDisposed && isShownStepDone(state)) this.followPackets(state);
     if (this.isDisposed || isShownStepDone(state)) return this.release(this.waiters);
     if (!this.pollInputs(state)) return;
 
@@ -139,6 +140,13 @@ export class StepEvaluator implements Disposable {
     const results = withEmptyBoxes(this.options.lesson, progress, outcome.results);
     this.store.dispatch({ type: 'evaluated', results, progress: this.withInferredValues(outcome.progress) });
     this.release(reread?.waiters ?? []);
+  }
+
+  /** The first request may finish a step that asks for several. */
+  private followPackets({ step, scene, progress }: SessionState): void {
+    if (scene !== 'set') return;
+    const followed = withFound(progress, step.objects.filter(followsLatest), this.view, {});
+    if (followed !== progress) this.store.dispatch({ type: 'progressChanged', progress: followed });
   }
 
   /** Begins a poll if one is due. True if the step's checks have all that they need. */
@@ -208,7 +216,7 @@ function advance(
   const renewed = renewBaseline(step, view, baseline, results);
   const passed = [...results].flatMap(([id, result]) => (result.passed ? id : []));
   const value = passed.join() === renewed.passed?.join() ? renewed : { ...renewed, passed };
-  let progress = withFound(before, step, view, baseline);
+  let progress = withFound(before, step.objects, view, baseline.seen);
   if (value !== known) progress = { ...progress, baseline: { stepId: step.id, value } };
   if (!isStepDone(step, progress, results)) return { progress, results };
   const doneSteps = [...progress.doneSteps, step.id];
@@ -233,10 +241,15 @@ function openChecks({ step, progress, results }: SessionState): readonly LessonC
 }
 
 /** Saves the live objects that the texts name from this step on. */
-function withFound(progress: LessonProgress, step: LessonStep, view: ClusterView, { seen }: Baseline): LessonProgress {
-  if (step.objects.length === 0) return progress;
+function withFound(
+  progress: LessonProgress,
+  objects: readonly LessonObject[],
+  view: ClusterView,
+  seen: Baseline['seen'],
+): LessonProgress {
+  if (objects.length === 0) return progress;
   const found: Record<string, FoundObject> = { ...progress.found };
-  for (const wanted of step.objects) {
+  for (const wanted of objects) {
     const object = findObject(wanted, view, seen[objectKey(wanted)] ?? [], found[wanted.id]);
     if (object !== undefined) found[wanted.id] = object;
   }

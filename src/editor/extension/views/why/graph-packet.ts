@@ -15,9 +15,11 @@ export function readPacket(client: Client, { name }: ObjectRef): Promise<PacketT
   return unlessGone(client.resource(resourceRefs.PacketTrace).get({ name }));
 }
 
-/** `client → web:80` */
+/** Names the sender, and what it has called: `client → web:80` for a Service, or else `client → 172.18.0.4:31117`. */
 export function packetTitle({ spec: { from, to, port, protocol } }: PacketTrace): string {
-  const ends = [from, to].map(({ service, pod, node, address }) => service ?? pod ?? node ?? address).join(' → ');
+  const isAcrossNamespaces = from.pod !== undefined && from.namespace !== to.namespace;
+  const service = to.service && (isAcrossNamespaces ? `${to.service}.${to.namespace}` : to.service);
+  const ends = `${from.pod ?? from.node ?? from.address} → ${service ?? to.address}`;
   return `${ends}${port === undefined ? '' : `:${port}`}${protocol === 'TCP' ? '' : ` (${protocol})`}`;
 }
 
