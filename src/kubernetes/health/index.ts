@@ -36,7 +36,7 @@ export { quorumReason } from './rules/quorum.ts';
 export { recentLogSeconds, repeatedErrorAdvice } from './rules/repeated-error.ts';
 export { unlikeBackendsAdvice } from './rules/shared-service.ts';
 export { laterWriteAdvice } from './rules/stale-input.ts';
-export { sourceOf, specPath } from './pod-source.ts';
+export { sourceOf, specPath, valueAtField } from './pod-source.ts';
 export { foreseeMistakes, keysOf, setupsOf } from './mistakes/find-mistakes.ts';
 export { manifestRules } from './manifest-rules.ts';
 export type { Mistake, Surroundings } from './mistakes/mistake.ts';

@@ -1,7 +1,7 @@
 import { type Message, message } from '../../base/index.ts';
 import type { Proof, ProofPart } from './reason.ts';
 
-/** The label of a proof that shows the field which the first fix changes. A view that knows the file shows its name instead. */
+/** The label of a proof that shows a setting of the live object. A view that knows the file may quote its line instead. */
 export const inManifest: Message = message('It is set to');
 
 /** The label of a proof that shows the error which a reason explains. */
@@ -19,7 +19,23 @@ export const nodeSays = (text: string): Proof => quote(message('The node says'),
 /** A proof that shows `field: value`. It marks what differs from the right value, or else the whole value. */
 export function wrongField(field: string, value: string, right?: string): Proof {
   const wrong = right === undefined ? [{ text: value, isWrong: true as const }] : markWrong(value, right);
-  return { label: inManifest, parts: [{ text: `${field}: ` }, ...wrong] };
+  return { label: inManifest, parts: [{ text: `${field}: ` }, ...wrong], setting: { key: field, value: wrong } };
+}
+
+/** A proof that shows `key: value` without a mark. shownKey: a shorter form of the key. */
+export function quoteField(key: string, value: string, shownKey: string = key): Proof {
+  return { ...quote(inManifest, `${shownKey}: ${value}`), setting: { key, value: [{ text: value }] } };
+}
+
+/** A proof that shows only a name, and marks what differs from the right one. */
+export function wrongName(name: string, right: string): Proof {
+  const parts = markWrong(name, right);
+  return { label: inManifest, parts, setting: { value: parts } };
+}
+
+/** Declares that Kubernetes fills in the value of a proof's setting if a manifest lacks the field. */
+export function mayBeDefault(proof: Proof, isDefault = true): Proof {
+  return isDefault && proof.setting ? { ...proof, setting: { ...proof.setting, isDefault } } : proof;
 }
 
 /** True if one letter is wrong, missing or too much. */

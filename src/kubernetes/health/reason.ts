@@ -26,6 +26,17 @@ export interface Proof {
   readonly parts: readonly ProofPart[];
   /** What the parts differ from: `but 3 pods have app=kubia`. */
   readonly but?: Proof;
+  /** The field of the live object that the parts show. A view that knows the file compares the two. */
+  readonly setting?: ProofSetting;
+}
+
+/** A field as the cluster has it, which may not be what its file says. */
+export interface ProofSetting {
+  /** The field's name in a manifest. Absent if the proof shows only a value. */
+  readonly key?: string;
+  readonly value: readonly ProofPart[];
+  /** Kubernetes fills in this value if a manifest lacks the field. */
+  readonly isDefault?: true;
 }
 
 /** The keys and indexes that lead to a field. */

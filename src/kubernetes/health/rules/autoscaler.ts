@@ -12,7 +12,7 @@ import { nearObject } from '../near-miss/live-objects.ts';
 import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { isTypo } from '../near-miss/search.ts';
 import { scalableKinds } from '../pod-source.ts';
-import { inManifest, kubernetesSays, markWrong, quote } from '../proofs.ts';
+import { kubernetesSays, quote, wrongName } from '../proofs.ts';
 import type { FieldChange, Reason } from '../reason.ts';
 import { everyObject, type PartialReason, type Rule, stateRule } from '../rule.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
@@ -73,7 +73,7 @@ function noTarget(autoscaler: HorizontalPodAutoscaler, text: string, view: Healt
     sentence: message('The autoscaler cannot find {0} “{1}”.', kind, name),
     ...(miss && { more: describeNearReference(target, miss) }),
     short: message('target missing'),
-    proof: near === undefined ? kubernetesSays(text) : { label: inManifest, parts: markWrong(name, near) },
+    proof: near === undefined ? kubernetesSays(text) : wrongName(name, near),
     fixes: [
       ...changeTo(near, object, path),
       ...changeTo(meantKind, object, ['spec', 'scaleTargetRef', 'kind']),

@@ -10,7 +10,7 @@ import { podAdvice } from '../pod-advice.ts';
 import { sourceOf } from '../pod-source.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { maskSecrets } from '../mask-secrets.ts';
-import { inLog, quote, wrongField } from '../proofs.ts';
+import { inLog, mayBeDefault, quote, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { originOf } from '../value-origin.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
@@ -76,7 +76,7 @@ export function targetPortAdvice(
     sentence: message('A pod of this Service refuses connections.'),
     more: message('It sends requests to port {0}; the program listens on {1}.', targetPort, openPorts.join(', ')),
     short: message('wrong port'),
-    proof: wrongField('targetPort', String(written)),
+    proof: mayBeDefault(wrongField('targetPort', String(written)), written === ports[index]?.port),
     field,
   });
   if (!selectorOfMap(service.spec.selector ?? {}).matches(pod.metadata.labels)) return undefined;

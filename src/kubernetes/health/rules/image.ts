@@ -22,7 +22,7 @@ import { nearObject } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
-import { inManifest, inRegistry, nodeSays, quote, wrongField } from '../proofs.ts';
+import { inRegistry, mayBeDefault, nodeSays, quote, quoteField, wrongField } from '../proofs.ts';
 import type { Explanation, Fix, Proof, Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { similarImage } from '../similar-images.ts';
@@ -97,7 +97,7 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
         'Always is the default for an image without a tag or with latest. It stays when you add a tag later.',
       ),
       short: message('image pull failed'),
-      proof: wrongField('imagePullPolicy', 'Always'),
+      proof: mayBeDefault(wrongField('imagePullPolicy', 'Always')),
       fixes: [...changeTo('IfNotPresent', source?.ref, pullPolicy), ...openSource(source)],
     };
   if (secret !== undefined || !isMissing)
@@ -131,7 +131,7 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       ),
       more: message(addOn.advice),
       short: message('add-on not in this lab'),
-      proof: quote(inManifest, `image: ${image}`),
+      proof: quoteField('image', image),
     };
   return { ...about, ...missingImage(pod, container, source, said) };
 });
@@ -212,7 +212,7 @@ function missingImage(pod: Pod, container: ContainerView, source: PodSource | un
       sentence: message('This lab cannot run {0} programs.', language),
       more: message('Choose a real cluster for them, or go on here with a placeholder.'),
       short: message('unsupported language'),
-      proof: quote(inManifest, `image: ${image}`),
+      proof: quoteField('image', image),
       fixes: [runOnRealCluster, ...runPlaceholder, ...open],
     };
   const meant = /did you mean ([^\s?]+)\?/.exec(said)?.[1];

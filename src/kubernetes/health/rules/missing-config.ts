@@ -8,7 +8,7 @@ import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { soleItem } from '../near-miss/search.ts';
 import { rootRefused } from '../mistakes/privileges.ts';
 import { type PodSource, sourceOf, valueInSpec } from '../pod-source.ts';
-import { inManifest, markWrong, nodeSays } from '../proofs.ts';
+import { nodeSays, wrongName } from '../proofs.ts';
 import type { Explanation, FieldChange, FieldPath, Fix } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import type { HealthView } from '../viewed-objects.ts';
@@ -115,7 +115,7 @@ function missingReason({ kind, name, key }: Missing, pod: Pod, view: HealthView)
         : message('The {0} {1} has no key “{2}”.', kind, name, key),
     ...(more && { more }),
     short: key === undefined ? message('no such {0}', kind) : message('no such key'),
-    ...(near !== undefined && { proof: { label: inManifest, parts: markWrong(wrong, near) } }),
+    ...(near !== undefined && { proof: wrongName(wrong, near) }),
     fixes: [...(fix === undefined ? [] : [fix]), ...openSource(source)],
   };
 }

@@ -4,7 +4,7 @@ import { changeTo, createObject, openSource } from '../fixes.ts';
 import { nearObject } from '../near-miss/live-objects.ts';
 import { describeNearReference, meantName } from '../near-miss/references.ts';
 import { sourceOf } from '../pod-source.ts';
-import { inManifest, kubernetesSays, markWrong } from '../proofs.ts';
+import { kubernetesSays, wrongName } from '../proofs.ts';
 import type { Diagnosis, Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { explainUnknownNode, nodeNamesIn } from '../unknown-node.ts';
@@ -88,7 +88,7 @@ function missingClaim(name: string, pod: Pod, view: HealthView): Finding {
   return {
     ...about,
     more,
-    proof: { label: inManifest, parts: markWrong(name, near) },
+    proof: wrongName(name, near),
     fixes: [...changeTo(near, source?.ref, path), ...(miss.differs === 'number' ? [create] : [])],
   };
 }

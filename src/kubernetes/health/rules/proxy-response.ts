@@ -8,7 +8,7 @@ import { matchIngressRule, nginxAnnotation, nginxPrefix } from '../ingress-rule.
 import { setupsOf } from '../mistakes/find-mistakes.ts';
 import { type Finding, observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';
-import { inLog, inManifest, quote } from '../proofs.ts';
+import { inLog, quote, quoteField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { surroundingsOf } from './pod-mistake.ts';
@@ -42,7 +42,7 @@ export function ingressResponseAdvice(response: ErrorResponse, view: HealthView)
     more,
     short: message('see the response'),
     ...(name && {
-      proof: quote(inManifest, `${name}: ${nginxAnnotation(ingress, name)}`),
+      proof: quoteField(nginxPrefix + name, nginxAnnotation(ingress, name) ?? '', name),
       field: ['metadata', 'annotations', nginxPrefix + name],
     }),
   });

@@ -11,7 +11,7 @@ import { accessOf } from '../access/pod-access.ts';
 import { changeTo, openManifest } from '../fixes.ts';
 import { listeningPortsOf } from '../listening-port.ts';
 import { firstReason } from '../pod-reason.ts';
-import { wrongField } from '../proofs.ts';
+import { mayBeDefault, wrongField } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';
 import { type HealthView, isOlderThan, refOf } from '../viewed-objects.ts';
@@ -155,7 +155,10 @@ function portReason(service: Service, pods: readonly Pod[], view: HealthView): R
       id: 'service-port',
       lesson: 'service-types/which-port',
       more: message('It sends requests to port {0}; the program listens on {1}.', targetPort, listensOn),
-      proof: wrongField('targetPort', String(targetPort)),
+      proof: mayBeDefault(
+        wrongField('targetPort', String(targetPort)),
+        targetPort === service.spec.ports?.[index]?.port,
+      ),
       fixes: [...changeTo(listensOn, object, path), openManifest(object, path)],
     };
   }

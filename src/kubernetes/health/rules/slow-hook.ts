@@ -1,7 +1,7 @@
 import { message } from '../../../base/index.ts';
 import { podCondition } from '../../api/index.ts';
 import { containersOf, isBeingCreated } from '../containers-of.ts';
-import { inManifest, quote } from '../proofs.ts';
+import { quoteField } from '../proofs.ts';
 import { type Rule, stateRule } from '../rule.ts';
 
 /** Most pulls and hooks have ended by then. */
@@ -20,6 +20,6 @@ export const slowHookRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
     sentence: message('This pod probably still waits for its postStart hook.'),
     more: message('A container counts as running only after its hook has ended.'),
     short: message('not ready'),
-    proof: quote(inManifest, `postStart: ${command.join(' ')}`),
+    proof: quoteField('postStart', command.join(' ')),
   };
 });

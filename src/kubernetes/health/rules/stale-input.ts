@@ -4,7 +4,7 @@ import type { Pod, StaleImage, StaleInput, StaleKey } from '../../api/index.ts';
 import { type ContainerView, containersOf, fieldIn } from '../containers-of.ts';
 import { changeField, openSource } from '../fixes.ts';
 import { type PodSource, sourceOf } from '../pod-source.ts';
-import { quote, wrongField } from '../proofs.ts';
+import { mayBeDefault, quote, wrongField } from '../proofs.ts';
 import type { Explanation, Fix, Reason } from '../reason.ts';
 import type { Rule } from '../rule.ts';
 import type { HealthView } from '../viewed-objects.ts';
@@ -118,12 +118,13 @@ function explainImage(
     };
   if (needs === 'pull') {
     const path = replacesPods(source) ? fieldIn(source, container, 'imagePullPolicy') : undefined;
+    const policy = container.spec.imagePullPolicy ?? '';
     return {
       ...about,
       more: message(
         'The tag was pushed again, but a node that has a copy does not pull it. Use a new tag, or always pull.',
       ),
-      proof: wrongField('imagePullPolicy', container.spec.imagePullPolicy ?? ''),
+      proof: mayBeDefault(wrongField('imagePullPolicy', policy), policy === 'IfNotPresent'),
       fixes: changeField(message('Change to {0}', 'Always'), source?.ref, path, 'Always'),
     };
   }

@@ -6,7 +6,7 @@ import { nearObject, servicesSelecting, workloadNamed } from '../near-miss/live-
 import { describeNearReference, nearReference } from '../near-miss/references.ts';
 import { isTypo, soleItem } from '../near-miss/search.ts';
 import { sourceOf } from '../pod-source.ts';
-import { quote, wrongField } from '../proofs.ts';
+import { mayBeDefault, quote, wrongField } from '../proofs.ts';
 import type { Diagnosis, Reason } from '../reason.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { changeServiceName } from './stateful-set.ts';
@@ -68,7 +68,7 @@ export function explainName(pod: Pod, name: string, view: HealthView): Explanati
       more: isOnHost
         ? message('With hostNetwork, a pod finds Services only with dnsPolicy: ClusterFirstWithHostNet.')
         : message('The Service exists, but this pod asks its node’s DNS, which knows no Services.'),
-      proof: wrongField('dnsPolicy', dnsPolicy),
+      proof: mayBeDefault(wrongField('dnsPolicy', dnsPolicy), dnsPolicy === 'ClusterFirst'),
     };
   }
   const missing = message('The namespace {0} has no Service called “{1}”.', namespace, service);

@@ -1,13 +1,12 @@
 import { say, type Translate } from '../../../../base/index.ts';
-import { type Fix, inManifest, isProblem, type Proof, type Reason } from '../../../../kubernetes/health/index.ts';
+import { type Fix, isProblem, type Proof, type Reason } from '../../../../kubernetes/health/index.ts';
 import {
   type GraphPanelMessage,
   type GraphReason,
   type GraphReasons,
   graphReasonsMax,
 } from '../../../protocol/index.ts';
-import { lineLabel } from '../../editing/manifests/refused-reason.ts';
-import type { ManifestPlace } from '../why/manifest-places.ts';
+import { type ManifestPlace, withFileQuote } from '../why/quote-file.ts';
 
 /** The panel never needs more of the objects that share a reason. */
 const alikeMax = 100;
@@ -44,9 +43,10 @@ export function toGraphReasons(reasons: readonly Reason[], options: GraphReasonO
 
 /** Translates one reason. */
 export function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }: GraphReasonOptions): GraphReason {
-  const { id, health, object, alike = [], sentence, down, short, proof, fixes, cause, isRefused } = reason;
+  const { id, health, object, alike = [], sentence, down, short, fixes, cause, isRefused } = reason;
   const more = [reason.more, reason.next].flatMap((part) => (part === undefined ? [] : say(part, t))).join(' ');
   const place = placeOf(reason);
+  const proof = reason.proof && withFileQuote(reason.proof, place);
   const [lessonId = '', step] = reason.lesson?.split('/') ?? [];
   const title = lessons.get(lessonId);
   const lesson = title === undefined ? undefined : { id: lessonId, title, step };
@@ -68,17 +68,13 @@ export function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }
     ...(alike.length === 0 ? {} : { alike: alike.slice(0, alikeMax) }),
     ...(more === '' ? {} : { more }),
     ...(down && { down }),
-    ...(proof === undefined ? {} : { proof: { label: say(labelOf(proof, place), t), parts: partsOf(proof, t) } }),
+    ...(proof === undefined ? {} : { proof: { label: say(proof.label, t), parts: partsOf(proof, t) } }),
     ...(cause === undefined ? {} : { isFollowUp: true }),
     ...(reason.advice === undefined || health !== 'none' ? {} : { isAdvice: true }),
     ...(isRefused === undefined ? {} : { isRefused }),
     ...(lesson === undefined ? {} : { lesson }),
   };
 }
-
-/** Names the file and the line of a field, if there is a file. */
-const labelOf = ({ label }: Proof, place: ManifestPlace | undefined) =>
-  label === inManifest && place !== undefined ? lineLabel(place.fileName, place.line) : label;
 
 /** The parts of a proof, and then what they differ from. */
 const partsOf = ({ parts, but }: Proof, t: Translate): Proof['parts'] =>

@@ -13,6 +13,7 @@ import { subjectOfQuestion } from '../why/help-subject.ts';
 import { type ManifestField, manifestFieldOf } from '../why/manifest-field.ts';
 import type { ManifestPlaces } from '../why/manifest-places.ts';
 import { outageNodeOf } from '../why/outage-node.ts';
+import type { ManifestPlace } from '../why/quote-file.ts';
 import { hiddenNamespacesOf, type HiddenCauseTools, whySourcesOf } from '../why/why-sources.ts';
 import { fieldOfHop, joinPorts, questionTitle, toGraphHops } from '../why/graph-hops.ts';
 
@@ -111,7 +112,7 @@ export class WhyHost {
       notes: (answer?.notes ?? []).map((note) => say(note, t)),
       causes: (answer?.reasons ?? []).map((reason) => {
         const place = places.of(reason);
-        const line = place && say(lineLabel(place.fileName, place.line), t);
+        const line = place && linkTextOf(place);
         return { reason: this.translateReason(this.withButtons(reason)), line };
       }),
       canResend: answer?.retry !== undefined,
@@ -190,4 +191,9 @@ export class WhyHost {
     if (place !== undefined)
       await this.tools.reasons.apply({ kind: 'open', what: 'manifest', title: message('Open manifest'), ...place });
   }
+}
+
+/** A field that the file lacks has no line. */
+function linkTextOf({ fileName, line, value }: ManifestPlace): string {
+  return value === undefined ? t('Open {0}', fileName) : say(lineLabel(fileName, line), t);
 }

@@ -1,20 +1,13 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
+import { refKey } from '../../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
 import type { FieldPath, Reason } from '../../../../kubernetes/health/index.ts';
 import type { LanguageService } from '../../editing/language/language-service.ts';
 import { findManifest } from '../../editing/manifests/find-manifest.ts';
 import { afterPause } from '../../ui/after-pause.ts';
-import { manifestFieldOf } from './manifest-field.ts';
-
-/** Where something is written in a file of the workspace. */
-export interface ManifestPlace {
-  /** Without its folders. */
-  readonly fileName: string;
-  /** The first line is 0. */
-  readonly line: number;
-}
+import { type ManifestField, manifestFieldOf } from './manifest-field.ts';
+import { type ManifestPlace, readManifestPlace } from './quote-file.ts';
 
 /** The places of the fields that reasons speak of. Looks only for those that somebody reads. */
 export interface ManifestPlaces extends Disposable {
@@ -25,10 +18,7 @@ export interface ManifestPlaces extends Disposable {
   readonly onDidChange: Listen<void>;
 }
 
-interface Wanted {
-  readonly object: ObjectRef;
-  /** As the API server writes it: [spec][containers][0][image]. */
-  readonly field: string;
+interface Wanted extends ManifestField {
   place?: ManifestPlace | undefined;
 }
 
@@ -48,12 +38,16 @@ export function createManifestPlaces(language: LanguageService, defaultNamespace
     const [found] =
       file === undefined
         ? []
-        : await language.explain(file.text, file.manifest.index, [{ field: wanted.field, message: '' }]);
+        : await language.explain(file.text, file.manifest.index, [{ field: bracketPath(wanted.field), message: '' }]);
     const place =
-      file === undefined || found === undefined
+      file?.manifest.body === undefined || found === undefined
         ? undefined
-        : { fileName: path.basename(file.uri.path), line: found.range.start.line };
-    const isSame = place?.fileName === wanted.place?.fileName && place?.line === wanted.place?.line;
+        : readManifestPlace(
+            { fileName: path.basename(file.uri.path), text: file.text, body: file.manifest.body },
+            wanted.field,
+            found.range,
+          );
+    const isSame = JSON.stringify(place) === JSON.stringify(wanted.place);
     wanted.place = place;
     if (!isSame) changes.fire();
   };
@@ -72,11 +66,11 @@ export function createManifestPlaces(language: LanguageService, defaultNamespace
   return {
     onDidChange: changes.event,
     of(reason) {
-      const wanted = wantedOf(reason);
+      const wanted = manifestFieldOf(reason);
       return wanted && all.get(keyOf(wanted))?.place;
     },
     find(reason) {
-      const wanted = wantedOf(reason);
+      const wanted = manifestFieldOf(reason);
       if (wanted === undefined || all.has(keyOf(wanted))) return;
       if (all.size >= placesMax) all.delete(all.keys().next().value ?? '');
       all.set(keyOf(wanted), wanted);
@@ -90,9 +84,4 @@ export function createManifestPlaces(language: LanguageService, defaultNamespace
 export const bracketPath = (parts: FieldPath = []): string =>
   (parts.length === 0 ? ['metadata', 'name'] : parts).map((part) => `[${part}]`).join('');
 
-const keyOf = ({ object, field }: Wanted) => `${refKey(object)} ${field}`;
-
-function wantedOf(reason: Reason): Wanted | undefined {
-  const found = manifestFieldOf(reason);
-  return found && { object: found.object, field: bracketPath(found.field) };
-}
+const keyOf = ({ object, field }: Wanted) => `${refKey(object)} ${bracketPath(field)}`;

@@ -4,7 +4,8 @@ import type { ObjectRef } from '../../../../../src/kubernetes/api/index.ts';
 import { fixOf, toGraphReasons } from '../../../../../src/editor/extension/views/graph/graph-reasons.ts';
 import { refusedReason } from '../../../../../src/editor/extension/editing/manifests/refused-reason.ts';
 import { sayAll } from '../../../../../src/editor/extension/ui/translate-health.ts';
-import { inManifest, type Reason } from '../../../../../src/kubernetes/health/index.ts';
+import type { Reason } from '../../../../../src/kubernetes/health/index.ts';
+import { wrongField } from '../../../../../src/kubernetes/health/proofs.ts';
 
 const ref = (kind: string, name: string): ObjectRef => ({ apiVersion: 'v1', kind, name, namespace: 'default' });
 const reason = (id: string, name: string, more: Partial<Reason> = {}): Reason => ({
@@ -32,7 +33,7 @@ describe('the reasons for the graph', () => {
   it('name the file and the line when they are known, and the lesson that explains them', () => {
     const typo = reason('image-name', 'typo', {
       lesson: 'manifest/typo',
-      proof: { label: inManifest, parts: [{ text: 'image: ' }, { text: 'ngnix', isWrong: true }] },
+      proof: wrongField('image', 'ngnix'),
       fixes: [{ kind: 'open', what: 'manifest', title: message('Open manifest'), object: ref('Pod', 'typo') }],
     });
     const [before] = toGraphReasons([typo], options).reasons;
@@ -43,7 +44,14 @@ describe('the reasons for the graph', () => {
     ]);
     const [after] = toGraphReasons([typo], {
       ...options,
-      placeOf: () => ({ fileName: 'broken.yaml', line: 14 }),
+      placeOf: () => ({
+        fileName: 'broken.yaml',
+        line: 14,
+        lineText: 'image: ngnix',
+        column: 7,
+        field: ['image'],
+        value: 'ngnix',
+      }),
       lessons: new Map([['manifest', 'How manifests are written']]),
     }).reasons;
     expect([after?.proof?.label, after?.fixes, after?.lesson]).toEqual([
