@@ -1,6 +1,7 @@
 import {
   canonicalQuantity,
   formatTime,
+  type ResourceScores,
   type SchedulingDecision,
   type SchedulingFilter,
 } from '../../kubernetes/api/index.ts';
@@ -16,6 +17,8 @@ import type { SchedulerPlugin } from './framework/interface.ts';
 const decisionsMax = 1000;
 /** The decisions together keep at most this many numbers, 4 MB. In a large cluster these are fewer decisions. */
 const numbersMax = 1_000_000;
+/** With more scored nodes than this, the parts of their scores would cost too much time and memory. */
+const explainedNodesMax = 20;
 
 const none: Numbers = new Int32Array(0);
 const gatedMessage = 'Scheduling is blocked due to non-empty scheduling gates';
@@ -39,6 +42,8 @@ interface Kept {
   readonly numbersAt: number;
   /** What would have to change, by plugin. Only for a pod without a node. */
   readonly remedies: ReadonlyMap<string, string> | undefined;
+  /** For each of the evidence's scores: its parts for each row that passed, if the plugin has any. */
+  readonly scoreParts: readonly (readonly ResourceScores[] | undefined)[] | undefined;
 }
 
 /** Remembers the last decision on each of the latest pods. Objects are made only when somebody reads them. */
@@ -99,6 +104,7 @@ export class Decisions {
       evidence,
       numbersAt,
       remedies,
+      scoreParts: feasible.length > explainedNodesMax ? undefined : scorePartsOf(table, info, evidence),
     });
     if (this.kept.size <= decisionsMax) this.oldest = undefined;
     else this.kept.delete((this.oldest ??= this.kept.keys()).next().value as string);
@@ -152,6 +158,8 @@ export class Decisions {
     const { feasible, diagnosis, scores } = evidence;
     const { rows, nodeCount } = diagnosis;
     const nameOf = (at: number) => nodeNames[at] as string;
+    const byNode = <T>(values: ArrayLike<T>) =>
+      byName([...feasible].map((at, index) => [nameOf(at), values[index] as T]));
     const totals = totalsOf(scores, new Int32Array(scores.length === 0 ? 0 : feasible.length));
     const nodes = [...feasible, ...rows].map((at, index) => ({
       name: nameOf(at),
@@ -176,15 +184,26 @@ export class Decisions {
         nodeCount,
         nodes: nodes.sort((a, b) => (a.name < b.name ? -1 : 1)),
         filters: filtersOf({ ...kept, evidence }),
-        scores: scores.map(({ plugin: { name: plugin, strategy }, weight, scores: values }) => ({
-          plugin,
-          ...(strategy === undefined ? {} : { strategy }),
-          weight,
-          nodes: byName([...feasible].map((at, index) => [nameOf(at), values[index] as number])),
-        })),
+        scores: scores.map(({ plugin: { name: plugin, strategy }, weight, scores: values }, index) => {
+          const parts = kept.scoreParts?.[index];
+          return {
+            plugin,
+            ...(strategy === undefined ? {} : { strategy }),
+            weight,
+            nodes: byNode(values),
+            ...(parts === undefined ? {} : { byResource: byNode(parts) }),
+          };
+        }),
       },
     };
   }
+}
+
+function scorePartsOf(table: NodeTable, info: PodInfo, { scores, feasible }: Evidence): Kept['scoreParts'] {
+  return scores.map(
+    ({ plugin: { scoreByResource } }) =>
+      scoreByResource && Array.from(feasible, (row) => scoreByResource(info, table, row)),
+  );
 }
 
 function remediesOf(table: NodeTable, info: PodInfo, { profile, diagnosis }: Evidence): ReadonlyMap<string, string> {

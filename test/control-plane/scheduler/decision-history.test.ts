@@ -87,10 +87,33 @@ describe('a scheduling decision', () => {
           { plugin: 'InterPodAffinity', skipped: true },
         ],
         scores: [
-          { plugin: 'NodeResourcesFit', weight: 1, nodes: { n2: 77, n3: 59 } },
+          {
+            plugin: 'NodeResourcesFit',
+            weight: 1,
+            nodes: { n2: 77, n3: 59 },
+            byResource: { n2: { cpu: 62, memory: 93 }, n3: { cpu: 37, memory: 81 } },
+          },
           { plugin: 'NodeResourcesBalancedAllocation', weight: 1, nodes: { n2: 84, n3: 78 } },
         ],
       },
+    });
+  });
+
+  it('says why a node with more free CPU gets fewer points: pods without requests count too', async () => {
+    const { api, clock, scheduler } = setUpScheduler();
+    for (const name of ['n1', 'n2']) api.put('nodes', nodeOf(name));
+    api.put('pods', podOf('three', { nodeName: 'n1', containers: cpu('3') }));
+    for (let index = 0; index < 7; index++) api.put('pods', podOf(`system-${index}`, { nodeName: 'n1' }));
+    api.put('pods', podOf('more', { nodeName: 'n2', containers: cpu('3500m') }));
+    api.put('pods', podOf('web'));
+    await clock.advance(10);
+    const { nodes = [], scores = [] } = scheduler.decisions.get('web', 'default')?.status ?? {};
+    expect(nodes.map(({ free }) => free.cpu)).toEqual(['1', '500m']);
+    expect(scores[0]).toEqual({
+      plugin: 'NodeResourcesFit',
+      weight: 1,
+      nodes: { n1: 41, n2: 52 },
+      byResource: { n1: { cpu: 5, memory: 78 }, n2: { cpu: 10, memory: 95 } },
     });
   });
 

@@ -16,11 +16,17 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
   if (nodeName !== undefined && !shown.includes(nodeName)) shown[nodesMax - 1] = nodeName;
   const cell = (name: string, ...content: readonly Child[]) =>
     element('td', { class: name === nodeName ? 'chosen' : '' }, ...content);
-  const row = (question: string, plugin: string, answer: (name: string) => readonly Child[], isSame: boolean) =>
+  const row = (
+    question: string,
+    plugin: string,
+    answer: (name: string) => readonly Child[],
+    isSame: boolean,
+    note?: Child,
+  ) =>
     element(
       'tr',
       { class: isSame ? 'same' : '' },
-      element('th', { scope: 'row', title: plugin }, question, plugin !== '' && element('code', {}, plugin)),
+      element('th', { scope: 'row', title: plugin }, question, plugin !== '' && element('code', {}, plugin), note),
       ...shown.map((name) => cell(name, ...answer(name))),
     );
   const heading = (text: string) =>
@@ -43,14 +49,18 @@ export function createDecisionTable(decision: SchedulingDecision): HTMLElement {
     ),
   );
   const reasons = scoreReasons();
-  const scoreRows = scores.map(({ plugin, weight, nodes, strategy }) =>
+  const scoreRows = scores.map(({ plugin, weight, nodes, strategy, byResource }) =>
     row(
       weight === 1
         ? (reasons[strategy ?? plugin] ?? plugin)
         : translate('{0}, weight {1}', reasons[plugin] ?? plugin, weight),
       plugin,
-      (name) => (nodes[name] === undefined ? [] : [String(nodes[name]), scoreBar(nodes[name])]),
+      (name) =>
+        nodes[name] === undefined
+          ? []
+          : [String(nodes[name]), scoreBar(nodes[name]), ...scoreParts(byResource?.[name])],
       new Set(Object.values(nodes)).size === 1,
+      plugin === 'NodeResourcesFit' && resourcesNote(),
     ),
   );
   const totals = new Map(all.map(({ name, total }) => [name, total]));
@@ -105,6 +115,21 @@ function yes(plugin: string, name: string, { status }: SchedulingDecision): stri
 
 /** 2100m → 2.1 */
 const cpus = (quantity: string) => (quantity.endsWith('m') ? String(Number(quantity.slice(0, -1)) / 1000) : quantity);
+
+function scoreParts(parts: { readonly cpu: number; readonly memory: number } | undefined): readonly Child[] {
+  if (parts === undefined) return [];
+  return [small(translate('CPU {0}%', parts.cpu)), ' ', small(translate('memory {0}%', parts.memory))];
+}
+
+/** Says why the points for resources do not follow the free CPU in the filter's row. */
+const resourcesNote = (): HTMLElement =>
+  small(
+    translate(
+      'The average of CPU and memory. Containers without requests, also Kubernetes’ own, count as 0.1 CPU and 200Mi each.',
+    ),
+  );
+
+const small = (text: string): HTMLElement => element('small', {}, text);
 
 function scoreBar(score: number): HTMLElement {
   const bar = element('span', { class: 'score', 'aria-hidden': 'true' });

@@ -46,6 +46,7 @@ li:last-child > .stop .spine::before { bottom: auto; height: 16px; }
 .decision tr + tr > * { border-top: 1px solid color-mix(in srgb, var(--line) 70%, transparent); }
 .decision .heading > * { padding-top: 12px; color: var(--muted); }
 .decision .chosen { background: color-mix(in srgb, var(--vscode-focusBorder) 13%, transparent); }
+.decision small { display: block; font-size: 11px; line-height: 14px; color: var(--muted); }
 .decision .no { color: var(--red); }
 .decision .same { display: none; }
 .decision.whole .same { display: table-row; }

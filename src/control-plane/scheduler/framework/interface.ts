@@ -1,4 +1,4 @@
-import type { Node, Pod, ScoringStrategy } from '../../../kubernetes/api/index.ts';
+import type { Node, Pod, ResourceScores, ScoringStrategy } from '../../../kubernetes/api/index.ts';
 import type { NodeTable } from '../cache/node-table.ts';
 import type { Numbers } from '../cache/number-pool.ts';
 import type { PodInfo } from '../cache/pod-info.ts';
@@ -69,6 +69,8 @@ export interface SchedulerPlugin {
    * and NormalizeScore.
    */
   score?(info: PodInfo, table: NodeTable, rows: Numbers): Numbers | undefined;
+  /** The parts of a row's score, for those who read it. */
+  scoreByResource?(info: PodInfo, table: NodeTable, row: number): ResourceScores;
   /** Called when the pod's node is chosen, before the next pod is looked at. Kubernetes: Reserve. */
   reserve?(info: PodInfo, table: NodeTable, row: number): Reservation | undefined;
   /** For a pod that fits nowhere: a sentence that says what would have to change on the rows that this plugin refused. */

@@ -30,6 +30,14 @@ export interface SchedulingScore {
   readonly strategy?: ScoringStrategy;
   /** By node, from 0 (worst) to 100 (best). */
   readonly nodes: Readonly<Record<string, number>>;
+  /** By node: the scores whose mean is the node's score. Only for NodeResourcesFit, and only if few nodes were scored. */
+  readonly byResource?: Readonly<Record<string, ResourceScores>>;
+}
+
+/** The free share of each resource in percent, with the pod on the node. For MostAllocated, the requested share. */
+export interface ResourceScores {
+  readonly cpu: number;
+  readonly memory: number;
 }
 
 /** A node when the scheduler looked at it. */
@@ -96,6 +104,12 @@ const schema = objectOf(
           weight: int64(),
           strategy: text(),
           nodes: { type: 'object', additionalProperties: int64() },
+          byResource: {
+            type: 'object',
+            description:
+              'By node: the scores for CPU and memory, whose mean is its score. A container without requests counts as 100m and 200Mi. Absent if more than 20 nodes were scored.',
+            additionalProperties: plainObject({ cpu: int64(), memory: int64() }),
+          },
         }),
       ),
     }),

@@ -1,5 +1,5 @@
 import { serverText } from '../../../../base/index.ts';
-import { canonicalQuantity, type ScoringStrategy } from '../../../../kubernetes/api/index.ts';
+import { canonicalQuantity, type ResourceScores, type ScoringStrategy } from '../../../../kubernetes/api/index.ts';
 import type { NodeTable } from '../../cache/node-table.ts';
 import type { Numbers } from '../../cache/number-pool.ts';
 import type { PodInfo } from '../../cache/pod-info.ts';
@@ -22,6 +22,7 @@ export function createNodeResourcesFit(strategy: ScoringStrategy): SchedulerPlug
     mayHelp: passesChangedNode,
     prepareFilter: fitFilter,
     score: (info, table, rows) => scoreRows(info, table, rows, strategy),
+    scoreByResource: (info, table, row) => scoreByResource(info, table, row, strategy),
     remedy,
   };
 }
@@ -117,15 +118,21 @@ function amountText(name: string, amount: number): string {
 
 /** The mean of the scores for CPU and memory. A resource that the node does not have is left out. */
 function scoreRows(info: PodInfo, table: NodeTable, rows: Numbers, strategy: ScoringStrategy): Numbers {
-  const packs = strategy === 'MostAllocated';
   return table.loadScores.get(strategy, info.nonZeroCpuMilli, info.nonZeroMemoryBytes, rows, (row) => {
-    const cpu = table.allocatableCpuMilli[row] as number;
-    const memory = table.allocatableMemoryBytes[row] as number;
-    const sum =
-      share((table.nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli, cpu, packs) +
-      share((table.nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes, memory, packs);
-    return cpu === 0 || memory === 0 ? sum : sum >> 1;
+    const { cpu, memory } = scoreByResource(info, table, row, strategy);
+    const lacksOne = table.allocatableCpuMilli[row] === 0 || table.allocatableMemoryBytes[row] === 0;
+    return lacksOne ? cpu + memory : (cpu + memory) >> 1;
   });
+}
+
+function scoreByResource(info: PodInfo, table: NodeTable, row: number, strategy: ScoringStrategy): ResourceScores {
+  const packs = strategy === 'MostAllocated';
+  const cpuMilli = (table.nonZeroCpuMilli[row] as number) + info.nonZeroCpuMilli;
+  const memoryBytes = (table.nonZeroMemoryBytes[row] as number) + info.nonZeroMemoryBytes;
+  return {
+    cpu: share(cpuMilli, table.allocatableCpuMilli[row] as number, packs),
+    memory: share(memoryBytes, table.allocatableMemoryBytes[row] as number, packs),
+  };
 }
 
 /** The requested share of a resource in percent, or the free share. Kubernetes: most- and leastRequestedScore. */
