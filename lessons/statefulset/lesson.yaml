@@ -18,7 +18,7 @@ steps:
       - { id: ready, podsOf: statefulsets.apps/web, ready: 3 }
   - id: own-disk
     type: do
-    problems: [home-page, mount-elsewhere]
+    provokes: [home-page, mount-elsewhere]
     view: objects
     about: pods/web-1
     ask:
@@ -34,7 +34,7 @@ steps:
       - { id: written, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}" }
   - id: same-name
     type: do
-    problems: [home-page, mount-elsewhere]
+    provokes: [home-page, mount-elsewhere]
     about: pods/web-1
     guess: guess
     commands:
@@ -47,10 +47,11 @@ steps:
       - { id: kept, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}", after: fresh }
   - id: identity
     type: read
-    problems: [home-page, mount-elsewhere]
+    provokes: [home-page, mount-elsewhere]
     covers: [scaling-placing-uniqueness]
   - id: down
     type: observe
+    provokes: [home-page, mount-elsewhere]
     about: statefulsets.apps/web
     commands:
       - { run: kubectl scale statefulset/web --replicas=1, shown: "" }

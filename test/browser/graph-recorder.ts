@@ -5,7 +5,9 @@ import { toGraphPoint } from '../../src/editor/extension/course/workplace/lesson
 import {
   type HiddenCause,
   hiddenCauseOf,
+  asPartOfLesson,
   isSpoiler,
+  type LessonScope,
   scopeOf,
   withoutAnswer,
   withoutShortCut,
@@ -22,7 +24,7 @@ import { ObjectsFeed } from '../../src/editor/extension/views/graph/objects-feed
 import { sendTypedSelectors } from '../../src/editor/extension/views/graph/typed-selector.ts';
 import { readPacket, toGraphPacket } from '../../src/editor/extension/views/why/graph-packet.ts';
 import { outageNodeOf } from '../../src/editor/extension/views/why/outage-node.ts';
-import type { Lesson, LessonState } from '../../src/editor/lessons/index.ts';
+import type { LessonState } from '../../src/editor/lessons/index.ts';
 import type { GraphHostMessage, GraphPoint } from '../../src/editor/protocol/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { memberStates } from '../../src/kubernetes/health/index.ts';
@@ -56,7 +58,7 @@ export async function takeGraphSnapshot(
   const hadSubject = await subjectExists(session, point);
   const messages = await readFeeds(session, point, hiddenCause);
   const hasSubject = hadSubject && (await subjectExists(session, point));
-  const translated = await readTexts(session, point, state.lesson, hiddenCause);
+  const translated = await readTexts(session, point, scopeOf(state.lesson, state.step), hiddenCause);
   return { stepId: step.id, moment, point, hasSubject, messages, translated };
 }
 
@@ -90,11 +92,11 @@ async function readFeeds(
 async function readTexts(
   session: LabSession,
   { tab, packet }: GraphPoint,
-  lesson: Lesson,
+  scope: LessonScope,
   hiddenCause: HiddenCause | undefined,
 ): Promise<GraphSnapshot['translated']> {
-  const scope = scopeOf(lesson);
   const reasons = (await askWhy(session))
+    .map((reason) => asPartOfLesson(reason, scope))
     .filter((reason) => !isSpoiler(reason, hiddenCause, scope))
     .map((reason) => withoutShortCut(hiddenCause ? withoutAnswer(reason, hiddenCause, scope) : reason, scope));
   const trace = packet && (await readPacket(session.client, packet));

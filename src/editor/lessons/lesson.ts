@@ -143,6 +143,8 @@ export interface LessonStep {
   readonly hides?: readonly Fact[];
   /** The ids of the reasons that Why? may report during this step, such as `image-tag`. */
   readonly problems?: readonly string[];
+  /** Those of `problems` that are about a request which the step lets fail, although nothing is broken. */
+  readonly provokes?: readonly string[];
   /** The ids of the concepts in concepts.yaml that this step teaches. */
   readonly covers: readonly string[];
   /** An answer in other words. The learner sees it after writing one. */

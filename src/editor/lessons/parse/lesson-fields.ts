@@ -51,6 +51,7 @@ export const fields = {
     'rows',
     'hides',
     'problems',
+    'provokes',
     'picture',
     'guess',
     'leavesRiddle',

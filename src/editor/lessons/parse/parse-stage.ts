@@ -21,14 +21,19 @@ export function parseView(place: Place): StepView | undefined {
 }
 
 /** Reads what a step declares about the window. Throws LessonError. */
-export function parseWindowFields(step: Place): Pick<LessonStep, 'layout' | 'rows' | 'hides' | 'problems'> {
+export function parseWindowFields(
+  step: Place,
+): Pick<LessonStep, 'layout' | 'rows' | 'hides' | 'problems' | 'provokes'> {
   if (step.at('layout').value === 'reading' && step.at('commands').items().length > 0)
     step.at('layout').fail('a reading covers the terminal, which the commands of this step need');
+  const idsAt = (field: string) => (step.has(field) ? step.at(field).map((id) => id.like(reasonId, 'image-tag')) : []);
+  const provokes = idsAt('provokes');
   return {
     ...(step.has('layout') && { layout: parseChoice(step.at('layout'), stepPanes) }),
     ...(step.has('rows') && { rows: parseRows(step.at('rows')) }),
     ...(step.has('hides') && { hides: step.at('hides').map((fact) => parseChoice(fact, facts)) }),
-    ...(step.has('problems') && { problems: step.at('problems').map((id) => id.like(reasonId, 'image-tag')) }),
+    ...((step.has('problems') || step.has('provokes')) && { problems: [...idsAt('problems'), ...provokes] }),
+    ...(step.has('provokes') && { provokes }),
   };
 }
 

@@ -259,7 +259,7 @@ export class LessonHost {
     if (step.id !== opening.stepId && isLessonLab(labId)) tools.reasons.dismissRefused();
     opening.stepId = step.id;
     // The open step's answer stays out of all views and the editor.
-    const scope = isLookingBack(lesson, progress) ? undefined : scopeOf(lesson);
+    const scope = isLookingBack(lesson, progress) ? undefined : scopeOf(lesson, step);
     if (scene === 'setting' || view.obstacle?.button === undefined)
       tools.reasons.hide(hiddenCauseOf(lesson, view.step, step), keptDownBy(step), scope);
     else tools.reasons.hide(undefined, []);

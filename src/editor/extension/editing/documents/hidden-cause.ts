@@ -14,7 +14,7 @@ interface OwnObjects {
 }
 
 /** What a lesson is in charge of while the learner takes it. */
-export interface LessonScope extends OwnObjects {
+export interface LessonScope extends OwnObjects, Pick<LessonStep, 'problems' | 'provokes'> {
   /** The lesson may stop parts of the cluster on purpose. */
   readonly hasFaults: boolean;
 }
@@ -70,9 +70,12 @@ export function isKeptQuiet(reason: Reason, hiddenCause: HiddenCause | undefined
   });
 }
 
-/** The scope of a lesson. */
-export function scopeOf(lesson: Pick<Lesson, 'namespace' | 'resources' | 'usesWholeCluster'>): LessonScope {
-  return { ...ownObjectsOf(lesson), hasFaults: lesson.usesWholeCluster };
+/** The scope of a lesson, with the failures that its shown step declares. */
+export function scopeOf(
+  lesson: Pick<Lesson, 'namespace' | 'resources' | 'usesWholeCluster'>,
+  { problems = [], provokes = [] }: Pick<LessonStep, 'problems' | 'provokes'> = {},
+): LessonScope {
+  return { ...ownObjectsOf(lesson), hasFaults: lesson.usesWholeCluster, problems, provokes };
 }
 
 function ownObjectsOf({ namespace, resources }: Pick<Lesson, 'namespace' | 'resources'>): OwnObjects {
@@ -108,6 +111,21 @@ export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
   // These name the most similar version, which is only a guess. Lessons go back to the last good one.
   const { more: _more, proof: _proof, ...rest } = reason;
   return { ...rest, fixes };
+}
+
+/**
+ * The reason without advice to repair what the shown step declares. A problem stays one, and keeps its cause. A request
+ * that the step lets fail becomes a note, because nothing is broken.
+ */
+export function asPartOfLesson(reason: Reason, scope: LessonScope | undefined): Reason {
+  if (scope === undefined || !(scope.hasFaults || isAbout(reason, scope))) return reason;
+  if (scope.provokes?.includes(reason.id)) {
+    const { next: _next, lesson: _lesson, ...rest } = reason;
+    const more = message('The lesson asks for this. Nothing is broken.');
+    return { ...rest, health: 'none', advice: 'observation', more, fixes: [] };
+  }
+  if (!scope.problems?.includes(reason.id)) return reason;
+  return { ...reason, next: message('That is part of the lesson. Just follow its steps.') };
 }
 
 /**

@@ -13,6 +13,7 @@ import { followCustomKind } from '../../cluster/connection/follow-custom-kind.ts
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { ControlPlanes } from '../../cluster/lab/control-planes.ts';
 import {
+  asPartOfLesson,
   isSpoiler,
   type LessonScope,
   type HiddenCause,
@@ -81,14 +82,15 @@ export function createReasons(
   const asShown = (found: Reason): Reason => {
     const reason = withAvailableFixes(found);
     if (cluster.other !== undefined) return reason;
-    const told = hiddenCause === undefined ? reason : withoutAnswer(reason, hiddenCause, scope);
+    const declared = asPartOfLesson(reason, scope);
+    const told = hiddenCause === undefined ? declared : withoutAnswer(declared, hiddenCause, scope);
     return withoutRepair(scope === undefined ? told : withoutShortCut(told, scope), keptDown);
   };
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    const hidden = new Set(all.filter((reason) => isSpoiler(reason, hiddenCause, scope)));
+    const hidden = new Set(all.filter((reason) => isSpoiler(asPartOfLesson(reason, scope), hiddenCause, scope)));
     // What follows from a hidden cause is the problem that the learner sees.
     const hiddenUids = new Set([...hidden].filter(isProblem).map(({ object }) => object.uid));
     return all
