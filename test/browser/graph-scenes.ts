@@ -1,6 +1,7 @@
 import { labelHelper } from '../../src/kubernetes/api/index.ts';
 import type { FaultItem, GraphItem, NodeItem, PodItem, WorkloadItem } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphReason, ObjectRef } from '../../src/editor/protocol/index.ts';
+import { ingress, service } from '../editor/graph/items.ts';
 import { applicationItems } from './application-scene.ts';
 
 /** A cluster to draw, as the messages that the extension would send. */
@@ -69,14 +70,13 @@ class Draft {
     pods: readonly PodItem[],
     namespace = 'default',
   ): void {
-    this.items.push({ ...this.base('v1', name), namespace, kind: 'Service', ports: String(port), selector });
+    this.items.push({ ...service(name, selector, { ports: [{ port }] }), ...this.base('v1', name), namespace });
     for (let at = 0; at === 0 || at < pods.length; at += 100)
       this.items.push({
         ...this.base('discovery.k8s.io/v1', `${name}-${at}`),
         namespace,
         kind: 'EndpointSlice',
-        service: name,
-        endpoints: pods.slice(at, at + 100).map((pod) => [pod.name, pod.state === 'ready'] as const),
+        slice: { service: name, endpoints: pods.slice(at, at + 100).map((pod) => [pod.name, pod.state === 'ready']) },
       });
   }
 
@@ -87,6 +87,7 @@ class Draft {
       kind: 'Pod',
       state: 'ready',
       status: 'Running',
+      ready: [(pod.state ?? 'ready') === 'ready' ? 1 : 0, 1],
       restarts: 0,
       image: 'nginx:1.27',
       labels: { app: name },
@@ -172,15 +173,7 @@ function fourteen(): Draft {
   draft.nodes(3);
   draft.app('kubia', 'ReplicationController', on(1, 2, 3), { port: 80 });
   draft.app('frontend', 'Deployment', on(1, 2, 3), { port: 80, partOf: 'guestbook' });
-  draft.items.push({
-    uid: 'ingress',
-    apiVersion: 'networking.k8s.io/v1',
-    kind: 'Ingress',
-    name: 'guestbook',
-    namespace: 'default',
-    createdAt: '2026-01-05T15:00:00Z',
-    routes: [['guestbook.local', 'frontend']],
-  });
+  draft.items.push(ingress('guestbook', [['guestbook.local', 'frontend', 80]]));
   draft.app('redis', 'Deployment', on(1, 2), { port: 6379, partOf: 'guestbook' });
   draft.app(
     'nginx',
@@ -206,7 +199,15 @@ function scaled(): GraphScene {
     on(1, 2, 3, 1).map((pod) => ({ ...pod, memoryBytes: 3 * 2 ** 30 })),
     { port: 80 },
   );
-  draft.app('blog', 'Deployment', [{ node: 'node-2', uses: ['ConfigMap settings', 'PersistentVolumeClaim posts'] }]);
+  draft.app('blog', 'Deployment', [
+    {
+      node: 'node-2',
+      uses: [
+        ['ConfigMap', 'settings'],
+        ['PersistentVolumeClaim', 'posts'],
+      ],
+    },
+  ]);
   draft.app('kube-proxy', 'DaemonSet', on(1, 2, 3), { namespace: 'kube-system' });
   draft.pod('show-files-x7k2p', { node: 'node-2', labels: { [labelHelper]: 'show-files' } });
   const made = { apiVersion: 'v1', createdAt: '2026-01-05T15:00:00Z' };
@@ -521,17 +522,21 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
   parts() {
     const draft = new Draft();
     draft.nodes(3);
-    const using = (uses: (at: number) => readonly string[]) => on(1, 2).map((pod, at) => ({ ...pod, uses: uses(at) }));
+    const using = (uses: (at: number) => NonNullable<PodItem['uses']>) =>
+      on(1, 2).map((pod, at) => ({ ...pod, uses: uses(at) }));
     draft.app(
       'shop',
       'Deployment',
-      using(() => ['Secret password', 'ConfigMap settings']),
+      using(() => [
+        ['Secret', 'password'],
+        ['ConfigMap', 'settings'],
+      ]),
       { port: 80 },
     );
     draft.app(
       'db',
       'StatefulSet',
-      using((at) => [`PersistentVolumeClaim data-db-${at}`]),
+      using((at) => [['PersistentVolumeClaim', `data-db-${at}`] as const]),
       { port: 5432, claimTemplates: ['data'] },
     );
     const claim = { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace: 'default', createdAt: '' } as const;
@@ -550,9 +555,9 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
     const done = (...nodes: number[]) =>
       on(...nodes).map((pod) => ({ ...pod, state: 'done', status: 'Completed' }) as const);
     const failed = on(1, 2).map((pod) => ({ ...pod, state: 'broken', status: 'Error', isFailedTry: true }) as const);
-    draft.app('render', 'Job', [...done(1, 2, 3, 1), ...on(2, 3)], { task: { progress: [4, 6] } });
-    draft.app('backup', 'Job', failed, { task: { progress: [0, 1], state: 'failed' } });
-    draft.app('later', 'Job', [], { task: { progress: [0, 1], state: 'suspended' } });
+    draft.app('render', 'Job', [...done(1, 2, 3, 1), ...on(2, 3)], { task: { progress: '4/6' } });
+    draft.app('backup', 'Job', failed, { task: { progress: '0/1', state: 'failed' } });
+    draft.app('later', 'Job', [], { task: { progress: '0/1', state: 'suspended' } });
     draft.app('tick', 'CronJob', [], { task: { schedule: '*/1 * * * *' } });
     const owner = { uid: draft.items.at(-1)?.uid ?? '', kind: 'CronJob', name: 'tick' };
     for (const [at, pod] of [...done(1, 2), ...on(1)].entries())
@@ -570,7 +575,7 @@ export const graphScenes: Readonly<Record<string, () => GraphScene>> = {
         ...pod,
         owner,
         labels: { app: 'web' },
-        uses: [`PersistentVolumeClaim www-web-${at}`],
+        uses: [['PersistentVolumeClaim', `www-web-${at}`] as const],
         ...(at === 2 ? { revision: 'b', image: 'nginx:1.28' } : { revision: 'a' }),
       }),
     );

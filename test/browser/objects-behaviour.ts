@@ -136,8 +136,8 @@ async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Prom
   // A hidden cause is in no text of the page.
   assert.match((await page.locator('.ob-pane').textContent()) ?? '', /setings/);
   await post({ ...noLimits, hiddenCauses: ['shop'] });
-  await page.locator('.ob-hidden-cause[data-key^=ConfigMap]').click();
-  await page.locator('.ob-details', { hasText: 'The lesson asks you to find out what.' }).waitFor();
+  await page.locator('.ob-hiding', { hasText: 'hidden while you look for the cause' }).waitFor();
+  assert.equal(await page.locator('.ob-missing, .ob-broken').count(), 0);
   assert.doesNotMatch((await page.locator('.ob-pane').textContent()) ?? '', /setings|pods have/);
   await post({ ...noLimits, forbidden: ['Secret', 'Role'] });
   await page.locator('.ob-notices', { hasText: 'you may not list them: Secret, Role' }).waitFor();

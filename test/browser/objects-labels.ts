@@ -7,7 +7,7 @@ import { findFlaws, openObjectsPage, settle, showItems } from './objects-page.ts
 
 const podOf = (name: string, labels: object): ObjectItem => ({
   ...manifestToObjectItem({ metadata: { labels } }, nameObject('Pod', 'default', name)),
-  run: { state: 'ready', status: 'Running', restarts: 0 },
+  run: { state: 'ready', status: 'Running', ready: [1, 1], restarts: 0 },
 });
 const service = manifestToObjectItem({ spec: { selector: { app: 'web' } } }, nameObject('Service', 'default', 'web'));
 const point = { type: 'point', marks: [], apps: [], showsLabels: true, lesson: 'a', step: 'a/one' } as const;

@@ -57,7 +57,7 @@ export function findFlaws(page: Pick<Page, 'evaluate'>): Promise<readonly string
       for (const why of all('.ob-why rect', box))
         if (rect(why).bottom > card.bottom) flaws.push(key + ': its Why? reaches into the next box');
       const kind = all('.ob-kind', box).map((text) => text.textContent).join('');
-      if (!box.matches('.ob-hidden-cause, .ob-compact') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
+      if (!box.matches('.ob-compact') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
       const parts = all('text, .ob-sign, .ob-glyph', box).filter((part) => !part.closest('.ob-why, .ob-number, .ob-flag') && rect(part).width > 0);
       for (const [at, part] of parts.entries()) {
         const { left, right, top, bottom } = rect(part);

@@ -118,7 +118,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await graph.locator('.tab', { hasText: inKorean('Objects') }).click();
     await graph.locator('.ob-box').first().waitFor();
     await picture('practice-6-objects');
-    assert.equal(await graph.locator('.ob-hidden-cause, .ob-missing').count(), 0);
+    assert.equal(await graph.locator('.ob-missing').count(), 0);
     await (await shown()).locator('[data-focus=hint]').click();
     await graph.locator('.ob-missing').first().waitFor();
     await graph.locator('.tab', { hasText: inKorean('Apps') }).click();

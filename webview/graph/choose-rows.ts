@@ -56,10 +56,7 @@ export function chooseRows(state: Readonly<GraphState>): RowChoice {
   const nodeRows = step.nodeRow !== undefined && step.boxes.abouts.has(step.nodeRow.id) ? [step.nodeRow] : [];
   const only = packet ? appsOfPacket(census, packet.way) : closeUp && [closeUp, ...nodeRows];
 
-  // A barred line names the policy that is an exercise's fault.
-  const calls = packet
-    ? []
-    : census.calls.filter(([, to, barredAt]) => !barredAt || !lab.reasons.quiet.includes(to.namespace));
+  const calls = packet ? [] : census.calls;
   const lessonNamespace = packet ? undefined : step.point.namespace;
   const isOfLesson = ({ namespace }: App) => namespace === lessonNamespace || moreNamespaces.includes(namespace);
   // Who talks with an app of the lesson belongs to the lesson.

@@ -1,4 +1,10 @@
-import type { App, AppCount, PlannedRow } from '../../src/editor/graph/index.ts';
+import {
+  type App,
+  type AppCount,
+  type IsLost,
+  type PlannedRow,
+  reportedReadyOf,
+} from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Announcer } from './announcer.ts';
 import { progressText } from './state-words.ts';
@@ -25,17 +31,18 @@ export function countAll(rows: readonly Pick<PlannedRow, 'count'>[]): Pick<AppCo
 export function speakOfChanges(
   rows: readonly Pick<PlannedRow, 'app' | 'count'>[],
   readyByApp: Map<string, number>,
+  isLost: IsLost,
   announcer: Announcer,
 ): void {
   const summary = () => {
     const { ready, pods } = countAll(rows);
     return translate('{0} of {1} pods ready', ready, pods);
   };
-  for (const { app, count } of rows) {
+  for (const { app } of rows) {
     const before = readyByApp.get(app.id);
-    if (before === count.ready) continue;
-    readyByApp.set(app.id, count.ready);
-    const text = progressText(app, count);
-    if (before !== undefined) announcer.say(app.id, `${app.name}: ${text}`, summary);
+    const ready = reportedReadyOf(app, isLost);
+    if (before === ready) continue;
+    readyByApp.set(app.id, ready);
+    if (before !== undefined) announcer.say(app.id, `${app.name}: ${progressText(app, isLost)}`, summary);
   }
 }

@@ -1,8 +1,9 @@
-import type { App, Pod, PodLook } from '../../src/editor/graph/index.ts';
+import type { App, Pod } from '../../src/editor/graph/index.ts';
 import { element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
+import { podCardOf, podCardText } from './rows/pod-card.ts';
 import type { Scene } from './scene.ts';
-import { numberText, stateWord } from './state-words.ts';
+import { numberText } from './state-words.ts';
 
 /** More lines than this are only counted: the user then types a part of a name. */
 const linesMax = 200;
@@ -31,9 +32,10 @@ export function createListView(open: (app: App, pod: Pod) => void): ListView {
   const fill = () => {
     if (scene === undefined) return;
     filledAtMs = performance.now();
-    const { plan, census, reasons } = scene;
+    const shown = scene;
+    const { plan, census, reasons } = shown;
     const wanted = search.value.trim().toLowerCase();
-    const found: { readonly app: App; readonly pod: Pod; readonly look: PodLook; readonly rank: number }[] = [];
+    const found: { readonly app: App; readonly pod: Pod; readonly rank: number }[] = [];
     for (const { app } of plan.rows)
       for (const { pods } of app.sets)
         for (const { slots } of pods.cells.values())
@@ -43,18 +45,18 @@ export function createListView(open: (app: App, pod: Pod) => void): ListView {
             if (![name, app.name, node].some((text) => text.includes(wanted))) continue;
             const look = census.lookOf(pod);
             const isBad = look === 'broken' || reasons.ofPod(pod.item) !== undefined;
-            found.push({ app, pod, look, rank: isBad ? 0 : look === 'ready' ? 2 : 1 });
+            found.push({ app, pod, rank: isBad ? 0 : look === 'ready' ? 2 : 1 });
           }
     found.sort((a, b) => a.rank - b.rank);
     const focused = [...lines.children].findIndex((line) => line.contains(document.activeElement));
     lines.replaceChildren(
-      ...found.slice(0, linesMax).map(({ app, pod, look, rank }) => {
-        const word = scene?.reasons.ofPod(pod.item)?.short ?? stateWord(look, pod.item);
+      ...found.slice(0, linesMax).map(({ app, pod, rank }) => {
+        const card = podCardOf(pod, shown);
         const line = element(
           'button',
           { onclick: () => open(app, pod) },
           element('b', {}, pod.item.name),
-          element('span', { class: rank === 0 ? 'bad' : '' }, word),
+          element('span', { class: rank === 0 ? 'bad' : '', title: card.meaning }, podCardText(card)),
           element('span', {}, pod.item.node ?? ''),
         );
         return element('div', { role: 'listitem' }, line);

@@ -28,11 +28,6 @@ export class Page {
   private readonly contextNotice = element('div', { class: 'notice context', role: 'note', hidden: true });
   private readonly trust = element('div', { class: 'notice trust', role: 'note', hidden: true });
   private readonly faults = element('div', { class: 'notice faults', role: 'status', hidden: true });
-  private readonly hiddenFaults = element(
-    'div',
-    { class: 'notice hidden-faults', role: 'note', hidden: true },
-    translate('Faults are hidden while you look for the cause. Any node may have one.'),
-  );
   private readonly outage = element('div', { class: 'notice outage', role: 'status', hidden: true });
   private readonly past = element('div', { class: 'notice past', role: 'status', hidden: true });
   private readonly applications = element('div', { class: 'applications', hidden: true });
@@ -73,7 +68,7 @@ export class Page {
         this.clusterNotice,
         this.outage,
         this.faults,
-        this.hiddenFaults,
+        this.stage.hiddenNotice,
         planes.root,
         this.past,
         this.applications,
@@ -161,7 +156,6 @@ export class Page {
     const { census, isLoaded } = this.state.lab;
     const { tab, namespace } = this.state.step.point;
     document.body.classList.toggle('teaches-docker', tab?.view === 'docker');
-    this.hiddenFaults.hidden = !census.hidesFaults;
     // Beside a lesson, only its own Applications are shown.
     const own = census.applications.filter(({ destination }) => destination === (namespace ?? destination));
     showApplications(this.applications, own, this.post);
@@ -192,6 +186,7 @@ export class Page {
     const past = shown && { census: new Census(), revision: shown.revision };
     past?.census.update(shown?.items ?? [], [], Date.now());
     if (past !== undefined) past.census.hidesFaults = this.state.lab.census.hidesFaults;
+    past?.census.hideCauses(this.state.lab.reasons);
     this.state.lesson.past = past;
     this.stage.change();
     for (const tab of this.tabs.values()) tab.showPast?.();

@@ -1,9 +1,10 @@
-import { cellsOn, type Column, cpuOf, namesOf, type PlannedRow, type Pod } from '../../src/editor/graph/index.ts';
+import { cellsOn, type Column, namesOf, type PlannedRow, type Pod } from '../../src/editor/graph/index.ts';
 import { translate } from '../shared/translate.ts';
 import { containersText, describePod, podDetailsText, versionText } from './close/pod-words.ts';
-import { trafficText } from './close/service-lines.ts';
+import { trafficOf } from './close/service-lines.ts';
+import { podCardOf, podCardText } from './rows/pod-card.ts';
 import type { Scene } from './scene.ts';
-import { podsText, shortName, stateWord } from './state-words.ts';
+import { podsText, shortName } from './state-words.ts';
 
 /** More pods than this are only counted. */
 const namedMax = 5;
@@ -23,24 +24,22 @@ export function columnName({ nodes }: Column): string {
   return last === undefined || last === first ? first : `${first}–${last}`;
 }
 
-/** What a screen reader says of a cell: `kubia, node-2: 1 pod, mtqtk, running`. */
+/** What a screen reader says of a cell: `kubia, node-2: 1 pod, mtqtk, 1/1 Running`. */
 export function cellText(row: PlannedRow, column: Column, scene: Scene): string {
   const pods = podsIn(row, column, scene);
   const place = `${row.app.name}, ${columnName(column)}`;
   if (pods.length === 0) return `${place}: ${translate('no pods')}`;
   const words = pods.slice(0, namedMax).map((pod) => {
-    const reason = scene.reasons.ofPod(pod.item);
-    const word = reason?.short ?? stateWord(scene.census.lookOf(pod), pod.item);
-    const state = [word.toLowerCase(), cpuOf(pod.item, scene.cpu)?.text ?? []].flat();
+    const state = podCardText(podCardOf(pod, scene));
     const placed = row.shape.close?.pods.find((each) => each.pod === pod);
     if (placed === undefined)
-      return [shortName(pod.item), ...state, containersText(pod.item, scene)].filter(Boolean).join(', ');
+      return [shortName(pod.item), state, containersText(pod.item, scene)].filter(Boolean).join(', ');
     const details = [
       versionText(placed),
       podDetailsText(describePod(pod.item, scene)),
-      trafficText(pod.item, row.app, scene),
+      trafficOf(pod.item, row.app, scene).text,
     ];
-    return [pod.item.name, ...state, ...details.filter((text) => text !== '')].join(', ');
+    return [pod.item.name, state, ...details.filter((text) => text !== '')].join(', ');
   });
   const broken = pods.length > namedMax ? pods.filter((pod) => scene.census.lookOf(pod) === 'broken').length : 0;
   const text = pods.length <= namedMax ? words.join(', ') : broken === 0 ? '' : translate('{0} with problems', broken);

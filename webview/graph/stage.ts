@@ -29,6 +29,7 @@ import { objectKey } from './object-key.ts';
 import { createPicture } from './rows/picture.ts';
 import { createRequests, hasRequests, requestStepMs } from './rows/request-dots.ts';
 import type { Scene } from './scene.ts';
+import { hiddenCauseText } from './state-words.ts';
 import { type Effects, type GraphState, subjectsOf } from './state.ts';
 import { createTools, type Tools } from './tools.ts';
 
@@ -52,6 +53,8 @@ export class Stage implements DrawnGrid {
   readonly grid = element('div', { class: 'grid', role: 'grid' });
   /** Stands in the place of the first app. */
   readonly empty = element('div', { class: 'empty', role: 'row', hidden: true });
+  /** Says that the rows leave something out. */
+  readonly hiddenNotice: HTMLElement = element('div', { class: 'notice hidden-faults', role: 'note', hidden: true });
   readonly announcer = createAnnouncer();
   readonly picture = createPicture();
   readonly tools: Tools;
@@ -217,11 +220,17 @@ export class Stage implements DrawnGrid {
     this.tools.showSummary({
       ...countAll(counted),
       hiddenPods: hiddenApps.reduce((sum, app) => sum + countApp(app, census.isLost).pods, 0),
-      problems: isNow ? Math.max(0, lab.reasons.count - hiddenProblems) : 0,
+      problems: isNow ? Math.max(0, lab.reasons.count - hiddenProblems - lab.reasons.unmarkedCount) : 0,
       lesson: own && { showsAll, hasLeftoverApps: rows.hasLeftovers },
       speed: census.all('Clock')[0]?.speed ?? 1,
     });
-    speakOfChanges(counted, this.readyByApp, this.announcer);
+    const hidesCause = lab.reasons.unmarkedCount > 0 || counted.some(({ app }) => app.hiddenKinds.length > 0);
+    this.hiddenNotice.hidden = !hidesCause && !census.hidesFaults;
+    const notice = census.hidesFaults
+      ? translate('Faults are hidden while you look for the cause. Any node may have one.')
+      : hiddenCauseText();
+    if (this.hiddenNotice.textContent !== notice) this.hiddenNotice.textContent = notice;
+    speakOfChanges(counted, this.readyByApp, census.isLost, this.announcer);
   }
 
   private drawTab(rows: RowChoice): void {

@@ -1,9 +1,11 @@
 import {
   type App,
-  type AppCount,
   type FaultItem,
   type PodItem,
   type PodLook,
+  reportedReadyOf,
+  countApp,
+  type IsLost,
   type Task,
   wantedOf,
   workloadKinds,
@@ -18,30 +20,28 @@ export function shortName({ name, owner }: PodItem): string {
   return owner !== undefined && endsInLetters.has(owner.kind) ? name.slice(name.lastIndexOf('-') + 1) : name;
 }
 
-/** A pod's state in one or two words. */
-export function stateWord(look: PodLook, { status, restarts }: Pick<PodItem, 'status' | 'restarts'>): string {
-  switch (look) {
-    case 'ready':
-      return translate('Running');
-    case 'starting':
-      return translate('Starting');
-    case 'notReady':
-      return translate('Not ready');
-    case 'waiting':
-      return translate('Waiting for a node');
-    case 'ending':
-      return translate('Terminating');
-    case 'deleted':
-      return translate('Deleted');
-    case 'lost':
-      return translate('Unreachable');
-    case 'done':
-      return translate('Done');
-    case 'broken':
-      if (status !== 'CrashLoopBackOff' || restarts === 0) return status;
-      return restarts === 1 ? translate('crashed once') : translate('crashed {0} times', restarts);
-  }
+/** kubectl's STATUS, in all languages. A pod that is gone has none. */
+export const stateWord = (look: PodLook, { status }: Pick<PodItem, 'status'>): string =>
+  look === 'deleted' ? translate('Deleted') : status;
+
+/** A pod's look in a few words, for pods that are only counted or replayed. */
+export function lookWord(look: PodLook): string {
+  const words: Readonly<Record<PodLook, string>> = {
+    ready: translate('ready'),
+    starting: translate('Starting'),
+    notReady: translate('Not ready'),
+    waiting: translate('Waiting for a node'),
+    ending: translate('Terminating'),
+    deleted: translate('Deleted'),
+    lost: translate('Unreachable'),
+    done: translate('Done'),
+    broken: translate('broken'),
+  };
+  return words[look];
 }
+
+/** Says that a picture leaves something out. */
+export const hiddenCauseText = (): string => translate('Some lines and marks are hidden while you look for the cause.');
 
 /** What a fault does to its pod, or to the node with this name. */
 export function faultWord({ type, node, peer, component = '' }: FaultItem, name?: string): string {
@@ -89,13 +89,15 @@ export function kindText({ kind, workloads }: Pick<App, 'kind' | 'workloads'>): 
     : translate('{0} workloads', workloads.length);
 }
 
-/** What a row says beside its name: `Deployment · 2/3`. */
-export function countText(app: App, { ready, pods, done }: AppCount, withKind: boolean): string {
+/** What a row says beside its name: `Deployment · 2/3`. Pods without a controller have a READY of their own. */
+export function countText(app: App, isLost: IsLost, withKind: boolean): string {
   if (app.workloads.length === 0) return '';
   const task = taskOf(app);
   if (task !== undefined) return withKind ? `${app.kind} · ${taskText(task)}` : taskText(task);
+  const { pods, done } = countApp(app, isLost);
   const wanted = wantedOf(app) ?? pods;
-  const count = wanted === 0 && (app.wanted === undefined || done > 0) ? '' : `${ready}/${wanted}`;
+  const hasCount = app.kind !== 'Pod' && !(wanted === 0 && (app.wanted === undefined || done > 0));
+  const count = hasCount ? `${reportedReadyOf(app, isLost)}/${wanted}` : '';
   return [withKind ? kindText(app) : '', count, done > 0 ? translate('{0} done', done) : '']
     .filter((text) => text !== '')
     .join(' · ');
@@ -106,18 +108,21 @@ export const taskOf = ({ workloads }: App): Task | undefined =>
   workloads.length === 1 ? workloads[0]?.task : undefined;
 
 /** How far a row is, for a screen reader: `2 of 3 ready`, `4/6 done`. */
-export function progressText(app: App, { ready, pods }: AppCount): string {
+export function progressText(app: App, isLost: IsLost): string {
   const task = taskOf(app);
   if (task !== undefined) return taskText(task);
-  const wanted = wantedOf(app) ?? pods;
+  const ready = reportedReadyOf(app, isLost);
+  const wanted = wantedOf(app) ?? countApp(app, isLost).pods;
+  if (app.kind === 'Pod') return translate('{0} of {1} pods ready', ready, wanted);
   return ready > wanted
     ? translate('{0} ready, {1} desired', ready, wanted)
     : translate('{0} of {1} ready', ready, wanted);
 }
 
 function taskText({ state, progress, schedule = '' }: Task): string {
-  if (state !== undefined) return state === 'failed' ? translate('failed') : translate('suspended');
-  return progress === undefined ? schedule : translate('{0}/{1} done', ...progress);
+  if (state === undefined) return progress === undefined ? schedule : translate('{0} done', progress);
+  const word = state === 'failed' ? translate('failed') : translate('suspended');
+  return progress === undefined ? word : `${progress} · ${word}`;
 }
 
 /** How long something lasts: `12 s`, `3 min`. */

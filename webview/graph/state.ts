@@ -179,6 +179,8 @@ export class GraphState {
   private takeReasons(message: GraphReasons, nowMs: number): Effects {
     const { lab } = this;
     lab.reasons.set(message);
+    lab.census.hideCauses(message);
+    this.lesson.past?.census.hideCauses(message);
     lab.hasNoCluster = message.reasons.some(({ id }) => id === 'no-cluster');
     const isWiped = lab.hasOldObjects && lab.hasNoCluster;
     if (isWiped) this.takeObjects(noObjects, nowMs);

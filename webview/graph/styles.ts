@@ -145,6 +145,8 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .tip { fill: var(--app); }
 .dead { stroke: var(--yellow); stroke-dasharray: 4 3; }
 .cross { stroke: var(--yellow); stroke-width: 1.8; }
+.listed { fill: none; stroke: var(--app); stroke-width: 1.2; stroke-dasharray: 9 3; }
+.text .outside { flex-shrink: 100000; }
 .rail.failing { stroke-dasharray: 4 3; }
 .text .failure { flex: none; max-width: 60%; }
 .rail.failing, .cross.failing, .cut .dead, .cut .cross { stroke: var(--red); }
@@ -158,10 +160,20 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod.measured small { color: inherit; }
 .vscode-high-contrast .pod.measured::before, .vscode-high-contrast-light .pod.measured::before { top: auto; height: 3px; background: var(--app); }
 .pod.gone { opacity: 0; scale: .8; pointer-events: none; }
-.pod .t { min-width: 0; overflow: hidden; text-overflow: ellipsis; line-height: 16px; }
+.pod .name-line { display: flex; align-items: center; gap: 4px; }
+.pod .name-line > .name { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.pod.card .ready-count { flex: none; margin-left: auto; }
+.pod.chip .name-line > .status { flex-shrink: 100; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.pod.chip .if-room { justify-content: end; }
+.pod small .note { margin-left: 6px; }
+/* A child that does not fit wraps out of sight as a whole. */
+.if-room { flex: 1 1 0; display: flex; flex-wrap: wrap; min-width: 0; height: 15px; line-height: 15px; overflow: hidden; font-weight: 400; }
+.if-room::before { content: ''; height: 15px; }
+.if-room > * + * { margin-left: 6px; }
+.pod .t { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; line-height: 16px; }
 .pod .name { font-feature-settings: 'calt' 0; }
 .pod small { display: block; font-size: 11px; line-height: 14px; color: var(--muted); overflow: hidden; text-overflow: ellipsis; }
-.pod small.claim::before { content: ''; display: inline-block; box-sizing: border-box; width: 8px; height: 9px; margin-right: 4px; vertical-align: -1px; border: 1px solid; border-top-width: 3px; border-radius: 50% / 25%; }
+.pod .claim::before { content: ''; display: inline-block; box-sizing: border-box; width: 8px; height: 9px; margin-right: 4px; vertical-align: -1px; border: 1px solid; border-top-width: 3px; border-radius: 50% / 25%; }
 .pod i { flex: none; width: 8px; height: 8px; border: 1.5px solid var(--app); border-radius: 50%; background: var(--app); }
 .pod.card.slim { padding: 0 5px; }
 .pod.card.slim i { position: absolute; left: 5px; top: 7px; }
@@ -177,10 +189,11 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod.broken { border-color: var(--red); background: color-mix(in srgb, var(--red) 9%, var(--page)); }
 .pod.broken i { width: 9px; height: 9px; border: 0; border-radius: 0; background: var(--red); clip-path: polygon(20% 0, 50% 30%, 80% 0, 100% 20%, 70% 50%, 100% 80%, 80% 100%, 50% 70%, 20% 100%, 0 80%, 30% 50%, 0 20%); }
 .pod.faulty { border-color: var(--red); }
-.pod.faulty small { color: var(--red); }
+.pod.faulty .note { color: var(--red); }
 .pod.ending, .pod.deleted, .pod.lost { border: 1px dashed var(--muted); background: none; color: var(--muted); }
 .pod.ending i, .pod.deleted i, .pod.lost i { border-color: var(--muted); background: none; }
-.pod.ending .name, .pod.deleted .name, .pod.lost .name { text-decoration: line-through; }
+.pod.ending .name, .pod.deleted .name { text-decoration: line-through; }
+.pod.lost, .pod.close.lost:not(.old) { background: repeating-linear-gradient(135deg, var(--page) 0 5px, color-mix(in srgb, var(--muted) 22%, var(--page)) 5px 7px); }
 .missing { position: absolute; left: 0; top: 0; z-index: 2; overflow: hidden; border: 1px dotted var(--yellow); border-radius: 3px; font-size: 11px; text-align: center; color: var(--muted); cursor: pointer; }
 .pod.mark { padding: 0; justify-content: center; border-radius: 2px; border-color: transparent; background: color-mix(in srgb, var(--app) 52%, var(--page)); }
 .quiet { color: color-mix(in srgb, var(--app) 52%, var(--page)); fill: currentColor; stroke: currentColor; stroke-width: 2; stroke-linejoin: round; }

@@ -31,8 +31,9 @@ function onMessage(message: PreviewHostMessage): void {
 
 function sourceOf({ leftOutCount, isCauseHidden }: PreviewManifests): DiagramSource {
   const broken = manifests.find(({ isBroken }) => isBroken);
+  const set = new ObjectSet(manifests.flatMap(({ item }) => item ?? []));
   return {
-    set: new ObjectSet(manifests.flatMap(({ item }) => item ?? [])),
+    set,
     point: pointingNowhere,
     isPreview: true,
     canChange: false,
@@ -46,7 +47,7 @@ function sourceOf({ leftOutCount, isCauseHidden }: PreviewManifests): DiagramSou
     ],
     emptyText: leftOutCount > 0 ? '' : translate('It has no Kubernetes manifest.'),
     isListed: () => false, // another file or the cluster may have it
-    isCauseHidden: () => isCauseHidden,
+    hiddenCauses: isCauseHidden ? [...set.spaces.keys()] : [],
     reasonOf: () => undefined,
     whyOf: () => undefined,
     actionsOf: () => ({ buttons: [], links: [] }),

@@ -1,5 +1,7 @@
 import type { AutoscalerItem, Labels, PolicyItem, ServiceItem, Task } from './graph-item.ts';
 import type { PodSet } from './pod-set.ts';
+import type { RelationKind } from './relations/links.ts';
+import type { Relation } from './relations/relation.ts';
 
 /** One row of the graph: a workload with its pods, and the Services that lead to them. */
 export interface App {
@@ -17,10 +19,14 @@ export interface App {
   /** New ones first. Some may have no pods. */
   readonly sets: readonly AppSet[];
   readonly services: readonly ServiceItem[];
-  /** The hosts that an Ingress leads here, perhaps with a path. '' stands for all hosts. */
-  readonly hosts: readonly string[];
+  /** From Ingresses to its Services. */
+  readonly routes: readonly Relation[];
+  /** From its Services to the pods that they select. */
+  readonly selections: readonly Relation[];
   /** The NetworkPolicies that select its pods. */
   readonly policies: readonly PolicyItem[];
+  /** The kinds of relations that are left out, because they could show a hidden cause. */
+  readonly hiddenKinds: readonly RelationKind[];
 }
 
 /** Something that makes pods, or a pod that stands alone. */
@@ -34,11 +40,18 @@ export interface Workload {
   readonly createdAt: string;
   readonly labels: Labels;
   readonly wanted?: number;
+  readonly reported?: Readonly<Reported>;
   readonly partOf?: string;
   readonly task?: Task;
   readonly autoscaler?: AutoscalerItem;
   /** For StatefulSets: the names of the claims that were made for its pods. */
   readonly claims?: readonly string[];
+}
+
+/** What a workload's controller has reported. It changes in place, so that a ready pod does not cost a new list of apps. */
+export interface Reported {
+  ready: number;
+  version: number;
 }
 
 /** Pods of one workload that were made from one template. */

@@ -1,7 +1,9 @@
+import { jsonEqual } from '../../base/index.ts';
 import type { ObjectRef, PolicyDirection } from '../../kubernetes/api/index.ts';
-import type { App } from './app.ts';
+import type { App, Reported } from './app.ts';
 import type {
   ApplicationItem,
+  ClaimItem,
   FaultItem,
   FlowItem,
   GraphItem,
@@ -10,9 +12,12 @@ import type {
   PolicyItem,
   SliceItem,
 } from './graph-item.ts';
-import { indexPolicies, type Policies, policiesOf } from './network-policies.ts';
 import { joinApps, type Joined, type SampledSet } from './join-apps.ts';
 import { type Pod, type PodLook, PodSet } from './pod-set.ts';
+import type { Endpoints } from './relations/endpoints.ts';
+import type { Hiding } from './relations/hidden-relations.ts';
+import type { PodGroup } from './relations/relation.ts';
+import { RelationIndex } from './relations/relation-index.ts';
 import { Traffic } from './traffic.ts';
 
 /** A node counts as lost so long after it last renewed its Lease. The heartbeat in its status can be minutes older. */
@@ -46,9 +51,8 @@ interface Derived {
   nodes?: readonly NodeItem[];
   applications?: readonly ApplicationItem[];
   usesDocker?: boolean;
-  volumes?: ReadonlyMap<string, string>;
+  claims?: ReadonlyMap<string, ClaimItem>;
   faults?: readonly FaultItem[];
-  policies?: Policies;
 }
 
 /**
@@ -62,6 +66,8 @@ export class Census {
   private readonly sets = new Map<string, SampledSet>();
   private readonly loads = new Map<string, Load>();
   private readonly gone = new Map<string, PodItem>();
+  private readonly reports = new Map<string, Reported>();
+  private index = new RelationIndex();
   private held: ReadonlySet<string> = new Set();
   private joined: Joined | undefined;
   /** Grows when a flow comes or goes, or is barred or opened. */
@@ -72,23 +78,27 @@ export class Census {
   private waitingSinceMs: number | undefined;
   private derived: Derived = {};
   private areFaultsHidden = false;
-  /** Which pods get requests. */
+  private hiding: Hiding = {};
+  /** How many requests pods get. */
   readonly traffic = new Traffic();
   /** Grows when something other than pods and their requests has changed. */
   version = 0;
 
   /** Takes over changes: new versions of objects, and the uids of deleted ones. */
   update(upserted: Iterable<GraphItem>, deleted: Iterable<string>, nowMs: number): void {
+    const groupsVersion = this.index.pods.version;
     for (const item of upserted) this.put(item, nowMs);
     for (const uid of deleted) this.drop(uid, nowMs);
+    if (this.index.pods.version !== groupsVersion) this.joined = undefined;
     if ((this.loads.get('')?.pods ?? 0) === 0) this.waitingSinceMs = undefined;
     else this.waitingSinceMs ??= nowMs;
   }
 
   /** Forgets everything. */
   clear(): void {
-    const { items, pods, podsByKey, sets, loads, traffic, gone } = this;
-    for (const store of [items, pods, podsByKey, sets, loads, traffic, gone]) store.clear();
+    const { items, pods, podsByKey, sets, loads, traffic, gone, reports } = this;
+    for (const store of [items, pods, podsByKey, sets, loads, traffic, gone, reports]) store.clear();
+    this.index = new RelationIndex();
     this.waitingSinceMs = undefined;
     this.noteChange();
   }
@@ -156,17 +166,33 @@ export class Census {
     return (this.derived.usesDocker ??= this.all('Docker').length > 0);
   }
 
-  /** What a claim is bound to. Undefined: there is no such claim. */
-  volumeOf(namespace: string, claim: string): string | undefined {
-    this.derived.volumes ??= new Map(
-      this.all('PersistentVolumeClaim').map((one) => [`${one.namespace}/${one.name}`, one.volume]),
+  claimOf(namespace: string, name: string): ClaimItem | undefined {
+    this.derived.claims ??= new Map(
+      this.all('PersistentVolumeClaim').map((one) => [`${one.namespace}/${one.name}`, one]),
     );
-    return this.derived.volumes.get(`${namespace}/${claim}`);
+    return this.derived.claims.get(`${namespace}/${name}`);
+  }
+
+  /** Where Services send requests. */
+  get endpoints(): Endpoints {
+    return this.index.endpoints;
+  }
+
+  /** The group by which selectors find a pod. */
+  groupOf({ namespace, name }: PodItem): PodGroup | undefined {
+    return this.index.pods.groupOf(namespace, name);
   }
 
   /** The NetworkPolicies that select a pod. */
   policiesOf(pod: PodItem): readonly PolicyItem[] {
-    return policiesOf(this.policies, pod);
+    return (this.joined ??= this.join()).policies.get(this.groupOf(pod)) ?? [];
+  }
+
+  /** Leaves out the relations and calls that could show a hidden cause. */
+  hideCauses({ hiddenCauses, quiet }: Hiding): void {
+    if (jsonEqual([hiddenCauses ?? [], quiet ?? []], [this.hiding.hiddenCauses ?? [], this.hiding.quiet ?? []])) return;
+    this.hiding = { hiddenCauses, quiet };
+    this.noteChange();
   }
 
   /** How the user has broken a pod. */
@@ -209,6 +235,7 @@ export class Census {
       const caller = from === '' ? undefined : this.appOf(named('Pod', from));
       const called = this.appOf(service === '' ? named('Pod', pod) : named('Service', service));
       if (caller === undefined || called === undefined || caller === called) continue;
+      if ([caller, called].some(({ namespace }) => this.hiding.quiet?.includes(namespace))) continue;
       const key = `${caller.id} ${called.id} ${service}`;
       if (barredAt !== undefined || !calls.has(key))
         calls.set(key, [caller, called, barredAt, named('Service', service).name]);
@@ -217,12 +244,12 @@ export class Census {
     return this.knownCalls.calls;
   }
 
-  /** Grows with each change of the app's pods or of the requests that they get. */
-  versionOf({ sets, services }: App): number {
+  /** Changes with each change of the app's pods, of their reported number, or of its endpoints. */
+  versionOf({ sets, services, workloads }: App): string {
     let version = 0;
     for (const { pods } of sets) version += pods.version;
-    for (const service of services) version += this.traffic.versionOf(service);
-    return version;
+    for (const { reported } of workloads) version += reported?.version ?? 0;
+    return `${version} ${services.map((service) => this.endpoints.versionOf(service))}`;
   }
 
   /** True if the cluster has noticed that it no longer hears from the node. */
@@ -271,11 +298,30 @@ export class Census {
     if (item.kind === 'Pod') return this.putPod(item, nowMs);
     const before = this.items.get(item.uid);
     this.items.set(item.uid, item);
-    if (item.kind === 'EndpointSlice') this.traffic.putSlice(before as SliceItem | undefined, item);
-    else if (item.kind === 'TrafficFlow') {
+    if (item.kind === 'TrafficFlow') {
       if (before === undefined || (before as FlowItem).barredAt !== item.barredAt) this.flowVersion++;
-      this.traffic.putFlow(before as FlowItem | undefined, item);
-    } else this.noteChange();
+      return this.traffic.putFlow(before as FlowItem | undefined, item);
+    }
+    if ('ready' in item && item.ready !== undefined) {
+      const reported = this.reports.get(item.uid) ?? { ready: 0, version: 0 };
+      this.reports.set(item.uid, Object.assign(reported, { ready: item.ready, version: reported.version + 1 }));
+      if (jsonEqual({ ...before, ready: item.ready }, item)) return;
+    }
+    this.index.put(item);
+    if (item.kind === 'EndpointSlice') this.noteSlice(item);
+    else this.noteChange();
+  }
+
+  /** Endpoints change the apps only if they are not the pods that their Service selects. */
+  private noteSlice({ namespace = '', slice }: SliceItem): void {
+    if (this.joined === undefined) return;
+    const app = this.appOf({ kind: 'Service', namespace, name: slice.service });
+    if (app === undefined) return;
+    const isElsewhere = ([name]: readonly [string, boolean]): boolean =>
+      (this.appOf({ kind: 'Pod', namespace, name }) ?? app) !== app;
+    const { joinedByEndpoints } = this.joined;
+    if (app.services.some(({ uid }) => joinedByEndpoints.has(uid)) || slice.endpoints.some(isElsewhere))
+      this.joined = undefined;
   }
 
   private putPod(item: PodItem, nowMs: number): void {
@@ -287,9 +333,10 @@ export class Census {
       this.sets.get(setIdOf(item))?.pods.replace(before, pod, nowMs);
       this.count(before, -1);
       this.count(pod, 1);
-      // A pod that stands alone is found by its own labels.
+      this.index.pods.putPod(item);
+      // A pod that stands alone is its own workload, with its labels.
       const set = item.owner === undefined ? this.sets.get(item.uid) : undefined;
-      if (set === undefined || sameLabels(before.item.labels, item.labels)) return;
+      if (set === undefined || jsonEqual(before.item.labels, item.labels)) return;
       this.sets.set(item.uid, { ...set, sample: item });
       this.joined = undefined;
       return;
@@ -308,6 +355,7 @@ export class Census {
     set.pods.add(pod, nowMs);
     this.pods.set(pod.item.uid, pod);
     this.podsByKey.set(keyOf(pod.item), pod);
+    this.index.pods.putPod(pod.item);
     this.count(pod, 1);
   }
 
@@ -316,7 +364,10 @@ export class Census {
     set?.pods.remove(pod, nowMs);
     if (set?.pods.count === 0) this.joined = undefined;
     this.pods.delete(pod.item.uid);
-    if (this.podsByKey.get(keyOf(pod.item)) === pod) this.podsByKey.delete(keyOf(pod.item));
+    if (this.podsByKey.get(keyOf(pod.item)) === pod) {
+      this.podsByKey.delete(keyOf(pod.item));
+      this.index.pods.deletePod(pod.item);
+    }
     this.count(pod, -1);
   }
 
@@ -333,11 +384,14 @@ export class Census {
     const item = this.items.get(uid);
     if (item === undefined) return;
     this.items.delete(uid);
-    if (item.kind === 'EndpointSlice') this.traffic.putSlice(item, undefined);
-    else if (item.kind === 'TrafficFlow') {
+    this.reports.delete(uid);
+    if (item.kind === 'TrafficFlow') {
       this.flowVersion++;
-      this.traffic.putFlow(item, undefined);
-    } else this.noteChange();
+      return this.traffic.putFlow(item, undefined);
+    }
+    this.index.delete(item);
+    if (item.kind === 'EndpointSlice') this.noteSlice(item);
+    else this.noteChange();
   }
 
   private noteChange(): void {
@@ -356,17 +410,10 @@ export class Census {
     load.memoryBytes += by * item.memoryBytes;
   }
 
-  private get policies(): Policies {
-    return (this.derived.policies ??= indexPolicies(this.all('NetworkPolicy')));
-  }
-
   private join(): Joined {
     for (const [id, { pods, sample }] of this.sets)
       if (pods.count === 0 && !this.items.has(sample.owner?.uid ?? '')) this.sets.delete(id);
-    return joinApps(this.items, this.sets.values(), this.policies, (key) => {
-      const pod = this.podsByKey.get(key);
-      return pod === undefined ? undefined : setIdOf(pod.item);
-    });
+    return joinApps(this.items, this.sets.values(), this.index, this.reports, this.hiding);
   }
 }
 
@@ -381,8 +428,3 @@ const sortKeyOf = (name: string): string => name.replace(/\d+/g, (digits) => dig
 const keyOf = ({ namespace = '', name }: PodItem): string => `${namespace}/${name}`;
 const setIdOf = ({ uid, owner, revision }: PodItem): string =>
   owner === undefined ? uid : revision === undefined ? owner.uid : `${owner.uid}/${revision}`;
-
-function sameLabels(a: PodItem['labels'], b: PodItem['labels']): boolean {
-  const keys = Object.keys(a);
-  return keys.length === Object.keys(b).length && keys.every((key) => a[key] === b[key]);
-}

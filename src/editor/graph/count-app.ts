@@ -31,6 +31,13 @@ export function countApp(app: App, isLost: IsLost): AppCount {
   return { pods, ready, broken, done };
 }
 
+/** How many of an app's pods are ready, as `kubectl get` says it of their workloads. Other pods are counted. */
+export function reportedReadyOf(app: App, isLost: IsLost): number {
+  const unreported = app.workloads.filter(({ reported }) => reported === undefined);
+  const counted = unreported.length === 0 ? 0 : countApp(narrowApp(app, unreported), isLost).ready;
+  return app.workloads.reduce((sum, { reported }) => sum + (reported?.ready ?? 0), counted);
+}
+
 /** How many pods an app should have now. A pod without a controller that has finished is not missing. */
 export function wantedOf({ wanted, sets }: App): number | undefined {
   if (wanted === undefined) return undefined;
@@ -41,11 +48,12 @@ export function wantedOf({ wanted, sets }: App): number | undefined {
 /** The part of an app that belongs to some of its workloads, so that it can be counted alone. */
 export function narrowApp(app: App, workloads: readonly Workload[]): App {
   const isWantedKnown = workloads.every(({ wanted }) => wanted !== undefined);
+  const kept = new Set(workloads);
   return {
     ...app,
     workloads,
     wanted: isWantedKnown ? workloads.reduce((sum, { wanted = 0 }) => sum + wanted, 0) : undefined,
-    sets: app.sets.filter(({ workload }) => workloads.includes(workload)),
+    sets: app.sets.filter(({ workload }) => kept.has(workload)),
   };
 }
 

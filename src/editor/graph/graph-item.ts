@@ -1,4 +1,5 @@
-import type { FaultType, NetworkPolicySpec, PolicyDirection, TrafficFailure } from '../../kubernetes/api/index.ts';
+import type { FaultType, PolicyDirection, TrafficFailure } from '../../kubernetes/api/index.ts';
+import type { Links, PodSelector, ServiceAddress, Slice } from './relations/links.ts';
 
 /**
  * The part of an object that the graph panel needs: a few hundred bytes instead of kilobytes. Most updates of a pod
@@ -11,6 +12,7 @@ export type GraphItem =
   | ServiceItem
   | SliceItem
   | IngressItem
+  | IngressClassItem
   | PolicyItem
   | ClaimItem
   | AutoscalerItem
@@ -45,15 +47,30 @@ export type Labels = Readonly<Record<string, string>>;
  */
 export type PodState = 'ready' | 'starting' | 'notReady' | 'waiting' | 'broken' | 'ending' | 'done';
 
-export interface PodItem extends ItemBase {
-  readonly kind: 'Pod';
+/** What `kubectl get pods` says of a pod, and the state that the graph draws. */
+export interface PodStatus {
   readonly state: PodState;
-  /** As kubectl says it: `Running`, `CrashLoopBackOff`. */
+  /** The column STATUS: `Running`, `CrashLoopBackOff`. */
   readonly status: string;
+  /** The column READY. */
+  readonly ready: readonly [ready: number, containers: number];
+  readonly restarts: number;
+}
+
+/** An init container ends before the next one starts. A sidecar starts like one, and keeps running. */
+export type ContainerRole = 'init' | 'sidecar';
+
+/** running: it is not ready. completed and failed: it has ended with the exit code 0, or with another. */
+export type ContainerState = 'waiting' | 'running' | 'ready' | 'completed' | 'failed';
+
+/** A ConfigMap, a Secret or a claim of a pod's namespace. */
+export type UsedObject = readonly [kind: string, name: string];
+
+export interface PodItem extends ItemBase, PodStatus {
+  readonly kind: 'Pod';
   /** What Kubernetes says about a pod that does not run. */
   readonly message?: string;
-  readonly restarts: number;
-  /** A failed pod of a Job. It stays for its log, but uses nothing, and nobody waits for it to be ready. */
+  /** A failed pod of a controller, such as a Job's or an evicted one. It stays for its log, but uses nothing, and nobody waits for it to be ready. */
   readonly isFailedTry?: true;
   readonly node?: string;
   readonly image: string;
@@ -62,11 +79,10 @@ export interface PodItem extends ItemBase {
   readonly labels: Labels;
   /** For StatefulSets and DaemonSets: names the template that it was made from. */
   readonly revision?: string;
-  /** The CPU that it asks for, in thousandths. */
+  /** The CPU that it reserves on its node, in thousandths. A pod that has ended reserves nothing. */
   readonly cpuMilli: number;
   readonly memoryBytes: number;
-  /** ConfigMaps, Secrets and claims that it uses: `ConfigMap settings`. */
-  readonly uses?: readonly string[];
+  readonly uses?: readonly UsedObject[];
   readonly details?: PodDetails;
 }
 
@@ -74,8 +90,6 @@ export interface PodItem extends ItemBase {
 export interface PodDetails {
   /** Empty until it has one. */
   readonly ip: string;
-  /** As in kubectl's column READY. */
-  readonly ready: readonly [ready: number, containers: number];
   readonly containers: readonly ContainerDetails[];
   readonly volumes: readonly VolumeDetails[];
   /** How many containers and volumes are not listed. */
@@ -86,9 +100,8 @@ export interface ContainerDetails {
   readonly name: string;
   readonly image: string;
   readonly port: number | undefined;
-  /** False for a sidecar. */
-  readonly isInit: boolean;
-  readonly isReady: boolean;
+  readonly role?: ContainerRole | undefined;
+  readonly state: ContainerState;
 }
 
 export interface VolumeDetails {
@@ -132,6 +145,8 @@ export interface WorkloadItem extends ItemBase {
   readonly kind: (typeof workloadKinds)[number];
   /** How many pods it should have, if it has such a number of its own. */
   readonly wanted?: number;
+  /** How many of its pods its controller has reported as ready. Only with `wanted`. */
+  readonly ready?: number;
   /** The labels of the pods that it makes. */
   readonly labels: Labels;
   /** For ReplicaSets of a Deployment: the newest has the highest. */
@@ -148,41 +163,35 @@ export interface WorkloadItem extends ItemBase {
 /** What a Job or CronJob shows in place of a number of ready pods. */
 export interface Task {
   readonly state?: 'failed' | 'suspended';
-  /** For Jobs. Without completions, one success is enough. */
-  readonly progress?: readonly [succeeded: number, completions: number];
+  /** For Jobs: kubectl's COMPLETIONS. */
+  readonly progress?: string;
   /** For CronJobs. */
   readonly schedule?: string;
 }
 
-export interface ServiceItem extends ItemBase {
+export interface ServiceItem extends ItemBase, Links {
   readonly kind: 'Service';
-  /** The ports, as `80` or `80, 443`. */
-  readonly ports: string;
-  /** Missing if no port has a name. */
-  readonly portNames?: readonly string[];
-  /** Missing if it has no selector, e.g. because it leads out of the cluster. */
-  readonly selector?: Labels;
-  /** address: its cluster IP or external name. Empty for a headless Service. */
-  readonly details?: { readonly address: string };
+  readonly address: ServiceAddress;
 }
 
-export interface SliceItem extends ItemBase {
+export interface SliceItem extends ItemBase, Links {
   readonly kind: 'EndpointSlice';
-  readonly service: string;
-  /** The pods behind the Service. isReady: the pod gets requests. */
-  readonly endpoints: readonly (readonly [pod: string, isReady: boolean])[];
+  readonly slice: Slice;
 }
 
-export interface IngressItem extends ItemBase {
+export interface IngressItem extends ItemBase, Links {
   readonly kind: 'Ingress';
-  /** Which host, perhaps with a path, leads to which Service and port. '' stands for all hosts. */
-  readonly routes: readonly (readonly [host: string, service: string, port?: number | string])[];
+}
+
+interface IngressClassItem extends ItemBase {
+  readonly kind: 'IngressClass';
 }
 
 /** Whom a NetworkPolicy isolates. What it lets through, the flows say. */
-export interface PolicyItem extends ItemBase {
+export interface PolicyItem extends ItemBase, Links {
   readonly kind: 'NetworkPolicy';
-  readonly spec: Pick<NetworkPolicySpec, 'podSelector' | 'policyTypes'>;
+  readonly selector: PodSelector;
+  readonly directions: readonly string[];
 }
 
 export interface AutoscalerItem extends ItemBase {
@@ -221,6 +230,7 @@ export interface ClaimItem extends ItemBase {
   readonly kind: 'PersistentVolumeClaim';
   /** Its volume and size, `pvc-eb0b3008 1Gi`, or else its state as kubectl says it: `Pending`, `Terminating`. */
   readonly volume: string;
+  readonly isTerminating?: true;
 }
 
 /** Requests to a pod behind a Service, as the network has counted them. Names are namespace/name. */

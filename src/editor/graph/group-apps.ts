@@ -1,7 +1,8 @@
 import { closest } from '../../base/index.ts';
 import type { App, AppSet, Workload } from './app.ts';
-import type { IngressItem, ServiceItem, SliceItem } from './graph-item.ts';
-import { type Policies, policiesOf } from './network-policies.ts';
+import type { PolicyItem, ServiceItem } from './graph-item.ts';
+import type { RelationKind } from './relations/links.ts';
+import type { Relation } from './relations/relation.ts';
 import { UnionFind } from './union-find.ts';
 
 /** What groupApps joins. */
@@ -9,89 +10,56 @@ export interface Parts {
   readonly workloads: readonly Workload[];
   readonly sets: readonly AppSet[];
   readonly services: readonly ServiceItem[];
-  readonly ingresses: readonly IngressItem[];
-  readonly policies: Policies;
-  /** Only those of Services without a selector: they name their pods. */
-  readonly slices: readonly SliceItem[];
-  /** Finds the workload of a pod by namespace/name. */
-  workloadOfPod(key: string): string | undefined;
+  /** Those of Services, Ingresses and NetworkPolicies. */
+  readonly relations: readonly Relation[];
+  /** Finds the uid of the workload or Service at the end of a relation. */
+  endOf(relation: Relation): string | undefined;
+  /** See `hiddenKindsOf`. Such relations still group an app. */
+  hiddenIn(namespace: string | undefined): readonly RelationKind[];
 }
 
-/**
- * Joins workloads and Services to apps, in the order in which they were made. The time is linear in their number; pods
- * are not touched.
- */
-export function groupApps(parts: Parts): readonly App[] {
+/** Joins workloads and Services to apps, in the order in which they were made. The time is linear in their number. */
+export function groupApps({ workloads, services, sets, relations, endOf, hiddenIn }: Parts): readonly App[] {
   const groups = new UnionFind();
-  const byLabel = indexByLabel(parts.workloads);
-  for (const service of parts.services) for (const uid of selected(service, byLabel)) groups.join(service.uid, uid);
-  const servicesByName = new Map(parts.services.map((service) => [`${service.namespace}/${service.name}`, service]));
-  for (const { namespace, service: name, endpoints } of parts.slices) {
-    const service = servicesByName.get(`${namespace}/${name}`);
-    for (const [pod] of endpoints) {
-      const uid = parts.workloadOfPod(`${namespace}/${pod}`);
-      if (service !== undefined && uid !== undefined) groups.join(service.uid, uid);
-    }
+  for (const relation of relations) {
+    const end = relation.from.kind === 'Service' ? endOf(relation) : undefined;
+    if (end !== undefined) groups.join(relation.from.uid, end);
   }
+
   const drafts = new Map<string, Draft>();
   const draftOf = (uid: string): Draft => {
     const id = groups.find(uid);
     let draft = drafts.get(id);
-    if (draft === undefined) drafts.set(id, (draft = { workloads: [], services: [], sets: [], hosts: [] }));
+    if (draft === undefined)
+      drafts.set(
+        id,
+        (draft = { workloads: [], services: [], sets: [], routes: [], selections: [], policies: new Set() }),
+      );
     return draft;
   };
-  for (const workload of parts.workloads) draftOf(workload.uid).workloads.push(workload);
-  for (const service of parts.services) draftOf(service.uid).services.push(service);
-  for (const set of parts.sets) draftOf(set.workload.uid).sets.push(set);
-  for (const { namespace, routes } of parts.ingresses) {
-    for (const [host, name, port] of routes) {
-      const service = servicesByName.get(`${namespace}/${name}`);
-      const hosts = service === undefined || !hasPort(service, port) ? undefined : draftOf(service.uid).hosts;
-      if (hosts?.includes(host) === false) hosts.push(host);
-    }
+  for (const workload of workloads) draftOf(workload.uid).workloads.push(workload);
+  for (const service of services) draftOf(service.uid).services.push(service);
+  for (const set of sets) draftOf(set.workload.uid).sets.push(set);
+  for (const relation of relations) {
+    const end = endOf(relation);
+    if (end === undefined || hiddenIn(relation.from.namespace).includes(relation.kind)) continue;
+    if (relation.kind === 'routes') draftOf(end).routes.push(relation);
+    if (relation.kind === 'selects') draftOf(end).selections.push(relation);
+    if (relation.kind === 'covers') draftOf(end).policies.add(relation.from as PolicyItem);
   }
-  return inOrder([...drafts.values()].map((draft) => finish(draft, parts.policies)));
+  return inOrder([...drafts.values()].map((draft) => finish(draft, hiddenIn)));
 }
 
 interface Draft {
   readonly workloads: Workload[];
   readonly services: ServiceItem[];
   readonly sets: AppSet[];
-  readonly hosts: string[];
+  readonly routes: Relation[];
+  readonly selections: Relation[];
+  readonly policies: Set<PolicyItem>;
 }
 
-/** A Service without ports leads out of the cluster, with any port. */
-const hasPort = ({ ports, portNames = [] }: ServiceItem, port: number | string | undefined): boolean =>
-  port === undefined || ports === '' || [...ports.split(', '), ...portNames].includes(String(port));
-
-const labelKey = (namespace: string, key: string, value: string) => `${namespace}\n${key}=${value}`;
-
-function indexByLabel(workloads: readonly Workload[]): ReadonlyMap<string, readonly Workload[]> {
-  const index = new Map<string, Workload[]>();
-  for (const workload of workloads) {
-    for (const [key, value] of Object.entries(workload.labels)) {
-      const id = labelKey(workload.namespace, key, value);
-      const list = index.get(id);
-      if (list === undefined) index.set(id, [workload]);
-      else list.push(workload);
-    }
-  }
-  return index;
-}
-
-/** The workloads whose pods a Service selects. Looks only at those that have the selector's rarest label. */
-function selected(
-  { selector, namespace = '' }: ServiceItem,
-  byLabel: ReadonlyMap<string, readonly Workload[]>,
-): readonly string[] {
-  if (selector === undefined) return [];
-  const wanted = Object.entries(selector);
-  const lists = wanted.map(([key, value]) => byLabel.get(labelKey(namespace, key, value)) ?? []);
-  const shortest = lists.reduce((best, list) => (list.length < best.length ? list : best));
-  return shortest.filter(({ labels }) => wanted.every(([key, value]) => labels[key] === value)).map(({ uid }) => uid);
-}
-
-function finish({ workloads, services, sets, hosts }: Draft, policies: Policies): App {
+function finish({ workloads, services, sets, routes, selections, policies }: Draft, hiddenIn: Parts['hiddenIn']): App {
   workloads.sort(byAge);
   services.sort(byAge);
   sets.sort((a, b) => byAge(a.workload, b.workload) || b.revision - a.revision);
@@ -114,8 +82,10 @@ function finish({ workloads, services, sets, hosts }: Draft, policies: Policies)
     workloads,
     sets,
     services,
-    hosts,
-    policies: [...new Set(workloads.flatMap((workload) => policiesOf(policies, workload)))],
+    routes,
+    selections,
+    policies: [...policies],
+    hiddenKinds: hiddenIn(namespace),
   };
 }
 
@@ -157,7 +127,7 @@ function nearest({ namespace, name, services }: App, apps: readonly App[]): numb
     for (const { labels } of app.workloads) for (const value of Object.values(labels)) names.set(value, index);
     names.set(app.name, index);
   });
-  for (const wanted of [...Object.values(services[0]?.selector ?? {}), name]) {
+  for (const wanted of [...(services[0]?.selector?.requirements ?? []).flatMap(({ values }) => values), name]) {
     const found = closest(wanted, names.keys());
     if (found !== undefined) return names.get(found) ?? last;
   }

@@ -149,7 +149,7 @@ function createStateOfLine(census: Census): StateOfLine {
   return (service, app) => {
     const state = lineState(census, service, app);
     if (state === 'dead') return state;
-    const rail = rails.get(app) ?? servicesOnRail(app, census.traffic);
+    const rail = rails.get(app) ?? servicesOnRail(app, census.endpoints);
     rails.set(app, rail);
     return rail.has(service) ? state : 'apart';
   };
@@ -157,7 +157,7 @@ function createStateOfLine(census: Census): StateOfLine {
 
 /** How the line of a Service looks. While its pods start, it does not yet lead nowhere. */
 function lineState(census: Census, service: ServiceItem, { sets }: App): LineState {
-  if (service.selector === undefined || census.traffic.readyPods(service) > 0) return 'live';
+  if (service.address.type === 'ExternalName' || census.endpoints.readyCount(service) > 0) return 'live';
   return sets.some(({ pods }) => [...pods.cells.values()].some(({ starting }) => starting > 0)) ? 'idle' : 'dead';
 }
 

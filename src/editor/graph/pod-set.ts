@@ -1,4 +1,4 @@
-import type { PodItem } from './graph-item.ts';
+import type { PodItem, UsedObject } from './graph-item.ts';
 
 /** How a pod looks in the graph: its state, or what the graph knows beyond it. */
 export type PodLook = PodItem['state'] | 'lost' | 'deleted';
@@ -21,7 +21,7 @@ export interface Cell {
   leaving: number;
   /** Pods that have finished their work. */
   done: number;
-  /** Those of the broken pods that are failed tries of a Job. */
+  /** Those of the broken pods that are failed pods of a controller. */
   failedTries: number;
 }
 
@@ -30,8 +30,8 @@ export class PodSet {
   readonly id: string;
   /** By the node's name. '' is for pods that wait for a node. */
   readonly cells = new Map<string, Cell>();
-  /** The ConfigMaps, Secrets and claims of its pods, and how many use each. */
-  readonly uses = new Map<string, number>();
+  /** The ConfigMaps, Secrets and claims of its pods, and how many use each. By kind/name. */
+  readonly uses = new Map<string, { readonly used: UsedObject; readonly count: number }>();
   count = 0;
   /** Grows with each change, so that a row knows whether it must be drawn again. */
   version = 0;
@@ -99,9 +99,10 @@ export class PodSet {
     cell.count += by;
     this.count += by;
     for (const used of item.uses ?? []) {
-      const count = (this.uses.get(used) ?? 0) + by;
-      if (count === 0) this.uses.delete(used);
-      else this.uses.set(used, count);
+      const key = used.join('/');
+      const count = (this.uses.get(key)?.count ?? 0) + by;
+      if (count === 0) this.uses.delete(key);
+      else this.uses.set(key, { used, count });
     }
     if (isDeleted === true || item.state === 'ending') cell.leaving += by;
     else if (item.state === 'done') cell.done += by;

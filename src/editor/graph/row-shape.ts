@@ -2,7 +2,7 @@ import type { App, AppSet, Workload } from './app.ts';
 import { type CloseRow, layOutCloseRow } from './close/lay-out-row.ts';
 import { type Column, type Grid, namesOf } from './node-columns.ts';
 import type { ServiceItem } from './graph-item.ts';
-import { unusedClaimsOf } from './unused-claims.ts';
+import { unusedClaimsOf } from './used-objects.ts';
 
 /** How much is shown of a pod: its insides, its name and state, its name, a square, or only how many there are. */
 export type Level = 'close' | 'card' | 'chip' | 'mark' | 'cell';
@@ -196,7 +196,7 @@ function placeFootnotes(
   padding: number,
 ): Pick<RowShape, 'height' | 'usesY' | 'claimsY' | 'policiesY'> {
   const isScaled = app.workloads.some(({ autoscaler }) => autoscaler !== undefined);
-  const hasUses = isScaled || app.sets.some(({ pods }) => pods.uses.size > 0);
+  const hasUses = isScaled || (!app.hiddenKinds.includes('uses') && app.sets.some(({ pods }) => pods.uses.size > 0));
   const hasPolicies = app.policies.length > 0;
   const hasClaims = unusedClaimsOf(app).length > 0;
   const claimsY = y + (hasUses ? 20 : 0);

@@ -18,14 +18,12 @@ const textHeight = 20;
 /** The app that shows a step's subject: the one that it belongs to, that uses it, or that it routes to. */
 export function appOfSubject(census: Census, subject: ObjectRef): App | undefined {
   const { kind, namespace = '', name } = subject;
-  if (kind === 'Ingress') {
-    const ingress = census.all(kind).find((each) => each.namespace === namespace && each.name === name);
-    return ingress?.routes.flatMap(
-      ([, service]) => census.appOf({ kind: 'Service', namespace, name: service }) ?? [],
-    )[0];
-  }
+  if (kind === 'Ingress')
+    return census.apps.find(({ routes }) =>
+      routes.some(({ from }) => from.namespace === namespace && from.name === name),
+    );
   const usesIt = (app: App): boolean =>
-    app.namespace === namespace && app.sets.some(({ pods }) => pods.uses.has(`${kind} ${name}`));
+    app.namespace === namespace && app.sets.some(({ pods }) => pods.uses.has(`${kind}/${name}`));
   return census.appOf(subject) ?? census.apps.find(usesIt);
 }
 

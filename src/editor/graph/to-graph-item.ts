@@ -1,28 +1,26 @@
 import {
   annotationDeploymentRevision,
   type Application,
+  completionsText,
   controllerOf,
   type CronJob,
   type DaemonSet,
-  type EndpointSlice,
   type FaultType,
   hasJobCondition,
   type HorizontalPodAutoscaler,
-  type Ingress,
-  type IngressServiceBackend,
   type Job,
   type KubernetesObject,
-  labelServiceName,
   metricsText,
   type NetworkPolicy,
   type Node,
-  claimNamesOf,
   type PersistentVolumeClaim,
   type Pod,
   type PodTemplateSpec,
+  isPodTerminal,
+  podRequests,
+  type Quantity,
   quantityMilliValue,
   quantityValue,
-  type Service,
   type StatefulSet,
   taintNotReady,
   taintUnreachable,
@@ -34,15 +32,19 @@ import { applicationParts } from './application-item.ts';
 import {
   type FaultItem,
   type GraphItem,
-  type IngressItem,
-  type Labels,
   type NodeItem,
   type PodItem,
+  type PolicyItem,
+  type ServiceItem,
+  type SliceItem,
   type Task,
+  type UsedObject,
   type WorkloadItem,
   workloadKinds,
 } from './graph-item.ts';
-import { podState } from './pod-state.ts';
+import { podState, readyReplicasOf } from './pod-state.ts';
+import { linksOf } from './relations/read-links.ts';
+import { allReferencesOfPod } from './relations/references.ts';
 
 /** The kinds of Kubernetes that the graph reads. */
 export const kindsInGraph: readonly string[] = [
@@ -51,6 +53,7 @@ export const kindsInGraph: readonly string[] = [
   'Service',
   'EndpointSlice',
   'Ingress',
+  'IngressClass',
   'NetworkPolicy',
   'PersistentVolumeClaim',
   'HorizontalPodAutoscaler',
@@ -67,8 +70,7 @@ export const labResourcesInGraph: readonly string[] = [
 
 /** Longer texts are cut after this many characters, e.g. messages of events. */
 const textLengthMax = 400;
-const labelsMax = 12;
-const usesMax = 8;
+const claimTemplatesMax = 8;
 const taintsMax = 8;
 /** Kubernetes sets these taints for states that a node's head shows in words. */
 const stateTaints: ReadonlySet<string> = new Set([taintNotReady, taintUnreachable, taintUnschedulable]);
@@ -78,7 +80,7 @@ const stateTaints: ReadonlySet<string> = new Set([taintNotReady, taintUnreachabl
  * Returns undefined for other kinds.
  */
 export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: string): GraphItem | undefined {
-  const { uid = '', name = '', namespace, creationTimestamp, ownerReferences, labels } = object.metadata;
+  const { uid = '', name = '', namespace, creationTimestamp, ownerReferences } = object.metadata;
   const owner = ownerReferences?.find((reference) => reference.controller === true);
   const base = {
     uid,
@@ -101,34 +103,19 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
       return { ...base, kind, ...applicationParts(object as Application) };
     case 'Node':
       return { ...base, kind, ...nodeParts(object as Node) };
-    case 'Service': {
-      const { ports = [], selector } = (object as Service).spec;
-      const portNames = ports.flatMap(({ name }) => (name ? [name] : []));
-      const hasSelector = selector !== undefined && Object.keys(selector).length > 0;
-      return {
-        ...base,
-        kind,
-        ports: [...new Set(ports.map(({ port }) => port))].join(', '),
-        ...(portNames.length > 0 ? { portNames } : {}),
-        ...(hasSelector ? { selector } : {}),
-      };
-    }
+    case 'Service':
     case 'EndpointSlice':
-      return {
-        ...base,
-        kind,
-        service: labels?.[labelServiceName] ?? '',
-        endpoints: ((object as EndpointSlice).endpoints ?? []).flatMap(({ targetRef, conditions }) =>
-          targetRef?.kind === 'Pod' ? [[targetRef.name ?? '', conditions?.ready !== false] as const] : [],
-        ),
-      };
-    case 'PersistentVolumeClaim':
-      return { ...base, kind, volume: volumeText(object as PersistentVolumeClaim) };
     case 'Ingress':
-      return { ...base, kind, routes: routesOf(object as Ingress) };
+      return { ...base, kind, ...linksOf(object, kind) } as ServiceItem | SliceItem;
+    case 'IngressClass':
+      return { ...base, kind };
     case 'NetworkPolicy': {
-      const { podSelector = {}, policyTypes = [] } = (object as NetworkPolicy).spec;
-      return { ...base, kind, spec: { podSelector, policyTypes } };
+      const directions = (object as NetworkPolicy).spec.policyTypes ?? [];
+      return { ...base, kind, ...linksOf(object, kind), directions } as PolicyItem;
+    }
+    case 'PersistentVolumeClaim': {
+      const ending = object.metadata.deletionTimestamp === undefined ? {} : ({ isTerminating: true } as const);
+      return { ...base, kind, volume: volumeText(object as PersistentVolumeClaim), ...ending };
     }
     case 'HorizontalPodAutoscaler': {
       const autoscaler = object as HorizontalPodAutoscaler;
@@ -142,20 +129,20 @@ export function toGraphItem(object: KubernetesObject, apiVersion: string, kind: 
 
 function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name' | 'createdAt'> {
   const { spec, metadata } = pod;
-  const { state, status, restarts } = podState(pod);
+  const summary = podState(pod);
+  const { state } = summary;
+  const requests = isPodTerminal(pod) ? undefined : podRequests(pod);
   const message = state === 'ready' || state === 'ending' ? '' : messageOf(pod);
   const revision = metadata.labels?.['controller-revision-hash'];
   const uses = usesOf(pod);
   const containerCount = spec.containers.length + (spec.initContainers?.length ?? 0);
-  const isFailedTry = state === 'broken' && pod.status?.phase === 'Failed' && controllerOf(pod)?.kind === 'Job';
+  const isFailedTry = state === 'broken' && pod.status?.phase === 'Failed' && controllerOf(pod) !== undefined;
   return {
-    state,
-    status,
-    restarts,
+    ...summary,
     image: imagesOf(spec.containers),
-    labels: fewLabels(metadata.labels),
-    cpuMilli: spec.containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu']), 0),
-    memoryBytes: spec.containers.reduce((sum, { resources }) => sum + bytes(resources?.requests?.['memory']), 0),
+    labels: metadata.labels ?? {},
+    cpuMilli: inUnits(requests?.get('cpu'), nanosPerMilli),
+    memoryBytes: inUnits(requests?.get('memory'), nanosPerUnit),
     ...(message === '' ? {} : { message: cut(message) }),
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
@@ -185,25 +172,10 @@ function volumeText({ metadata, spec, status }: PersistentVolumeClaim): string {
   return `${spec.volumeName?.replace(/^(pvc-\w{8})-.{27}$/, '$1')} ${status.capacity?.['storage']}`;
 }
 
-function usesOf(pod: Pod): readonly string[] {
-  const { spec } = pod;
-  const uses = new Set(claimNamesOf(pod).map((name) => `PersistentVolumeClaim ${name}`));
-  for (const { configMap, secret } of spec.volumes ?? []) {
-    // Every pod has this one, so that it can ask the API server.
-    if (configMap?.name !== undefined && configMap.name !== 'kube-root-ca.crt') uses.add(`ConfigMap ${configMap.name}`);
-    if (secret?.secretName !== undefined) uses.add(`Secret ${secret.secretName}`);
-  }
-  for (const { env = [], envFrom = [] } of spec.containers) {
-    for (const { configMapRef, secretRef } of envFrom) {
-      if (configMapRef?.name !== undefined) uses.add(`ConfigMap ${configMapRef.name}`);
-      if (secretRef?.name !== undefined) uses.add(`Secret ${secretRef.name}`);
-    }
-    for (const { valueFrom } of env) {
-      if (valueFrom?.configMapKeyRef?.name !== undefined) uses.add(`ConfigMap ${valueFrom.configMapKeyRef.name}`);
-      if (valueFrom?.secretKeyRef?.name !== undefined) uses.add(`Secret ${valueFrom.secretKeyRef.name}`);
-    }
-  }
-  return [...uses].slice(0, usesMax);
+function usesOf(pod: Pod): readonly UsedObject[] {
+  return allReferencesOfPod(pod, pod, { ...pod.metadata, apiVersion: 'v1', kind: 'Pod' })
+    .filter(({ to }) => to.kind !== 'ServiceAccount')
+    .map(({ to }) => [to.kind, to.name]);
 }
 
 function nodeParts({
@@ -236,7 +208,7 @@ interface AnyWorkload {
 function workloadParts(
   object: KubernetesObject,
   kind: WorkloadItem['kind'],
-): Pick<WorkloadItem, 'wanted' | 'labels' | 'revision' | 'partOf' | 'task'> {
+): Pick<WorkloadItem, 'wanted' | 'ready' | 'labels' | 'revision' | 'partOf' | 'task'> {
   const spec = (object as KubernetesObject & { readonly spec?: AnyWorkload }).spec ?? {};
   const template = spec.template ?? spec.jobTemplate?.spec?.template;
   const { labels, annotations } = object.metadata;
@@ -244,8 +216,8 @@ function workloadParts(
   const partOf = labels?.['app.kubernetes.io/part-of'];
   const countsPods = kind !== 'DaemonSet' && kind !== 'Job' && kind !== 'CronJob';
   return {
-    labels: fewLabels(template?.metadata?.labels),
-    ...(countsPods ? { wanted: spec.replicas ?? 1 } : {}),
+    labels: template?.metadata?.labels ?? {},
+    ...(countsPods ? { wanted: spec.replicas ?? 1, ready: readyReplicasOf(object) } : {}),
     ...(revision === 0 ? {} : { revision }),
     ...(partOf === undefined ? {} : { partOf }),
     ...(kind === 'Job' || kind === 'CronJob' ? { task: taskOf(object as Job | CronJob) } : {}),
@@ -256,10 +228,9 @@ function taskOf(object: Job | CronJob): Task {
   const suspension = object.spec.suspend === true ? ({ state: 'suspended' } as const) : {};
   if ('schedule' in object.spec) return { ...suspension, schedule: cut(object.spec.schedule) };
   const job = object as Job;
-  const completions = job.spec.completions ?? 1;
   return {
     ...(hasJobCondition(job, 'FailureTarget') || hasJobCondition(job, 'Failed') ? { state: 'failed' } : suspension),
-    progress: [Math.min(job.status?.succeeded ?? 0, completions), completions],
+    progress: completionsText(job),
   };
 }
 
@@ -267,28 +238,18 @@ function taskOf(object: Job | CronJob): Task {
 function setParts(
   object: KubernetesObject,
   kind: string,
-): Pick<WorkloadItem, 'wanted' | 'updateRevision' | 'claimTemplates'> {
-  if (kind === 'DaemonSet') return { wanted: (object as DaemonSet).status?.desiredNumberScheduled ?? 0 };
+): Pick<WorkloadItem, 'wanted' | 'ready' | 'updateRevision' | 'claimTemplates'> {
+  if (kind === 'DaemonSet')
+    return { wanted: (object as DaemonSet).status?.desiredNumberScheduled ?? 0, ready: readyReplicasOf(object) };
   if (kind !== 'StatefulSet') return {};
   const { spec, status } = object as StatefulSet;
-  const claimTemplates = spec.volumeClaimTemplates?.slice(0, usesMax).map(({ metadata }) => metadata?.name ?? '');
+  const claimTemplates = spec.volumeClaimTemplates
+    ?.slice(0, claimTemplatesMax)
+    .map(({ metadata }) => metadata?.name ?? '');
   return {
     ...(status?.updateRevision === undefined ? {} : { updateRevision: status.updateRevision }),
     ...(claimTemplates === undefined ? {} : { claimTemplates }),
   };
-}
-
-function routesOf({ spec }: Ingress): IngressItem['routes'] {
-  const routes: IngressItem['routes'][number][] = [];
-  const add = (host: string, service: IngressServiceBackend | undefined) => {
-    if (service === undefined || routes.some((known) => known[0] === host && known[1] === service.name)) return;
-    const port = service.port?.number ?? service.port?.name;
-    routes.push(port === undefined ? [host, service.name] : [host, service.name, port]);
-  };
-  for (const { host = '', http } of spec.rules ?? [])
-    for (const { path = '/', backend } of http?.paths ?? []) add(path === '/' ? host : host + path, backend.service);
-  add('', spec.defaultBackend?.service);
-  return routes;
 }
 
 /** Drydock's own objects: what the user has broken, how fast time runs, and what the network has counted. */
@@ -355,7 +316,9 @@ const podName = (end: unknown): string => ((end as JsonObject | undefined)?.['ki
 const milli = (quantity: unknown): number => (quantity === undefined ? 0 : quantityMilliValue(String(quantity)));
 const bytes = (quantity: unknown): number => (quantity === undefined ? 0 : quantityValue(String(quantity)));
 const cut = (text: string): string => shortText(text, textLengthMax);
-const fewLabels = (labels: Labels | undefined): Labels =>
-  Object.fromEntries(Object.entries(labels ?? {}).slice(0, labelsMax));
+const nanosPerMilli = 1e6;
+const nanosPerUnit = 1e9;
+const inUnits = (amount: Quantity | undefined, unitNanos: number): number =>
+  amount === undefined ? 0 : Math.ceil(Number(amount.nanos) / unitNanos);
 const imagesOf = (containers: readonly { readonly image?: string }[] | undefined): string =>
   cut([...new Set((containers ?? []).map(({ image }) => image ?? ''))].join(', '));

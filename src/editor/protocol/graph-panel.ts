@@ -79,6 +79,8 @@ export interface GraphReasons {
   readonly outageNode?: ObjectRef | undefined;
   /** How many problems there are, as the status bar says it. */
   readonly problemCount: number;
+  /** The namespaces in which a lesson or an exercise hides the cause of a problem. */
+  readonly hiddenCauses?: readonly string[] | undefined;
   /** The namespaces of exercises whose causes the learner has to find without the graph. */
   readonly quiet?: readonly string[] | undefined;
 }

@@ -27,7 +27,13 @@ export { computerPortPath } from './computer-port.ts';
 export { failedBuildMsMax } from './docker/failed-build.ts';
 export { dockerPath } from './docker/request.ts';
 export * from './etcd-members.ts';
-export { ingressHostsOf, matchIngressRule } from './ingress-rule.ts';
+export {
+  hasIngressAddress,
+  hasServicePort,
+  ingressHostsOf,
+  neededIngressClass,
+  matchIngressRule,
+} from './ingress-rule.ts';
 export type { RequestHop, RequestPath } from './paths/hop.ts';
 export { causeChain, causesFirst } from './causes-first.ts';
 export { recordedCalls } from './paths/inherited-call.ts';

@@ -37,6 +37,24 @@ export function isIngressController(pod: CallPod, view: HealthView): boolean {
 export const ingressHostsOf = ({ spec }: Ingress): readonly string[] =>
   spec?.rules?.flatMap(({ host }) => host || []) ?? [];
 
+/** True if a controller has published where it serves an Ingress. */
+export const hasIngressAddress = ({ status }: Ingress): boolean => (status?.loadBalancer?.ingress?.length ?? 0) > 0;
+
+/** The IngressClass that has to exist for an Ingress. Some controllers serve a class without its object. */
+export function neededIngressClass(ingress: Ingress): string | undefined {
+  const name = ingress.spec?.ingressClassName;
+  return name === 'nginx' || hasIngressAddress(ingress) ? undefined : name;
+}
+
+interface ServicePorts {
+  readonly type?: string | undefined;
+  readonly ports?: readonly { readonly port: number | string; readonly name?: string | undefined }[] | undefined;
+}
+
+/** True if a route may name this port of a Service, by its number or its name. */
+export const hasServicePort = ({ type, ports = [] }: ServicePorts, wanted: number | string): boolean =>
+  type === 'ExternalName' || ports.some(({ port, name }) => String(port) === String(wanted) || name === wanted);
+
 /** The host or closest wildcard whose rules get a request. */
 export function servedHost(host: string, view: HealthView): string | undefined {
   const wildcards = host.split('.').map((_, index, labels) => ['*', ...labels.slice(index + 1)].join('.'));

@@ -8,7 +8,7 @@ import {
   unusedClaimsOf,
   wantedOf,
 } from '../../../src/editor/graph/index.ts';
-import { node, ownedBy, pod, service, slice, workload } from './items.ts';
+import { itemOf, node, ownedBy, pod, service, slice, workload } from './items.ts';
 
 const nobodyIsLost = () => false;
 
@@ -42,7 +42,7 @@ describe('an app', () => {
       ...{ uid: `${namespace}/${name}`, namespace, name },
     });
     const claims = ['data-db-10', 'data-db-2', 'data-db-0', 'data-db', 'data-db-two-0'].map((name) => claim(name));
-    const first = pod('db-0', { ...ownedBy(db), uses: ['PersistentVolumeClaim data-db-0'] });
+    const first = pod('db-0', { ...ownedBy(db), uses: [['PersistentVolumeClaim', 'data-db-0']] });
     const census = censusOf(db, first, ...claims, claim('data-db-1', 'other'));
     expect(census.apps.map(unusedClaimsOf)).toEqual([['data-db-2', 'data-db-10']]);
     census.update([], [first.uid, 'default/data-db-2'], 0);
@@ -137,11 +137,11 @@ describe('the counts', () => {
         [b.name, false],
       ]),
     );
-    expect([census.traffic.isServed(a), census.traffic.isServed(b), census.traffic.readyPods(front)]).toEqual([
-      true,
-      false,
-      1,
-    ]);
+    expect([
+      census.endpoints.sendsTo(front, a),
+      census.endpoints.sendsTo(front, b),
+      census.endpoints.readyCount(front),
+    ]).toEqual([true, false, 1]);
     census.update(
       [
         slice('front', [
@@ -152,13 +152,13 @@ describe('the counts', () => {
       [],
       0,
     );
-    expect([census.traffic.isServed(a), census.traffic.isServed(b), census.traffic.readyPods(front)]).toEqual([
-      false,
-      true,
-      1,
-    ]);
+    expect([
+      census.endpoints.sendsTo(front, a),
+      census.endpoints.sendsTo(front, b),
+      census.endpoints.readyCount(front),
+    ]).toEqual([false, true, 1]);
     census.update([], ['front-slice'], 0);
-    expect(census.traffic.readyPods(front)).toBe(0);
+    expect(census.endpoints.readyCount(front)).toBe(0);
   });
   it('know the time in a cluster whose clock runs faster', () => {
     const since = ['2026-01-05T12:00:00Z', '2026-01-05T10:00:00Z'] as const;
@@ -182,15 +182,6 @@ describe('the counts', () => {
     census.update([flow('one', 'default/client', 0)], ['two'], 0);
     expect(census.rateOf(app as never)).toBe(0);
   });
-  it('have the hosts of an Ingress only if it names a port of their Service', () => {
-    const base = (name: string) => ({ uid: name, name, namespace: 'default', apiVersion: 'v1', createdAt: '' });
-    const routes = [80, 'http', 5678, 'admin'].map((port) => [`to-${port}`, 'api', port] as const);
-    const census = censusOf(
-      { ...base('api'), kind: 'Service', ports: '443, 80', portNames: ['https', 'http'] },
-      { ...base('door'), kind: 'Ingress', routes },
-    );
-    expect(census.apps.flatMap(({ hosts }) => hosts)).toEqual(['to-80', 'to-http']);
-  });
   it('know which pods a policy selects, and which calls it bars', () => {
     const base = (name: string) => ({ uid: name, name, apiVersion: 'v1', createdAt: '' });
     const spec = { podSelector: { matchLabels: { role: 'db' } }, policyTypes: ['Ingress'] };
@@ -203,12 +194,8 @@ describe('the counts', () => {
       perSecond: 0,
       count: 0,
     };
-    const census = censusOf(pod('client'), pod('db'), flow, {
-      ...base('guard'),
-      kind: 'NetworkPolicy',
-      namespace: 'default',
-      spec,
-    });
+    const guard = itemOf('networking.k8s.io/v1', 'NetworkPolicy', 'guard', spec);
+    const census = censusOf(pod('client'), pod('db'), flow, guard);
     const seen = () => [
       census.apps.flatMap(({ name, policies }) => policies.map(() => name)),
       census.calls.map(([, to, barredAt]) => `${to.name} ${barredAt}`),

@@ -20,7 +20,7 @@ export function shopItems(wanted: number, counts: readonly number[] = [wanted]):
     return [set, ...Array.from({ length }, (_, index) => ({ ...shopPod(index, version), ...ownedBy(set) }))];
   });
   const endpoints = owned.flatMap(({ kind, name }) => (kind === 'Pod' ? [[name, true] as const] : []));
-  const shop = { ...service('shop', labels), details: { address: '10.96.0.20' } };
+  const shop = service('shop', labels, { clusterIP: '10.96.0.20' });
   return [...nodes, deployment, ...owned, shop, slice('shop', endpoints)];
 }
 
@@ -47,8 +47,7 @@ const shopPod = (index: number, version: number): PodItem =>
     memoryBytes: 2 ** 29,
     details: {
       ip: `10.244.${index}.${5 + version}`,
-      ready: [1, 1],
-      containers: [{ name: 'web', image: `nginx:1.2${7 + version}`, port: 8080, isInit: false, isReady: true }],
+      containers: [{ name: 'web', image: `nginx:1.2${7 + version}`, port: 8080, state: 'ready' }],
       volumes: [{ type: 'emptyDir', name: 'cache', mountPath: '/cache' }],
       omitted: 0,
     },

@@ -100,14 +100,18 @@ describe('details', () => {
         containers: [{ name: 'web', image: 'nginx', volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
         volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'notes' } }, { name: 'kube-api-access-x' }],
       },
-      status: { podIP: '10.244.1.2', containerStatuses: [{ name: 'web', ready: true, restartCount: 0 }] },
+      status: {
+        podIP: '10.244.1.2',
+        containerStatuses: [{ name: 'web', ready: true, restartCount: 0, state: { running: {} } }],
+      },
     }) as never;
 
   it('count a sidecar as kubectl does, and leave out the volume of the token', () => {
-    expect((toDetailedItem(podObject('a'), 'v1', 'Pod') as PodItem).details).toMatchObject({
+    const { ready, details } = toDetailedItem(podObject('a'), 'v1', 'Pod') as PodItem;
+    expect({ ready, ...details }).toMatchObject({
       ip: '10.244.1.2',
       ready: [1, 2],
-      containers: [{ isInit: true }, { isInit: false }, { name: 'web', image: 'nginx', isReady: true }],
+      containers: [{ role: 'init' }, { role: 'sidecar' }, { name: 'web', image: 'nginx', state: 'ready' }],
       volumes: [{ type: 'persistentVolumeClaim', name: 'notes', mountPath: '/data' }],
     });
   });

@@ -1,4 +1,13 @@
-import type { GraphItem, PodItem, ServiceItem, SliceItem, WorkloadItem } from '../../../src/editor/graph/index.ts';
+import {
+  type GraphItem,
+  type Labels,
+  type PodItem,
+  type ServiceItem,
+  type Slice,
+  type SliceItem,
+  toGraphItem,
+  type WorkloadItem,
+} from '../../../src/editor/graph/index.ts';
 
 /** Small objects for the tests of the graph. Names are also uids. */
 const base = (apiVersion: string, name: string, createdAt = '2026-01-05T10:00:00Z') => ({
@@ -23,6 +32,7 @@ export const pod = (name: string, rest: Partial<PodItem> = {}): PodItem => ({
   kind: 'Pod',
   state: 'ready',
   status: 'Running',
+  ready: [(rest.state ?? 'ready') === 'ready' ? 1 : 0, 1],
   restarts: 0,
   image: 'nginx',
   labels: {},
@@ -40,17 +50,34 @@ export const workload = (kind: WorkloadItem['kind'], name: string, rest: Partial
 
 export const ownedBy = ({ uid, kind, name }: WorkloadItem) => ({ owner: { uid, kind, name } });
 
-export const service = (name: string, selector?: ServiceItem['selector']): ServiceItem => ({
-  ...base('v1', `${name}-service`),
-  name,
-  kind: 'Service',
-  ports: '80',
-  ...(selector === undefined ? {} : { selector }),
+/** The item of a manifest in the namespace `default`. */
+export const itemOf = (apiVersion: string, kind: string, name: string, spec: object, status: object = {}) =>
+  ({
+    ...toGraphItem({ metadata: { name, namespace: 'default' }, spec, status } as never, apiVersion, kind),
+    ...base(apiVersion, name),
+  }) as GraphItem;
+
+export const service = (name: string, selector?: Labels, spec: object = {}): ServiceItem => ({
+  ...(itemOf('v1', 'Service', name, { type: 'ClusterIP', ports: [{ port: 80 }], selector, ...spec }) as ServiceItem),
+  uid: `${name}-service`,
 });
 
-export const slice = (of: string, endpoints: SliceItem['endpoints']): SliceItem => ({
+/** An Ingress that a controller serves, unless `status` says otherwise. */
+export function ingress(
+  name: string,
+  routes: readonly (readonly [host: string, service: string, port: number | string])[],
+  spec: object = {},
+  status: object = { loadBalancer: { ingress: [{ ip: '127.0.0.1' }] } },
+) {
+  const rules = routes.map(([host, to, port]) => {
+    const backend = { service: { name: to, port: typeof port === 'number' ? { number: port } : { name: port } } };
+    return { host, http: { paths: [{ path: '/', backend }] } };
+  });
+  return itemOf('networking.k8s.io/v1', 'Ingress', name, { rules, ...spec }, status);
+}
+
+export const slice = (of: string, endpoints: Slice['endpoints']): SliceItem => ({
   ...base('discovery.k8s.io/v1', `${of}-slice`),
   kind: 'EndpointSlice',
-  service: of,
-  endpoints,
+  slice: { service: of, endpoints },
 });

@@ -159,7 +159,7 @@ describe('a row for something that no app has', () => {
 
 describe('the line from a Service', () => {
   const web = workload('ReplicaSet', 'web');
-  const pods = ['a', 'b'].map((name) => pod(`web-${name}`, { ...ownedBy(web), node: 'node-1' }));
+  const pods = ['a', 'b'].map((name) => pod(`web-${name}`, { ...ownedBy(web), node: 'node-1', labels: web.labels }));
   const items = (...endpoints: readonly (readonly [string, boolean])[]) => [
     node('node-1'),
     web,
@@ -179,7 +179,7 @@ describe('the line from a Service', () => {
     const plan = planRows(census, wishes());
     const [row] = plan.rows;
     const served = placePods(row?.shape as never, plan.grid).filter(({ pod: { item } }) =>
-      census.traffic.isServed(item),
+      census.endpoints.sendsTo({ namespace: 'default', name: 'web' }, item),
     );
     expect(served.map(({ pod: { item } }) => item.name)).toEqual(['web-a']);
     expect(railPath(served, 20, plan.grid).match(/q0 3 3 3/g)).toHaveLength(1);

@@ -93,7 +93,7 @@ describe('the Services of one row', () => {
   it('reach a workload only if they reach all its ready pods', () => {
     const { app, census } = planOneRow([...canaryItems(), ...toPods('some', 0, 2)]);
     const reached = app.services.map((each) => {
-      const { workloads, pods } = reachOfService(each, app, census.traffic);
+      const { workloads, pods } = reachOfService(each, app, census.endpoints);
       return [each.name, workloads.map(({ name }) => name), pods.length];
     });
     expect(reached).toEqual([

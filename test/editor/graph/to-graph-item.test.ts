@@ -50,14 +50,19 @@ describe('what the graph knows of an object', () => {
       volumes: [
         { name: 'a', configMap: { name: 'settings' } },
         { name: 'b', persistentVolumeClaim: { claimName: 'data' } },
-        { name: 'c', configMap: { name: 'kube-root-ca.crt' } },
+        { name: 'c', projected: { sources: [{ configMap: { name: 'kube-root-ca.crt' } }] } },
       ],
     };
-    expect(pod({}, spec)).toMatchObject({ uses: ['PersistentVolumeClaim data', 'ConfigMap settings'] });
+    expect(pod({}, spec)).toMatchObject({
+      uses: [
+        ['ConfigMap', 'settings'],
+        ['PersistentVolumeClaim', 'data'],
+      ],
+    });
   });
   it.each([
-    ['Job', { spec: { completions: 6 }, status: { succeeded: 4 } }, { progress: [4, 6] }],
-    ['Job', { spec: { parallelism: 3 }, status: { succeeded: 3 } }, { progress: [1, 1] }],
+    ['Job', { spec: { completions: 6 }, status: { succeeded: 4 } }, { progress: '4/6' }],
+    ['Job', { spec: { parallelism: 3 }, status: { succeeded: 3 } }, { progress: '3/1 of 3' }],
     ['Job', { spec: {}, status: { conditions: [{ type: 'Failed', status: 'True' }] } }, { state: 'failed' }],
     ['CronJob', { spec: { schedule: '@daily', suspend: true } }, { state: 'suspended', schedule: '@daily' }],
   ])('a %s says how far its work is', (kind, object, task) => {
@@ -77,16 +82,6 @@ describe('what the graph knows of an object', () => {
       taints: ['gpu:NoExecute', 'team=shop:NoSchedule'],
     });
     expect(item('v1', 'Node', { spec: { taints: taints.slice(0, 1) } })).not.toHaveProperty('taints');
-  });
-  it('an Ingress leads hosts to Services', () => {
-    const backend = { service: { name: 'front' } };
-    const rules = [{ host: 'shop.local', http: { paths: [{ backend }, { path: '/api', backend }] } }];
-    expect(item('networking.k8s.io/v1', 'Ingress', { spec: { rules } })).toMatchObject({
-      routes: [
-        ['shop.local', 'front'],
-        ['shop.local/api', 'front'],
-      ],
-    });
   });
   it('requests from a pod to a pod behind a Service, as the network counts them', () => {
     const end = (name: string) => ({ kind: 'Pod', namespace: 'shop', name });

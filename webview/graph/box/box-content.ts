@@ -1,9 +1,10 @@
-import { type App, countApp, type Pod } from '../../../src/editor/graph/index.ts';
+import { type App, lineToPod, type Pod, type PodLine, type ServiceItem } from '../../../src/editor/graph/index.ts';
 import { memberOf, type ProofPart } from '../../../src/kubernetes/health/index.ts';
 import type { GraphAction, GraphReason, ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
 import { offersCloseUp } from '../close/close-up.ts';
+import { isHidden } from '../close/pod-words.ts';
 import { kindLinks, lessonLinks } from '../lesson-links.ts';
 import { podRef } from '../object-key.ts';
 import { workloadProgressTexts } from '../rows/shared-row-text.ts';
@@ -102,7 +103,9 @@ const code = (label: string, text: string) => ({ label, parts: [{ text }] });
 
 function aboutPod(app: App, pod: Pod, scene: Scene): BoxContent {
   const { item } = pod;
-  const { labels, uses, restarts } = item;
+  const labels = isHidden('labels', app.namespace, scene) ? {} : item.labels;
+  const restarts = isHidden('restarts', app.namespace, scene) ? 0 : item.restarts;
+  const uses = app.hiddenKinds.includes('uses') ? undefined : item.uses?.map((used) => used.join(' '));
   const look = scene.census.lookOf(pod);
   const isQuiet = scene.reasons.quiet.includes(app.namespace);
   const message = isQuiet || look === 'lost' || look === 'deleted' ? undefined : item.message;
@@ -155,8 +158,10 @@ function nodeRepairs(node: string | undefined, scene: Scene): readonly BoxButton
     : ofReason(reason, scene).buttons.filter((_, index) => index !== reason.describeIndex);
 }
 
-function sentencesOf({ services }: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'bold' | 'text'> {
-  const service = services.find((each) => census.traffic.sendsTo(each, pod.item)) ?? services[0];
+function sentencesOf(app: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'bold' | 'text'> {
+  const { services } = app;
+  const lineOf = (each: ServiceItem): PodLine | undefined => lineToPod(each, pod.item, app, census);
+  const service = services.find((each) => lineOf(each) === 'sends') ?? services.find(lineOf);
   const { item } = pod;
   const { name, node = '' } = item;
   const look = census.lookOf(pod);
@@ -165,12 +170,7 @@ function sentencesOf({ services }: App, pod: Pod, { census }: Scene): Pick<BoxCo
     case 'ready':
       return {
         bold: translate('{0} runs on {1}.', name, node),
-        text:
-          service === undefined
-            ? translate('No Service selects it yet.')
-            : census.traffic.isServed(item)
-              ? translate('It gets its share of the requests to {0}.', service.name)
-              : translate('{0} does not send it requests.', service.name),
+        text: service === undefined ? unselectedText(app) : servedText(service.name, lineOf(service)),
       };
     case 'lost':
       return {
@@ -192,7 +192,10 @@ function sentencesOf({ services }: App, pod: Pod, { census }: Scene): Pick<BoxCo
     case 'waiting':
       return { bold: translate('{0} is waiting to be scheduled to a node.', name), text: '' };
     case 'notReady':
-      return { bold: translate('{0} is running but not ready, so it gets no requests.', name), text: '' };
+      return {
+        bold: translate('{0} is running but not ready.', name),
+        text: service ? servedText(service.name, lineOf(service)) : '',
+      };
     case 'starting':
       return { bold: translate('{0} is starting on {1}.', name, node), text: item.status };
     case 'done':
@@ -200,6 +203,16 @@ function sentencesOf({ services }: App, pod: Pod, { census }: Scene): Pick<BoxCo
     case 'broken':
       return { bold: translate('{0} is not running:', name), text: stateWord(look, item) };
   }
+}
+
+const unselectedText = ({ hiddenKinds }: App): string =>
+  hiddenKinds.includes('selects') ? '' : translate('No Service selects it yet.');
+
+function servedText(service: string, line: PodLine | undefined): string {
+  if (line === 'lists') return translate('The headless Service {0} lists its address in DNS.', service);
+  return line === 'sends'
+    ? translate('It gets its share of the requests to {0}.', service)
+    : translate('{0} does not send it requests.', service);
 }
 
 function aboutApp(app: App, scene: Scene): BoxContent {
@@ -220,12 +233,13 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     run: () => scene.post({ type: 'action', action, ref: ref(object) }),
   });
   const canScale = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(workload?.kind ?? '');
-  const count = countText(app, countApp(app, scene.census.isLost), true);
-  const readiness = taskOf(app) === undefined ? `${count} ${translate('ready')}` : count;
+  const count = countText(app, scene.census.isLost, true);
+  const readiness = taskOf(app) === undefined && app.kind !== 'Pod' ? `${count} ${translate('ready')}` : count;
   const state =
     workload === undefined
       ? translate('This Service has no pods.')
       : [readiness, ...workloadProgressTexts(app, scene)].join(' · ');
+  const hidesLabels = isHidden('labels', app.namespace, scene);
   const advice = scene.reasons.adviceOf(app, scene.census);
   const fixes = advice === undefined || advice.describeIndex === 0 ? [] : ofReason(advice, scene).buttons.slice(0, 1);
   return {
@@ -234,10 +248,10 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     text: advice === undefined ? state : `${state} · ${advice.sentence} ${advice.more ?? ''}`.trimEnd(),
     proofs: [
       ...(advice?.proof === undefined ? [] : [advice.proof]),
-      ...(workload === undefined ? [] : [code(ofMain(translate('Labels')), labelText(workload.labels))]),
-      ...(service?.selector === undefined
+      ...(workload === undefined || hidesLabels ? [] : [code(ofMain(translate('Labels')), labelText(workload.labels))]),
+      ...(service?.selector === undefined || hidesLabels
         ? []
-        : [code(translate('{0} selects', `Service ${service.name}`), labelText(service.selector))]),
+        : [code(translate('{0} selects', `Service ${service.name}`), service.selector.text)]),
     ],
     buttons: [
       ...fixes,

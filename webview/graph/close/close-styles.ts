@@ -9,10 +9,6 @@ export const closeStyles = `
 .up-close .one-line { display: flex; align-items: center; gap: 4px; min-width: 0; height: 15px; line-height: 15px; white-space: nowrap; }
 .up-close .one-line > :is(span, b) { overflow: hidden; text-overflow: ellipsis; }
 .up-close .spread { justify-content: space-between; }
-/* A child that does not fit wraps out of sight as a whole. */
-.if-room { flex: 1 1 0; display: flex; flex-wrap: wrap; min-width: 0; height: 15px; line-height: 15px; overflow: hidden; font-weight: 400; }
-.if-room::before { content: ''; height: 15px; }
-.if-room > * + * { margin-left: 6px; }
 
 .grid.one-app { overflow-x: auto; }
 .one-app > :is(.heads, .rows) { width: var(--width); }
@@ -77,12 +73,15 @@ export const closeStyles = `
 .up-close .pod.close.old { --app: var(--muted); }
 .pod.close .name { overflow: hidden; font-size: 12px; font-weight: 600; white-space: normal; word-break: normal; }
 .pod.close .name.keeps-end { white-space: nowrap; text-overflow: ellipsis; direction: rtl; text-align: left; }
-.pod.close:not(.faulty) small { color: inherit; }
+.pod.close small { color: inherit; }
 .pod.close .ip { flex: none; max-width: 100%; }
 .pod .version { padding: 0 5px; border: 1px solid var(--ink); border-radius: 7px; line-height: 12px; height: 14px; color: var(--page); background: var(--ink); }
 .pod.old .version { border-color: var(--muted); color: inherit; background: none; }
 .pod .container { margin-top: 3px; padding: 1px 4px; border: 1px solid color-mix(in srgb, var(--app) calc(var(--edge) * .6), var(--page)); border-radius: 4px; background: var(--page); }
-.pod .container.unready { border: 1px dashed var(--muted); }
+.pod .container:is(.is-waiting, .is-running, .is-failed) { border: 1px dashed var(--muted); }
+.pod .container.is-failed { border-color: var(--red); }
+.pod .container:is(.is-completed, .is-hidden) { --app: var(--muted); }
+.pod .container.is-completed { color: var(--muted); }
 .pod .container .if-room > * { margin-left: 3px; }
 .pod .container .glyph { margin: 2px -2px 0 0; stroke-width: 1; }
 .pod .image-name { direction: rtl; }

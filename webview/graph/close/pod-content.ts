@@ -1,5 +1,6 @@
 import { containerGlyph, faceOfPod, type PlacedPod } from '../../../src/editor/graph/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
+import type { PodCard } from '../rows/pod-card.ts';
 import { icon, kindIcon } from './icon.ts';
 import { type PodWords, versionText } from './pod-words.ts';
 
@@ -11,8 +12,8 @@ const kindsOfVolumes: ReadonlyMap<string, string> = new Map([
 
 const span = (look: string, text: string): HTMLElement | false => text !== '' && element('span', { class: look }, text);
 
-/** The inside of a pod's box at the close level. `state` is its state in a few words. */
-export function closePodContent(placed: PlacedPod, words: PodWords, state: string, isIsolated: boolean): Node[] {
+/** The inside of a pod's box at the close level. */
+export function closePodContent(placed: PlacedPod, words: PodWords, card: PodCard, isIsolated: boolean): Node[] {
   const { pod, width } = placed;
   const { nameLines, isNarrow, hasImageLines, isBrief } = faceOfPod(pod, width);
   const top = element(
@@ -23,12 +24,13 @@ export function closePodContent(placed: PlacedPod, words: PodWords, state: strin
       'span',
       { class: 'if-room' },
       span('version', versionText(placed)),
+      span('note', card.note),
       span('kind-name', 'Pod'),
-      !isBrief && span('k', words.labels),
+      isBrief ? span('k ready-count', card.ready) : span('k', words.labels),
     ),
     isIsolated && element('span', { class: 'shield' }),
     element('i', {}),
-    element('small', {}, state),
+    element('small', { class: 'status' }, card.status),
   );
   // The layout only estimates the name's width. If one line is too short, it keeps the end, which tells pods apart.
   const name = element(
@@ -40,7 +42,10 @@ export function closePodContent(placed: PlacedPod, words: PodWords, state: strin
   if (isBrief) return [top, name];
 
   const ip = span('k ip', words.ip);
-  const health = [span('k', words.ready), span(pod.item.restarts > 0 ? 'k warn' : 'k', words.restarts)];
+  const health = [
+    span('k ready-count', card.ready && `READY ${card.ready}`),
+    span(pod.item.restarts > 0 ? 'k warn' : 'k', words.restarts),
+  ];
   const facts = (isNarrow ? [[ip], health] : [[ip, ...health]]).map((parts) =>
     element('div', { class: 'one-line spread' }, ...parts),
   );
@@ -63,7 +68,10 @@ export function closePodContent(placed: PlacedPod, words: PodWords, state: strin
   ];
 }
 
-function containerBox({ name, image, port, isReady }: PodWords['containers'][number], hasImageLine: boolean): Node {
+function containerBox(
+  { name, image, port, state, stateWord }: PodWords['containers'][number],
+  hasImageLine: boolean,
+): Node {
   // A long image loses its start, because the tag tells versions apart.
   const imageName = element('span', { class: 'k image-name' }, element('bdi', {}, image));
   const first = element(
@@ -71,9 +79,9 @@ function containerBox({ name, image, port, isReady }: PodWords['containers'][num
     { class: 'one-line' },
     icon(containerGlyph),
     span('', name),
-    element('span', { class: 'if-room' }, span('k', port)),
+    element('span', { class: 'if-room' }, state !== 'ready' && span('k', stateWord), span('k', port)),
     !hasImageLine && imageName,
   );
   const second = hasImageLine && element('div', { class: 'one-line' }, imageName);
-  return element('div', { class: isReady ? 'container' : 'container unready' }, first, second);
+  return element('div', { class: `container is-${state ?? 'hidden'}` }, first, second);
 }

@@ -1,6 +1,7 @@
 import {
   type App,
   type AppSet,
+  type ContainerState,
   type Fact,
   isFactHidden,
   type PlacedPod,
@@ -9,15 +10,20 @@ import {
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
 import { numberText, withShortHash } from '../state-words.ts';
+import { containerStateWord } from '../status-meaning.ts';
 
 /** What the close level says of a pod. A hidden fact is `?` or empty, so the picture and its spoken form agree. */
 export interface PodWords {
   readonly labels: string;
   readonly ip: string;
-  readonly ready: string;
   readonly restarts: string;
-  readonly containers: readonly (Readonly<Record<'name' | 'image' | 'port', string>> & { readonly isReady: boolean })[];
+  readonly containers: readonly ContainerWords[];
   readonly volumes: readonly Readonly<Record<'type' | 'text', string>>[];
+}
+
+interface ContainerWords extends Readonly<Record<'name' | 'image' | 'port' | 'stateWord', string>> {
+  /** Undefined in an exercise, because `kubectl get` does not say which container fails. */
+  readonly state: ContainerState | undefined;
 }
 
 /** Controllers add these labels. */
@@ -28,8 +34,7 @@ export const isHidden = (fact: Fact, namespace: string | undefined, { hiddenFact
   isFactHidden(fact, namespace, hiddenFacts, reasons.quiet);
 
 /** Labels as a selector is written: `app=shop,tier=web`. */
-export const labelPairsText = (pairs: readonly (readonly string[])[]): string =>
-  pairs.map((pair) => pair.join('=')).join(',');
+const labelPairsText = (pairs: readonly (readonly string[])[]): string => pairs.map((pair) => pair.join('=')).join(',');
 
 /** `old` or `new` during a rollout, and otherwise ''. */
 export const versionText = ({ isOld, isNew }: PlacedPod): string =>
@@ -52,17 +57,18 @@ export function revisionText(sets: readonly AppSet[], { hiddenFacts }: Scene): s
 /** Puts a pod's details into words. */
 export function describePod({ details, namespace, restarts, labels }: PodItem, scene: Scene): PodWords {
   const told = (fact: Fact, text: string, instead = ''): string => (isHidden(fact, namespace, scene) ? instead : text);
-  const { ip = '', ready, containers = [], volumes = [] } = details ?? {};
+  const { ip = '', containers = [], volumes = [] } = details ?? {};
+  const isQuiet = scene.reasons.quiet.includes(namespace ?? '');
   return {
     labels: told('labels', labelPairsText(Object.entries(labels).filter(([key]) => !generatedLabel.test(key)))),
     ip: ip === '' ? translate('no IP yet') : told('address', ip, 'IP ?'),
-    ready: ready === undefined ? '' : translate('{0}/{1} ready', ...ready),
     restarts: told('restarts', restarts === 1 ? translate('1 restart') : translate('{0} restarts', restarts)),
-    containers: containers.map(({ name, image, port, isInit, isReady }) => ({
-      name: isInit ? `init: ${name}` : name,
+    containers: containers.map(({ name, image, port, role, state }) => ({
+      name: role === undefined ? name : `${role}: ${name}`,
       image: told('image', withShortHash(image), translate('image hidden')),
       port: port === undefined ? '' : told('port', translate('port {0}', port)),
-      isReady,
+      state: isQuiet ? undefined : state,
+      stateWord: isQuiet ? '' : containerStateWord(state),
     })),
     volumes: volumes.map(({ type, name, mountPath }) => ({
       type: told('volumes', type),
@@ -72,27 +78,34 @@ export function describePod({ details, namespace, restarts, labels }: PodItem, s
 }
 
 /** The same in one line, for the tooltip and for screen readers. */
-export function podDetailsText({ ip, ready, restarts, labels, containers, volumes }: PodWords): string {
+export function podDetailsText({ ip, restarts, labels, containers, volumes }: PodWords): string {
   return [
     ip,
-    ready,
     restarts,
     labels,
-    ...containers.flatMap(({ name, image, port }) => [`${translate('container')} ${name}`, image, port]),
+    ...containers.flatMap(({ name, stateWord, image, port }) => [
+      `${translate('container')} ${name}`,
+      stateWord,
+      image,
+      port,
+    ]),
     ...volumes.map(({ type, text }) => `${type} ${text}`.trim()),
   ]
     .filter((text) => text !== '')
     .join(', ');
 }
 
-/** `52% · 21 requests`: a pod's part of what Services have sent to the app's present pods. '' before the first request. */
+/**
+ * `52% · 21 connections`: a pod's part of what Services have sent to the app's present pods. '' before its first one,
+ * because the lab does not count what came another way, or before the graph was opened.
+ */
 export function shareText(pod: PodItem, { sets }: App, scene: Scene): string {
   const { traffic } = scene.census;
   const all = sets
     .flatMap(({ pods }) => [...pods.cells.values()].flatMap(({ slots }) => slots))
     .reduce((sum, each) => sum + (each === undefined || each.isDeleted ? 0 : traffic.requestsTo(each.item)), 0);
-  if (all === 0 || isHidden('share', pod.namespace, scene)) return '';
   const count = traffic.requestsTo(pod);
-  const requests = count === 1 ? translate('1 request') : translate('{0} requests', numberText(count));
-  return `${Math.round((100 * count) / all)}% · ${requests}`;
+  if (count === 0 || isHidden('share', pod.namespace, scene)) return '';
+  const connections = count === 1 ? translate('1 connection') : translate('{0} connections', numberText(count));
+  return `${Math.max(1, Math.round((100 * count) / all))}% · ${connections}`;
 }

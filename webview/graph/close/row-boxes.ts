@@ -12,11 +12,12 @@ import {
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { failuresOf, failureText } from '../rows/failure-text.ts';
-import { footnotesOf, hostsOf, nowhereText, numberOf } from '../rows/row-text.ts';
+import { footnotesOf, nowhereText, numberOf, routeLook } from '../rows/row-text.ts';
 import type { Scene } from '../scene.ts';
+import { describeAddress, describeRoutes, routeText } from '../service-words.ts';
 import { progressText, taskOf } from '../state-words.ts';
 import { kindIcon } from './icon.ts';
-import { isHidden, labelPairsText, revisionText } from './pod-words.ts';
+import { isHidden, revisionText } from './pod-words.ts';
 
 /** The boxes of a row's Services, and the frame of its workloads. The frame's texts are at its foot, where no line runs. */
 export function closeRowBoxes(row: PlannedRow, close: CloseRow, scene: Scene): readonly HTMLElement[] {
@@ -42,14 +43,16 @@ export function closeRowBoxes(row: PlannedRow, close: CloseRow, scene: Scene): r
   return [...services, down('frame-foot', shape.nameY), down('app-frame', close.frameY), title, ...footnotes];
 }
 
-/** A Service's address and selector, without what is hidden: `10.96.0.20:80 · selects app=shop`. */
-export function serviceDetailsText({ details, ports, selector, namespace }: ServiceItem, scene: Scene): string {
-  const address = details?.address && isHidden('address', namespace, scene) ? 'IP ?' : details?.address;
+/** A Service's address and selector, without what is hidden: `NodePort · 10.96.0.20 · 80:30123/TCP · selects app=shop`. */
+export function serviceDetailsText({ address, selector, namespace }: ServiceItem, scene: Scene): string {
+  const { type, clusterIp, external, ports } = describeAddress(address, (fact) => isHidden(fact, namespace, scene));
   const showsSelector = selector !== undefined && !isHidden('labels', namespace, scene);
   return [
-    address,
+    type !== 'ClusterIP' && type,
+    clusterIp === '?' ? 'IP ?' : clusterIp,
+    external !== '' && translate('external {0}', external),
     ports !== '' && translate('port {0}', ports),
-    showsSelector && translate('selects {0}', labelPairsText(Object.entries(selector))),
+    showsSelector && translate('selects {0}', selector.text),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -67,7 +70,7 @@ function workloadTitle(workload: Workload, app: App, scene: Scene): readonly Chi
     element('span', { class: 'kind-name kind' }, workload.kind),
     element('b', { class: 'app' }, workload.name),
     ...numberOf(workload, marks),
-    element('span', { class: isShort ? 'k bad' : 'k' }, progressText(own, count)),
+    element('span', { class: isShort ? 'k bad' : 'k' }, progressText(own, census.isLost)),
     revision !== '' && element('span', { class: 'k' }, `· ${revision}`),
   ];
 }
@@ -83,16 +86,20 @@ function serviceBox(
   const nowhere = isDead ? nowhereText(app, reasons) : '';
   const rate = Math.round(census.traffic.rateOf(service));
   const details = serviceDetailsText(service, scene);
-  const hosts = hostsOf(service, app, census);
+  const routes = describeRoutes(service, app);
   const look = `service service-box${height > 30 ? ' tall' : ''}${failure ? ' failing' : nowhere ? ' unserved' : ''}`;
   const box = element(
     'div',
-    { class: look, title: `${service.name} · ${details}`, 'data-service': service.uid },
+    {
+      class: look,
+      title: [...routes.map(routeText), `${service.name} · ${details}`].join('\n'),
+      'data-service': service.uid,
+    },
     element(
       'div',
       { class: 'one-line' },
-      hosts.length > 0 && kindIcon('Ingress', 'networking.k8s.io/v1'),
-      hosts.length > 0 && element('span', { class: 'k' }, `Ingress ${hosts.join(', ')} →`),
+      routes.length > 0 && kindIcon('Ingress', 'networking.k8s.io/v1'),
+      ...routes.map((route) => element('span', { class: routeLook(route) }, routeText(route))),
       kindIcon('Service'),
       element('span', { class: 'kind-name' }, 'Service'),
       element('b', {}, service.name),

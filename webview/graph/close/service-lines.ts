@@ -2,35 +2,35 @@ import {
   type App,
   arrowHeight,
   type CloseRow,
+  lineToPod,
   type PodItem,
   routeToPod,
-  type ServiceItem,
 } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
-import { failuresOf, failureText } from '../rows/failure-text.ts';
+import { failuresOf, failureWords } from '../rows/failure-text.ts';
 import type { Scene } from '../scene.ts';
 import { isHidden, shareText } from './pod-words.ts';
 
-/** The lines from a row's Services to their endpoints: an arrow if it is ready, dotted if not, and a cross if calls fail. */
+/** The lines from a row's Services to their pods: an arrow if it gets requests, dotted if not, and a cross if calls fail. */
 export function serviceLines(app: App, close: CloseRow, scene: Scene): readonly SVGElement[] {
-  return close.services.flatMap((box) => {
-    const endpoints = endpointsOf(box.service, scene);
-    return close.pods.flatMap((placed) => {
-      const { name } = placed.pod.item;
-      if (!endpoints.has(name) || placed.pod.isDeleted) return [];
+  return close.services.flatMap((box) =>
+    close.pods.flatMap((placed) => {
+      const { item, isDeleted } = placed.pod;
+      const line = isDeleted ? undefined : lineToPod(box.service, item, app, scene.census);
+      if (line === undefined) return [];
       const route = routeToPod(box, placed, close);
       const [x = 0, y = 0] = route.at(-1) ?? [];
       const d = `M${route.slice(0, -1).join('L')}V${y - 5}`;
-      if (!endpoints.get(name)) return [svg('path', { class: 'unused', d: `${d}V${y}` })];
-      if (failuresOf(app, scene).some((call) => call.pod === name && call.service === box.service.name))
+      if (line !== 'sends') return [svg('path', { class: line === 'idle' ? 'unused' : 'listed', d: `${d}V${y}` })];
+      if (failuresOf(app, scene).some(({ pod, service }) => pod === item.name && service === box.service.name))
         return [
           svg('path', { class: 'rail failing', d }),
           svg('path', { class: 'cross failing', d: `M${x - 4} ${y - 10}l8 8m0 -8l-8 8` }),
         ];
       return [svg('path', { class: 'rail', d }), svg('path', { class: 'tip', d: `M${x} ${y}l-4.5 -7h9z` })];
-    });
-  });
+    }),
+  );
 }
 
 /** The texts beside the ends of those lines. */
@@ -39,27 +39,22 @@ export function shareLabels(app: App, { pods, services }: CloseRow, scene: Scene
   if (last === undefined) return [];
   const indent = 21 + last.offset;
   return pods.flatMap(({ pod, x, y, width }) => {
-    const text = pod.isDeleted ? '' : trafficText(pod.item, app, scene);
-    if (text === '') return [];
-    // The line already ends in a cross.
-    const label = element('div', { class: text.startsWith('✕') ? 'k share bad' : 'k share' }, text.replace('✕ ', ''));
+    const { text, isFailing } = trafficOf(pod.item, app, scene);
+    if (text === '' || pod.isDeleted) return [];
+    const label = element('div', { class: isFailing ? 'k share bad' : 'k share' }, text);
     return setPixels(label, { left: x + indent, top: y - arrowHeight + 2, width: width - indent + 4 });
   });
 }
 
-/** What a pod gets from its app's Services: its share, no requests, or calls that fail. */
-export function trafficText(pod: PodItem, app: App, scene: Scene): string {
-  if (app.services.length === 0) return '';
-  if (!scene.census.traffic.isServed(pod))
-    return isHidden('share', app.namespace, scene) ? '' : translate('gets no requests');
-  const failures = failuresOf(app, scene).filter((call) => call.pod === pod.name && call.service !== '');
-  return failureText(failures) || shareText(pod, app, scene);
+/** What a pod gets from its app's Services: its share, no requests, a name in DNS, or calls that fail. */
+export function trafficOf(pod: PodItem, app: App, scene: Scene): { readonly text: string; readonly isFailing?: true } {
+  const lines = app.services.flatMap((service) => lineToPod(service, pod, app, scene.census) ?? []);
+  if (lines.includes('sends')) {
+    const failures = failuresOf(app, scene).filter((call) => call.pod === pod.name && call.service !== '');
+    return failures.length > 0
+      ? { text: failureWords(failures), isFailing: true }
+      : { text: shareText(pod, app, scene) };
+  }
+  if (lines.includes('lists')) return { text: translate('listed in DNS') };
+  return { text: lines.length === 0 || isHidden('share', app.namespace, scene) ? '' : translate('gets no requests') };
 }
-
-/** For each pod behind a Service: whether it is ready. */
-const endpointsOf = ({ namespace, name }: ServiceItem, { census }: Scene): ReadonlyMap<string, boolean> =>
-  new Map(
-    census
-      .all('EndpointSlice')
-      .flatMap((slice) => (slice.namespace === namespace && slice.service === name ? slice.endpoints : [])),
-  );

@@ -8,7 +8,7 @@ import {
   type PartId,
 } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
-import { faultWord, numberText, podsText, stateWord } from '../state-words.ts';
+import { faultWord, lookWord, numberText, podsText, stateWord } from '../state-words.ts';
 import type { InsideScene } from './inside-scene.ts';
 
 /** What the view says about a part. */
@@ -147,7 +147,9 @@ export function nodeWords(node: InsideNode): readonly string[] {
 /** A pod's state in a few words. */
 export function podWord({ look, item }: InsidePod): string {
   if (look === 'assigned') return translate('Scheduled, not started yet');
-  return stateWord(look, item ?? { status: '', restarts: 0 });
+  // A replay shows an earlier moment, of which kubectl's word is not known.
+  const isAsNow = item !== undefined && (look === item.state || look === 'lost');
+  return isAsNow ? stateWord(look, item) : lookWord(look);
 }
 
 /** The box of the nodes that have no room, line by line. */

@@ -1,15 +1,25 @@
 import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
 import { say, translate } from '../../shared/translate.ts';
+import { targetPortTexts } from '../service-words.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
 import { type ChipLines, chipLinesOf, type PlacedChip } from './chips.ts';
-import { contentsOf, elsewhereText, nearText, shownDetailOf, stateOfBox, type Tone, type Wording } from './words.ts';
+import {
+  contentsOf,
+  elsewhereText,
+  nearText,
+  shownContainersOf,
+  shownDetailOf,
+  stateOfBox,
+  type Tone,
+  type Wording,
+} from './words.ts';
 
 /** A row of a box below its name. y: its top. */
 export type Row = { readonly y: number } & (
   | { readonly type: 'text'; readonly text: string; readonly isState?: boolean }
-  | { readonly type: 'container'; readonly container: ContainerItem }
+  | { readonly type: 'container'; readonly container: ContainerItem; readonly ready?: string | undefined }
   | { readonly type: 'port'; readonly text: string; readonly isBesideName: boolean }
   | { readonly type: 'tally' }
   | { readonly type: 'chips'; readonly chips: readonly PlacedChip[] }
@@ -50,12 +60,12 @@ const nameLinesOf = ({ name, items }: Box, width: number): readonly string[] =>
   items[0]?.owner === undefined
     ? wrap(name.replace(/^(pvc-\w{8})-.{27}$/, '$1…'), 'title', width - 2 * padding, 2)
     : [name];
-const containersOf = ({ kind, items, labels }: Box): readonly ContainerItem[] =>
-  (kind === 'Pod' && labels === undefined && items[0]?.pod?.containers) || [];
+const containersOf = (box: Box, wording: Wording): readonly ContainerItem[] =>
+  box.labels === undefined ? shownContainersOf(box, wording) : [];
 
 /** The ports of a Service that need a row. An only port stands beside a short name. */
 function portRowsOf({ name, items }: Box, width: number): readonly string[] {
-  const ports = items[0]?.ports ?? [];
+  const ports = targetPortTexts(items[0]?.address);
   if (ports.length > portsMax) return [...ports.slice(0, portsMax - 1), `+ ${ports.length - portsMax + 1}`];
   const fitsBeside = (port: string): boolean =>
     textWidth(name, 'title') + textWidth(port, 'note') + 10 <= width - 2 * padding;
@@ -97,7 +107,7 @@ export function heightOf(box: Box, width: number, frame: string, wording: Wordin
   if (isCompact(box)) return compactHeadHeight + (chipLines?.length ?? 0) * chipHeight + 3;
   const lines =
     kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + contentLinesOf(box, width, wording).length;
-  const { length } = containersOf(box);
+  const { length } = containersOf(box, wording);
   const notes = [box.near, elsewhereText(box, frame), typeRowOf(box, width, wording)].filter(Boolean).length;
   const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
   const chips =
@@ -116,21 +126,24 @@ export function heightOf(box: Box, width: number, frame: string, wording: Wordin
 export function faceOf(box: Box, width: number, frame: string, wording: Wording): Face {
   const [item] = box.items;
   const room = width - 2 * padding;
-  const { text: state, tone } = stateOfBox(box, wording);
+  const { text, short, ready, note, tone } = stateOfBox(box, wording);
+  const state = ready === undefined ? text : `${ready} ${text}`;
   const kindLines = kindLinesOf(box, width);
   const nameLines = nameLinesOf(box, width).map((line) => cutMiddle(line, 'title', room));
-  const containers = containersOf(box);
+  const containers = containersOf(box, wording);
   const isTrouble = tone === 'error' || tone === 'warning';
   const reason = box.isGone ? undefined : wording.reasonOf(box);
   const asksWhy = box.form === 'missing' || (isTrouble && reason !== undefined && reason.isFollowUp !== true);
   const chipLines = chipLinesOf(box, room, wording);
-  if (isCompact(box)) return compactFaceOf(box, width, chipLines ?? [], { state, tone, asksWhy });
+  if (isCompact(box)) return compactFaceOf(box, width, chipLines ?? [], { state: text, tone, asksWhy });
   const cornerRoom = cornerRoomOf(box, width);
   const fitsCorner = (text: string): boolean => textWidth(text, 'note') <= cornerRoom;
-  // `2/3 ready` becomes `2/3` before it takes the row of the image.
-  const states = [state, ...(/^\d+\/\d+/.exec(state) ?? [])];
+  // `2/3 ready` becomes `2/3` before it takes the row of the image, and a pod's READY moves down.
+  const states = [state, ...(ready === undefined ? [short ?? []].flat() : [text])];
   const corner = states.find((text) => text !== '' && fitsCorner(text));
-  const isInCorner = corner !== undefined && item !== undefined && box.counts === undefined && !asksWhy;
+  const isInCorner =
+    corner !== undefined && item !== undefined && box.counts === undefined && !asksWhy && note === undefined;
+  const lowReady = isInCorner && corner !== state ? ready : undefined;
   const rows: Row[] = [];
   let y = 7 + (kindLines.length + nameLines.length) * lineHeight;
   const add = (row: Row, height: number): void => {
@@ -144,20 +157,26 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   for (const port of ports)
     add({ type: 'port', y, text: cutEnd(port, 'note', room - 2), isBesideName: false }, chipHeight);
   if (ports.length === 0)
-    for (const text of item?.ports ?? []) add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
+    for (const text of targetPortTexts(item?.address))
+      add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shownDetailOf(box, wording));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   const hasStateRow = !isInCorner && state !== '' && !takesDetailRow(box, chipLines);
-  if (!hasStateRow && containers.length > 1) addText(translate('{0} containers', containers.length), false, chipHeight);
+  if (!hasStateRow && containers.length > 1)
+    addText(lowReady ? `READY ${lowReady}` : translate('{0} containers', containers.length), false, chipHeight);
   else if (!hasStateRow) addText(detail);
   else if (isTrouble || detail === '')
-    addText(state, true, containers.length > 0 && !box.counts ? chipHeight : lineHeight);
+    addText(
+      longestFitting([...(note ? [`${state} · ${note}`] : []), ...states], room),
+      true,
+      containers.length > 0 && !box.counts ? chipHeight : lineHeight,
+    );
   else addText(both ?? (box.kind === 'Service' ? detail : state));
   if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
   // A state that is too long for the corner takes the row of an only container. Several always keep theirs.
   const isDisplaced = hasStateRow && containers.length === 1 && box.counts === undefined;
   for (const container of isDisplaced ? [] : containers.slice(0, containersMax))
-    add({ type: 'container', y, container }, chipHeight);
+    add({ type: 'container', y, container, ready: containers.length === 1 ? lowReady : undefined }, chipHeight);
   if (containers.length > containersMax) addText(`+ ${containers.length - containersMax}`);
   for (const chips of chipLines ?? []) add({ type: 'chips', y, chips }, chipHeight);
   for (const line of contentLinesOf(box, width, wording)) addText(line);
@@ -168,6 +187,10 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const why = asksWhy ? { text: whyText ?? '?', y: whyText === undefined ? -8 : 5 } : undefined;
   return { kindLines, nameLines, corner: isInCorner ? corner : undefined, rows, tone, why };
 }
+
+/** The first of some wordings that fits, or else the last. */
+const longestFitting = (texts: readonly string[], room: number): string | undefined =>
+  texts.find((text) => textWidth(text, 'note') <= room) ?? texts.at(-1);
 
 /** The state is only a sign, unless the pod is not ready and its name leaves room. */
 function compactFaceOf(

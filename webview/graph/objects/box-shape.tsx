@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import {
   type Box,
-  type ContainerItem,
   containerGlyph,
   familyOf,
   glyphOf,
@@ -156,7 +155,7 @@ interface RowProps {
 }
 
 function BoxRow({ row, box, room, wanted }: RowProps): JSX.Element {
-  if (row.type === 'container') return <Container container={row.container} y={row.y} room={room} />;
+  if (row.type === 'container') return <Container {...row} room={room} />;
   if (row.type === 'port') return <Port {...row} room={room} />;
   if (row.type === 'chips')
     return (
@@ -207,15 +206,23 @@ function Port({ text, y, isBesideName, room }: Extract<Row, { type: 'port' }> & 
   );
 }
 
-function Container({ container, y, room }: { container: ContainerItem; y: number; room: number }): JSX.Element {
-  const word = container.isInit ? 'init' : translate('container');
+function Container({
+  container,
+  y,
+  ready,
+  room: whole,
+}: Extract<Row, { type: 'container' }> & { room: number }): JSX.Element {
+  const { role, state } = container;
+  const end = ready ?? (state === 'completed' ? '✓' : '');
+  const room = whole - (end === '' ? 0 : textWidth(end, 'note') + 6);
+  const word = role ?? translate('container');
   const wordWidth = textWidth(word, 'note') + 4;
   // The name goes before the word, which the icon repeats.
-  const hasWord = container.isInit || wordWidth + textWidth(container.name, 'note') <= room - 15;
+  const hasWord = role !== undefined || wordWidth + textWidth(container.name, 'note') <= room - 15;
   const nameX = 18 + (hasWord ? wordWidth : 0);
   return (
-    <g class="ob-container" transform={`translate(${padding - 3} ${y + 1})`}>
-      <rect width={room + 6} height={16} rx={3} />
+    <g class={`ob-container ob-is-${state ?? 'hidden'}`} transform={`translate(${padding - 3} ${y + 1})`}>
+      <rect width={whole + 6} height={16} rx={3} />
       <path class="ob-glyph" d={containerGlyph} transform="translate(4 2)" />
       {hasWord && (
         <text class="ob-note" x={18} y={12}>
@@ -225,6 +232,11 @@ function Container({ container, y, room }: { container: ContainerItem; y: number
       <text x={nameX} y={12}>
         {cutEnd(container.name, 'note', room + 3 - nameX)}
       </text>
+      {end !== '' && (
+        <text class="ob-note" x={whole + 2} y={12} text-anchor="end">
+          {end}
+        </text>
+      )}
     </g>
   );
 }

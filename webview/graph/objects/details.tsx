@@ -3,7 +3,8 @@ import { useEffect } from 'preact/hooks';
 import { type Box, isFactHidden, type Line } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
-import { stateWord } from '../state-words.ts';
+import { targetPortTexts } from '../service-words.ts';
+import { lookWord } from '../state-words.ts';
 import type { DiagramSource } from './source.ts';
 import {
   containerTextsOf,
@@ -14,6 +15,7 @@ import {
   sentenceOf,
   shownDetailOf,
   stateOfBox,
+  stateText,
   titleOf,
 } from './words.ts';
 
@@ -94,11 +96,9 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
   const [item] = box.items;
   const isPod = box.kind === 'Pod';
   const owner = lines.find(({ relation, to }) => relation === 'owns' && to === box);
-  const counts = [...(box.counts ?? [])].map(
-    ([state, count]) => `${stateWord(state, { status: translate('broken'), restarts: 0 })} ${count}`,
-  );
+  const counts = [...(box.counts ?? [])].map(([state, count]) => `${lookWord(state)} ${count}`);
   const facts = [
-    ...(counts.length > 0 ? counts : [stateOfBox(box, source).text]),
+    ...(counts.length > 0 ? counts : [stateText(stateOfBox(box, source))]),
     box.form === 'object' && (isPod ? item?.run?.node : shownDetailOf(box, source)),
   ];
   const showsLabels = isPod && !isFactHidden('labels', box.namespace, source.hiddenFacts, source.quiet);
@@ -111,7 +111,10 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
     bold: titleOf(box),
     text: [facts.filter(Boolean).join(' · '), owner && `— ${sentenceOf(owner)}`].filter(Boolean).join(' '),
     proofs: [
-      ...code(translate('Ports'), item?.ports?.join(', ') ?? ''),
+      ...code(
+        translate('Ports'),
+        [...targetPortTexts(item?.address), ...(item?.address ? contentsOf(box, source) : [])].join(', '),
+      ),
       ...code(translate('Labels'), labels.map((label) => label.join('=')).join('  ')),
       ...code(translate('Containers'), containerTextsOf(box, source).join('  ')),
       ...code('selector', isPod ? '' : (box.labels ?? []).map(({ text }) => text).join(',')),

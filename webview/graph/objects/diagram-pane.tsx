@@ -15,7 +15,7 @@ import { type LegendEntry, legendOf } from './legend.tsx';
 import { nextBox } from './next-box.ts';
 import { PanePage, type Tip } from './pane-page.tsx';
 import { diagramToSvg } from './save-diagram.tsx';
-import { type DiagramSource, withoutQuietHiddenCauses, withShownLabels } from './source.ts';
+import { type DiagramSource, withShownLabels } from './source.ts';
 import { diagramStyles } from './styles.ts';
 
 /** So much above and below the screen is drawn too. Scrolling by less than this draws nothing. */
@@ -136,7 +136,7 @@ export class DiagramPane {
     const startMs = performance.now();
     const { namespace: first, namespaces: wanted, pinned } = source.point;
     const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.choices.unfolded }, { first, wanted });
-    const frames = whole.map((frame) => withShownLabels(withoutQuietHiddenCauses(frame, source), source));
+    const frames = whole.map((frame) => withShownLabels(frame, source));
     const isFolded = (name: string): boolean =>
       this.choices.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
     const measures = {

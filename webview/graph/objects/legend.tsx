@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { type Layout, type Line, type LineStyle, lineStyles } from '../../../src/editor/graph/index.ts';
+import { type Layout, type Line, type LineStyle, styleOf } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { ChipShape } from './box-shape.tsx';
@@ -19,7 +19,8 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   for (const { line } of lines) {
     if (line.state === 'idle' && line.relation === 'selects' && !line.to.isGone) used.add('idle');
     if (line.relation === 'calls') used.add(`calls ${line.state}`);
-    else used.add(line.state === 'broken' ? 'broken' : lineStyles[line.relation]);
+    else if (line.state === 'broken') used.add('broken');
+    else if (line.state === 'fine' || line.relation !== 'selects') used.add(styleOf(line));
   }
   const hasIdleRoute = lines.some(
     ({ line }) => line.state === 'idle' && line.relation === 'routes' && !line.from.isGone && !line.to.isGone,
@@ -31,9 +32,10 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   const all = [
     ['owns', 'fine', translate('creates and owns')],
     ['requests', 'fine', translate('sends requests to')],
-    ['requests', 'idle', hasIdleRoute ? translate('gets no requests') : translate('no requests: not ready')],
+    ['requests', 'idle', translate('gets no requests')],
+    ['names', 'fine', translate('listed in DNS')],
     ['calls', 'fine', translate('was seen calling')],
-    ['calls', 'idle', translate('call of earlier pods')],
+    ['calls', 'idle', translate('earlier call')],
     ['calls', 'broken', hasMissingPort ? translate('failing call') : translate('blocked by a policy')],
     ['uses', 'fine', translate('uses')],
     ['controls', 'fine', translate('applies to')],

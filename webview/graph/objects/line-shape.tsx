@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { labelRowHeight, type Line, lineStyles, type Point, type RoutedLine } from '../../../src/editor/graph/index.ts';
+import { labelRowHeight, type Line, type Point, type RoutedLine, styleOf } from '../../../src/editor/graph/index.ts';
 import { cutMiddle } from '../../shared/fit-text.ts';
 import { translate } from '../../shared/translate.ts';
 import { textWidth } from '../../shared/text-width.ts';
@@ -7,8 +7,8 @@ import { textWidth } from '../../shared/text-width.ts';
 const cornerRadius = 5;
 
 /** Only lines that own or carry requests are solid. */
-export const isDashed = ({ relation, state }: Line): boolean =>
-  state !== 'fine' || lineStyles[relation] === 'uses' || lineStyles[relation] === 'controls';
+export const isDashed = (line: Line): boolean =>
+  line.state !== 'fine' || ['uses', 'controls', 'names'].includes(styleOf(line));
 
 /** An arrow. index: its position in the layout, by which events find it. */
 export function LineShape({
@@ -27,7 +27,7 @@ export function LineShape({
   const [loose, next] =
     isBroken && line.holder === line.to ? ([points[0], points[1]] as [Point, Point]) : [tip, before];
   return (
-    <g class={`ob-line ob-${lineStyles[line.relation]} ob-${line.state}${isLit ? ' ob-lit' : ''}`} data-line={index}>
+    <g class={`ob-line ob-${styleOf(line)} ob-${line.state}${isLit ? ' ob-lit' : ''}`} data-line={index}>
       <path class="ob-hit" d={path} />
       {/* Dashes of lines that share a trunk would add up to a solid line. */}
       {isDashed(line) && <path class="ob-under" d={path} />}
@@ -51,7 +51,7 @@ export function LineText({
 }): JSX.Element | null {
   if (label === undefined) return null;
   const { x, y, width, height, rows } = label;
-  const looks = `ob-word ob-${lineStyles[line.relation]}${line.state === 'broken' ? ' ob-failed' : ''}`;
+  const looks = `ob-word ob-${styleOf(line)}${line.state === 'broken' ? ' ob-failed' : ''}`;
   if (rows !== undefined)
     return (
       <g class={`${looks} ob-route`} style={{ transform: `translate(${x}px, ${y}px)` }} data-line={index}>
@@ -75,9 +75,10 @@ export function LineText({
   );
 }
 
-function verbOf({ relation, state, value }: Line): string {
+function verbOf({ relation, state, value, field }: Line): string {
   if (relation === 'calls' && value !== '') return `:${value}`;
   if (relation === 'calls') return state === 'broken' ? translate('blocked') : translate('calls');
+  if (field === '') return '';
   return relation === 'owns' ? translate('owns') : translate('selects');
 }
 

@@ -22,6 +22,7 @@ import { ReasonIndex } from '../../../src/kubernetes/health/index.ts';
 import { translate } from '../../shared/translate.ts';
 import { ofReason } from '../box/box-content.ts';
 import type { ViewContext, ViewPart } from '../panel-part.ts';
+import { revealsHiddenCause } from '../reasons.ts';
 import { actionsOf, menuOf } from './box-actions.ts';
 import { DiagramPane } from './diagram-pane.tsx';
 import { pointingOf } from './pointing.ts';
@@ -158,7 +159,7 @@ class ObjectsView implements ViewPart {
     const { set, context } = this;
     if (set === undefined || this.isSetPast || context.pastRevision() !== undefined) return false;
     const miscalled = this.reasons.filter(({ id }) => id === 'call-wrong-port').map(({ object }) => object.uid);
-    return this.callLog.observe(context.census().all('TrafficFlow'), set, this.limits?.quiet, new Set(miscalled));
+    return this.callLog.observe(context.census().all('TrafficFlow'), set, new Set(miscalled));
   }
 
   private watchSelector(): void {
@@ -197,7 +198,7 @@ class ObjectsView implements ViewPart {
       isListed: (object) =>
         limits?.listed.includes(keyOfKind(object)) === true &&
         (limits.namespace === undefined || (object.namespace ?? limits.namespace) === limits.namespace),
-      isCauseHidden: (namespace) => limits?.hiddenCauses.includes(namespace) === true,
+      hiddenCauses: limits?.hiddenCauses,
       quiet: limits?.quiet,
       hiddenFacts: this.point?.hiddenFacts,
       showsLabels: this.point?.showsLabels,
@@ -218,7 +219,7 @@ class ObjectsView implements ViewPart {
   private reasonOf({ items }: Box): GraphReason | undefined {
     for (const item of items) {
       const reason = this.reasonIndex.of(item);
-      if (reason !== undefined) return reason;
+      if (reason !== undefined && !revealsHiddenCause(reason, item.run)) return reason;
     }
     return undefined;
   }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { type Line, type PlacedBox, selectedPodsOf } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
+import { hiddenCauseText } from '../state-words.ts';
 import { Details } from './details.tsx';
 import { type LegendEntry, LegendShape } from './legend.tsx';
 import { Picture, type PictureProps } from './picture.tsx';
@@ -40,6 +41,9 @@ export function PanePage({ picture, legend, isText, opened, tip, ...actions }: P
         ))}
         <SelectorNotice {...picture} />
       </div>
+      {layout.frames.some(({ frame, isFolded }) => frame.hidesLines && !isFolded && frame.boxes.length > 0) && (
+        <p class="ob-hiding">{hiddenCauseText()}</p>
+      )}
       <div class="ob-scroller">
         {isText ? (
           <TextForm layout={layout} wording={source} />

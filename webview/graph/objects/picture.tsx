@@ -9,6 +9,7 @@ import {
   type PlacedBox,
   type PlacedFrame,
   type Point,
+  styleOf,
 } from '../../../src/editor/graph/index.ts';
 import { Memo } from '../../shared/memo.tsx';
 import { translate } from '../../shared/translate.ts';
@@ -18,7 +19,7 @@ import { type BoxProps, BoxShape } from './box-shape.tsx';
 import { cutEnd } from '../../shared/fit-text.ts';
 import { isDashed, LineShape, LineText, pathOf } from './line-shape.tsx';
 import type { DiagramSource } from './source.ts';
-import { frameTitle, stateOfBox, summaryOf } from './words.ts';
+import { frameTitle, meaningOf, stateOfBox, summaryOf } from './words.ts';
 
 /** What is drawn, and what stands out. */
 export interface PictureProps {
@@ -61,7 +62,14 @@ export function Picture({ layout, source, range: [top, bottom], chosen, pointed,
         {lines.map(({ routed, index }) => (
           <Memo
             key={routed.line.key}
-            values={[routed.line.state, routed.line.holder.key, routed.points.join(), index, isLit(routed.line)]}
+            values={[
+              routed.line.state,
+              styleOf(routed.line),
+              routed.line.holder.key,
+              routed.points.join(),
+              index,
+              isLit(routed.line),
+            ]}
             draw={() => <LineShape routed={routed} index={index} isLit={isLit(routed.line)} />}
           />
         ))}
@@ -126,7 +134,12 @@ function drawBox(
           {vacantSide === 'above' ? translate('Pods without an owner') : translate('has no owner')}
         </text>
       )}
-      <BoxShape {...looks} placed={placed} face={faceOf(box, width, frame, source)} label={summaryOf(box, source)} />
+      <BoxShape
+        {...looks}
+        placed={placed}
+        face={faceOf(box, width, frame, source)}
+        label={`${summaryOf(box, source)}\n${meaningOf(box, source)}`.trimEnd()}
+      />
     </g>
   );
 }

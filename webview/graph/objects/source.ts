@@ -32,13 +32,9 @@ export interface Pointing {
 export const pointingNowhere: Pointing = { namespaces: [], marks: new Map(), lit: new Set(), pinned: new Set() };
 
 /** Where a picture comes from: a cluster or a file. */
-export interface DiagramSource
-  extends Wording,
-    Pick<DiagramOptions, 'isListed' | 'isCauseHidden' | 'lesson' | 'calls'> {
+export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' | 'hiddenCauses' | 'lesson' | 'calls'> {
   readonly set: ObjectSet;
   readonly point: Pointing;
-  /** In these namespaces, a reference that leads nowhere is not drawn. */
-  readonly quiet?: readonly string[] | undefined;
   /** The picture is about labels. */
   readonly showsLabels?: boolean | undefined;
   readonly typedSelector?: TypedSelector | undefined;
@@ -57,13 +53,6 @@ export interface DiagramSource
   /** What tells VS Code which menu a right-click on a box opens. */
   menuOf?(box: Box): string | undefined;
   save(svg: string): void;
-}
-
-/** Leaves out the broken lines of quiet namespaces and their ends, because they point at a puzzle's fault. */
-export function withoutQuietHiddenCauses(frame: Frame, { quiet }: DiagramSource): Frame {
-  if (quiet?.includes(frame.namespace) !== true) return frame;
-  const boxes = frame.boxes.filter(({ form }) => form !== 'hidden-cause');
-  return { ...frame, boxes, lines: frame.lines.filter(({ state }) => state !== 'broken') };
 }
 
 /** Adds labels and selectors to a picture that is about them, unless a lesson hides them. */

@@ -41,14 +41,14 @@ export const diagramStyles = `
 .ob-glyph { fill: none; stroke: var(--hue); stroke-width: 1.2; stroke-linecap: round; stroke-linejoin: round; }
 .ob-kind { fill: color-mix(in srgb, var(--hue) 40%, var(--ink)); }
 :is(.ob-gone, .ob-emptied, .ob-planned, .ob-optional, .ob-unknown) .ob-card { fill: var(--page); }
-:is(.ob-gone, .ob-planned, .ob-optional, .ob-unknown, .ob-missing, .ob-hidden-cause) .ob-card { stroke-dasharray: 4 3; }
+:is(.ob-gone, .ob-planned, .ob-optional, .ob-unknown, .ob-missing) .ob-card { stroke-dasharray: 4 3; }
 :is(.ob-gone, .ob-emptied, .ob-optional, .ob-unknown) .ob-name { fill: var(--muted); }
 .ob-gone .ob-name { text-decoration: line-through; }
 .ob-box.ob-warning { --tone: var(--yellow); }
 .ob-box.ob-error { --tone: var(--red); }
 .ob-box:is(.ob-warning, .ob-error) .ob-card { fill: color-mix(in srgb, var(--tone) var(--tint), var(--page)); stroke: var(--tone); stroke-width: 1.5; }
 :is(.ob-warning, .ob-error) .ob-state { fill: color-mix(in srgb, var(--tone) 75%, var(--ink)); }
-:is(.ob-missing, .ob-hidden-cause).ob-box { --hue: var(--red); }
+.ob-missing.ob-box { --hue: var(--red); }
 .ob-missing .ob-note { fill: var(--ink); }
 .ob-sign { fill: none; stroke: var(--tone, var(--hue)); stroke-width: 1.4; }
 .ob-ok .ob-sign, .ob-half { fill: var(--hue); }
@@ -56,6 +56,9 @@ export const diagramStyles = `
 .ob-halo.ob-on, .ob-box:focus-visible .ob-halo { stroke: var(--vscode-focusBorder); }
 .ob-box:focus-visible .ob-halo { stroke: var(--ink); }
 .ob-container rect { fill: var(--page); stroke: color-mix(in srgb, var(--hue) calc(var(--edge) * .6), var(--page)); }
+.ob-container:is(.ob-is-waiting, .ob-is-running, .ob-is-failed) rect { stroke: var(--muted); stroke-dasharray: 3 2; }
+.ob-container.ob-is-failed rect { stroke: var(--red); }
+.ob-container.ob-is-completed { --hue: var(--muted); }
 .ob-container .ob-glyph { stroke-width: 1; }
 .ob-port rect { fill: var(--page); stroke: color-mix(in srgb, var(--hue) calc(var(--edge) * .6), var(--page)); }
 .ob-chip rect { fill: var(--page); stroke: color-mix(in srgb, var(--muted) var(--edge), var(--page)); }
@@ -79,7 +82,7 @@ export const diagramStyles = `
 .ob-cell-broken { fill: var(--red); stroke: var(--red); stroke-width: 2; }
 
 .ob-owns { --wire: var(--vscode-charts-blue); }
-.ob-requests { --wire: var(--vscode-charts-purple); }
+.ob-requests, .ob-names { --wire: var(--vscode-charts-purple); }
 .ob-calls { --wire: var(--vscode-terminal-ansiCyan); }
 .ob-uses, .ob-controls { --wire: var(--muted); }
 .ob-line path { transition: d .24s ease-out; }
@@ -88,6 +91,7 @@ export const diagramStyles = `
 .ob-under { fill: none; stroke: var(--page); stroke-width: 2.5; pointer-events: none; }
 .ob-head { fill: var(--wire); }
 :is(.ob-requests, .ob-calls) .ob-stroke { stroke-width: 2.2; }
+.ob-names.ob-fine .ob-stroke { stroke-dasharray: 9 3; }
 .ob-uses .ob-stroke { stroke-dasharray: 5 3; }
 .ob-controls .ob-stroke { stroke-dasharray: .1 4; stroke-width: 2; stroke-linecap: round; }
 .ob-line.ob-idle { --wire: color-mix(in srgb, var(--muted) 70%, var(--page)); }
@@ -114,6 +118,7 @@ export const diagramStyles = `
 .ob-foot { flex: none; display: flex; align-items: center; gap: 2px; min-height: 26px; padding: 2px 6px 2px 16px; font-size: 12px; white-space: nowrap; }
 .ob-foot .tab:hover { color: inherit; }
 .ob-legend { flex: 1; min-width: 0; display: flex; flex-wrap: wrap; align-items: center; }
+.ob-hiding { flex: none; margin: 0; padding: 1px 16px; font-size: 11px; color: var(--muted); }
 .ob-hint { display: none; font-size: 11px; color: var(--muted); }
 @media (min-width: 1100px) { .ob-hint { display: block; margin-left: 12px; } }
 .ob-text { padding: 4px 16px 12px; }

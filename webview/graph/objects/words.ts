@@ -1,6 +1,7 @@
 import { isPlaceholderNote } from '../../../src/kubernetes/health/index.ts';
 import {
   type Box,
+  type ContainerItem,
   type Fact,
   type Frame,
   isFactHidden,
@@ -8,10 +9,13 @@ import {
   type ObjectItem,
   type PodState,
   routeRuleText,
+  styleOf,
 } from '../../../src/editor/graph/index.ts';
 import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { say, translate } from '../../shared/translate.ts';
-import { numberText, stateWord } from '../state-words.ts';
+import { describeAddress, outsideTexts, targetPortTexts } from '../service-words.ts';
+import { numberText } from '../state-words.ts';
+import { containerStateWord, statusMeaning } from '../status-meaning.ts';
 
 /** What the words of a box depend on, apart from the box. */
 export interface Wording {
@@ -38,7 +42,6 @@ export const podTones: Readonly<Record<PodState, Tone>> = {
 
 /** `Service web`, `Pod web-* (30)`. */
 export function titleOf({ form, kind, name, items, isSelector }: Box): string {
-  if (form === 'hidden-cause') return translate('something unknown');
   if (isSelector) return translate('pods with {0}', name);
   return form === 'stack' ? `${kind} ${name} (${numberText(items.length)})` : `${kind} ${name}`;
 }
@@ -48,7 +51,20 @@ export const frameTitle = ({ namespace }: Frame): string =>
   namespace === '' ? translate('Cluster-scoped objects') : `Namespace ${namespace}`;
 
 /** How a box is, in a few words. */
-export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readonly text: string; readonly tone: Tone } {
+export interface BoxState {
+  readonly text: string;
+  readonly tone: Tone;
+  /** The same with fewer letters: `2/3` for `2/3 ready`. */
+  readonly short?: string | undefined;
+  /** kubectl's READY, if `text` is a pod's STATUS or a workload's problem. */
+  readonly ready?: string | undefined;
+  /** For a pod: what *Why?* has found. */
+  readonly note?: string | undefined;
+}
+
+/** Says how a box is. */
+export function stateOfBox(box: Box, wording: Wording): BoxState {
+  const { isPreview, reasonOf } = wording;
   const [item] = box.items;
   if (box.isGone) return { text: translate('Deleted'), tone: 'none' };
   if (item === undefined) return absentState(box, isPreview);
@@ -56,15 +72,27 @@ export function stateOfBox(box: Box, { isPreview, reasonOf }: Wording): { readon
   const reason = reasonOf(box);
   if (box.counts !== undefined && reason?.id !== 'placeholder') return stackState(box, reason);
   const { run } = item;
-  if (reason !== undefined && (reason.health !== 'none' || isPlaceholderNote(reason)) && run?.state !== 'ending')
-    return { text: reason.short, tone: reason.health };
-  if (run !== undefined) return { text: stateWord(run.state, run), tone: podTones[run.state] };
+  const isTold = reason !== undefined && (reason.health !== 'none' || isPlaceholderNote(reason));
+  const cause = isTold && run?.state !== 'ending' ? reason : undefined;
+  const note = cause?.id === 'hidden-cause' ? undefined : cause?.short;
+  if (run !== undefined && box.counts === undefined) {
+    const ready = hides('containers', box, wording) ? undefined : run.ready.join('/');
+    return { text: run.status, tone: cause?.health ?? podTones[run.state], ready, note };
+  }
+  if (cause !== undefined && note !== undefined) return { text: note, tone: cause.health, ready: item.ratio };
   if (box.form === 'stack' && box.kind === 'ReplicaSet') return { text: translate('old versions'), tone: 'none' };
-  return { text: item.state === undefined ? '' : say(item.state), tone: item.health };
+  const text = item.state === undefined ? '' : say(item.state);
+  return { text, tone: cause?.health ?? item.health, short: item.ratio };
 }
 
-function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<typeof stateOfBox> {
-  if (form === 'hidden-cause') return { text: translate('something is wrong'), tone: 'error' };
+/** `0/1 ImagePullBackOff, no such image`. */
+export const stateText = ({ ready, text, note }: BoxState): string =>
+  [ready === undefined ? text : `${ready} ${text}`, note].filter(Boolean).join(', ');
+
+const hides = (fact: Fact, { namespace }: Box, { hiddenFacts, quiet }: Wording): boolean =>
+  isFactHidden(fact, namespace, hiddenFacts, quiet);
+
+function absentState({ form, isSelector }: Box, isPreview: boolean): BoxState {
   if (form === 'person') return { text: translate('a name, not an object'), tone: 'none' };
   const tone = form === 'missing' ? 'error' : 'none';
   if (isPreview) return { text: translate('not in this file'), tone };
@@ -72,13 +100,14 @@ function absentState({ form, isSelector }: Box, isPreview: boolean): ReturnType<
   return { text: isSelector ? translate('no pod has this label') : translate('does not exist'), tone };
 }
 
-function stackState({ counts, items }: Box, reason: GraphReason | undefined): ReturnType<typeof stateOfBox> {
+function stackState({ counts, items }: Box, reason: GraphReason | undefined): BoxState {
   const count = (state: PodState): number => counts?.get(state) ?? 0;
   const worst = (Object.keys(podTones) as PodState[]).findLast((state) => count(state) > 0) ?? 'ready';
   const isTask = count('done') > count('ready');
   const [good, all] = [numberText(count(isTask ? 'done' : 'ready')), numberText(items.length)];
   return {
     text: isTask ? translate('{0}/{1} done', good, all) : translate('{0}/{1} ready', good, all),
+    short: `${good}/${all}`,
     tone: reason === undefined || reason.health === 'none' ? podTones[worst] : reason.health,
   };
 }
@@ -90,7 +119,7 @@ export function nearText({ near, isSelector }: Box): string | undefined {
 
 /** For a box that stands in a frame but is not of its namespace. */
 export function elsewhereText({ namespace, form }: Box, frame: string): string | undefined {
-  if ((namespace ?? '') === frame || form === 'hidden-cause' || form === 'person') return undefined;
+  if ((namespace ?? '') === frame || form === 'person') return undefined;
   return namespace === undefined ? translate('cluster-scoped') : translate('in namespace {0}', namespace);
 }
 
@@ -98,12 +127,40 @@ export function elsewhereText({ namespace, form }: Box, frame: string): string |
 export function sentenceOf(line: Line): string {
   const { from, to, holder, state } = line;
   const target = holder === from ? to : from;
-  if (target.form === 'hidden-cause') return translate('The lesson asks you to find out what. It has hints.');
+  if (line.gap === 'port')
+    return translate(
+      '{0} routes to port {2}, which {1} does not have.',
+      titleOf(from),
+      titleOf(to),
+      line.rules?.[0]?.port ?? '',
+    );
+  if (line.gap === 'class' || line.gap === 'address')
+    return translate('No controller has accepted {0}, so it routes no requests to {1}.', titleOf(from), titleOf(to));
+  if (line.relation === 'selects' && state !== 'broken') return serviceSentence(line, titleOf(from), titleOf(to));
   if (state === 'broken' && line.relation !== 'calls')
     return target.isSelector
       ? translate('{0} selects pods with {1}, but none match.', titleOf(holder), target.name)
       : translate('{0} refers to {1}, which does not exist.', titleOf(holder), titleOf(target));
   return relationSentence(line, titleOf(from), titleOf(to));
+}
+
+function serviceSentence(line: Line, from: string, to: string): string {
+  const {
+    state,
+    field,
+    to: { form, items },
+  } = line;
+  if (state === 'fine') {
+    if (styleOf(line) === 'names')
+      return translate('{0} is headless: DNS gives its clients the address of {1}.', from, to);
+    return field === ''
+      ? translate('The EndpointSlices of {0} send requests to {1}.', from, to)
+      : relationSentence(line, from, to);
+  }
+  if (form === 'planned') return translate('{0} would select {1}, but there is none right now.', from, to);
+  return field === '' || items.some(({ run }) => run?.state === 'ready')
+    ? translate('{0} has no usable endpoint for {1}, so it sends it no requests.', from, to)
+    : translate('{0} selects {1}, but sends requests only to ready pods.', from, to);
 }
 
 function relationSentence({ relation, state, rules, value, to: { form } }: Line, from: string, to: string): string {
@@ -113,10 +170,7 @@ function relationSentence({ relation, state, rules, value, to: { form } }: Line,
         ? translate('{0} creates {1} from its template.', from, to)
         : translate('{0} owns {1}.', from, to);
     case 'selects':
-      if (state !== 'idle') return translate('{0} selects {1} by its labels, and sends it requests.', from, to);
-      return form === 'planned'
-        ? translate('{0} would select {1}, but there is none right now.', from, to)
-        : translate('{0} selects {1}, but sends requests only to ready pods.', from, to);
+      return translate('{0} selects {1} by its labels, and sends it requests.', from, to);
     case 'routes':
       if (state === 'idle') return translate('{0} routes no requests to {1}.', from, to);
       return rules === undefined
@@ -126,7 +180,7 @@ function relationSentence({ relation, state, rules, value, to: { form } }: Line,
       if (value !== '') return translate('{0} calls port {2}, which {1} does not have.', from, to, value);
       if (state === 'broken') return translate('A NetworkPolicy blocks calls from {0} to {1}.', from, to);
       return state === 'idle'
-        ? translate('{0} called {1} before, but no call between the current pods was seen.', from, to)
+        ? translate('{0} called {1} earlier.', from, to)
         : translate('{0} was seen calling {1}.', from, to);
     case 'uses':
       return translate('{0} uses {1}.', from, to);
@@ -141,19 +195,13 @@ function relationSentence({ relation, state, rules, value, to: { form } }: Line,
   }
 }
 
-/** The field that makes a line, and whose it is. Undefined for a call, and while a lesson hides it. */
-export function proofOf({
-  from,
-  to,
-  holder,
-  field,
-  value,
-}: Line): { readonly label: string; readonly code: string } | undefined {
-  if (field === '' || from.form === 'hidden-cause' || to.form === 'hidden-cause') return undefined;
+/** The field that makes a line, and whose it is. Undefined for a call and for an endpoint. */
+export function proofOf({ holder, field, value }: Line): { readonly label: string; readonly code: string } | undefined {
+  if (field === '') return undefined;
   return { label: titleOf(holder), code: `${field}: ${value === '' ? '{}' : value}` };
 }
 
-/** A pod's emptyDirs, a ConfigMap's values or a ReplicaSet's revision, unless a lesson hides them. */
+/** A pod's emptyDirs, a Service's ways in from outside, a ConfigMap's values or a ReplicaSet's revision, unless a lesson hides them. */
 export function contentsOf({ kind, namespace, form, items }: Box, { hiddenFacts, quiet }: Wording): readonly string[] {
   const [item] = items;
   const told = (fact: Fact, texts: readonly string[] = []): readonly string[] =>
@@ -163,6 +211,8 @@ export function contentsOf({ kind, namespace, form, items }: Box, { hiddenFacts,
       'volumes',
       item?.pod?.emptyDirs?.map((name) => `emptyDir ${name}`),
     );
+  if (item?.address !== undefined && item.address.type !== 'ExternalName')
+    return outsideTexts(describeAddress(item.address, (fact) => isFactHidden(fact, namespace, hiddenFacts, quiet)));
   if (item?.values && form !== 'stack')
     return told(
       'values',
@@ -174,11 +224,29 @@ export function contentsOf({ kind, namespace, form, items }: Box, { hiddenFacts,
   return told('revision', [translate('revision {0}', revisions.join(', '))]);
 }
 
-/** A pod's containers, each with its image unless a lesson hides that. */
-export function containerTextsOf({ kind, namespace, items }: Box, { hiddenFacts, quiet }: Wording): readonly string[] {
+/** A pod's containers. They have no state in a stack, and in an exercise, where it would say which one fails. */
+export function shownContainersOf(
+  { kind, namespace = '', form, items }: Box,
+  { quiet }: Wording,
+): readonly ContainerItem[] {
   const containers = (kind === 'Pod' && items[0]?.pod?.containers) || [];
-  const hidesImage = isFactHidden('image', namespace, hiddenFacts, quiet);
-  return containers.map(({ name, image }) => (hidesImage ? name : `${name} (${image})`));
+  const hasStates = form === 'object' && !quiet?.includes(namespace);
+  return hasStates ? containers : containers.map((each) => ({ ...each, state: undefined }));
+}
+
+/** A pod's containers, each with its state, and with its image unless a lesson hides that. */
+export function containerTextsOf(box: Box, wording: Wording): readonly string[] {
+  return shownContainersOf(box, wording).map(({ name, image, role, state }) =>
+    [role && `${role}:`, name, !hides('image', box, wording) && `(${image})`, state && containerStateWord(state)]
+      .filter(Boolean)
+      .join(' '),
+  );
+}
+
+/** What the STATUS and READY of a pod's box mean. '' for other boxes. */
+export function meaningOf(box: Box, wording: Wording): string {
+  const run = box.form === 'object' && !box.isGone ? box.items[0]?.run : undefined;
+  return run === undefined ? '' : statusMeaning(run.state, run, !hides('containers', box, wording));
 }
 
 /** The fact below a box's name, unless a lesson hides it or labels take its place. */
@@ -218,9 +286,9 @@ export function summaryOf(box: Box, wording: Wording): string {
   const [item] = box.items;
   const containers = containerTextsOf(box, wording);
   const facts = [
-    stateOfBox(box, wording).text,
+    stateText(stateOfBox(box, wording)),
     containers.length === 0 && shownDetailOf(box, wording),
-    ...(item?.ports ?? []).map((port) => translate('port {0}', port)),
+    ...targetPortTexts(item?.address).map((port) => translate('port {0}', port)),
     nearText(box),
     ...labelTextsOf(box),
     ...ruleTextsOf(box, wording),

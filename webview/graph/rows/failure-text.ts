@@ -6,12 +6,15 @@ import type { Scene } from '../scene.ts';
 export const failuresOf = ({ id }: App, { failing }: Scene): readonly FailingCall[] => failing.get(id) ?? [];
 
 /** How some calls fail: `✕ calls refused`, or '' if there are none. */
-export function failureText(calls: readonly FailingCall[]): string {
-  if (calls.length === 0) return '';
+export const failureText = (calls: readonly FailingCall[]): string =>
+  calls.length === 0 ? '' : `✕ ${failureWords(calls)}`;
+
+/** The same without the cross. */
+export function failureWords(calls: readonly FailingCall[]): string {
   const words: Readonly<Record<FailingCall['failure'], string>> = {
     Refused: translate('calls refused'),
     Dropped: translate('calls unanswered'),
     ServerError: translate('HTTP 5xx errors'),
   };
-  return `✕ ${[...new Set(calls.map(({ failure }) => words[failure]))].join(', ')}`;
+  return [...new Set(calls.map(({ failure }) => words[failure]))].join(', ');
 }

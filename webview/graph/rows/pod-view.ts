@@ -1,20 +1,11 @@
-import {
-  colourInName,
-  cpuOf,
-  faceOfPod,
-  type Level,
-  type PlacedPod,
-  type PodItem,
-  type PodLook,
-} from '../../../src/editor/graph/index.ts';
-import type { GraphReason } from '../../../src/editor/protocol/index.ts';
+import { colourInName, faceOfPod, type Level, type PlacedPod, type PodItem } from '../../../src/editor/graph/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import { closePodContent } from '../close/pod-content.ts';
 import { containersText, describePod, podDetailsText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
-import { faultWord, shortName, stateWord } from '../state-words.ts';
-import { failuresOf, failureText } from './failure-text.ts';
+import { shortName } from '../state-words.ts';
+import { type PodCard, podCardOf, podCardText } from './pod-card.ts';
 import { isolationText } from './policy-text.ts';
 
 /** In narrower cards, the state stands below the disc too, so that it is not cut off. */
@@ -37,49 +28,51 @@ export function createPodView(uid: string): PodView {
     update(placed, level, isOpen, scene) {
       const { pod, x, y, width, height, isOld, isNew } = placed;
       const { item } = pod;
-      const reason = scene.reasons.ofPod(item);
-      const own = scene.census.lookOf(pod);
-      const look = reason === undefined ? own : lookWith(reason.health, own);
-      const fault = scene.census.faultOf(item);
-      const isThere = look !== 'ending' && look !== 'lost' && look !== 'deleted';
-      const cause = !isThere ? undefined : fault !== undefined ? faultWord(fault) : reason?.short;
-      const cpu = look === 'ready' && cause === undefined ? cpuOf(item, scene.cpu) : undefined;
-      const failure = level === 'close' && look === 'ready' ? directFailureOf(item, scene) : undefined;
+      const card = podCardOf(pod, scene);
+      const { look, fillPercent } = card;
       const words = level === 'close' ? describePod(item, scene) : undefined;
-      const word = cause ?? failure ?? cpu?.text ?? stateWord(look, item);
       const mark = scene.marks.get(objectKey(item));
       const isLit = scene.lit.has(objectKey(item));
       const isolation = isolationText(scene.census.policiesOf(item));
       const containers = words && !faceOfPod(pod, width).isBrief ? '' : containersText(item, scene);
       const now =
-        [look, word, item.name, x, y, width, height, isOld, level, isOpen, mark, isLit, isolation, containers].join(
-          '|',
-        ) + (words ? JSON.stringify([words, isNew]) : '');
+        [
+          look,
+          podCardText(card),
+          item.name,
+          x,
+          y,
+          width,
+          height,
+          isOld,
+          level,
+          isOpen,
+          mark,
+          isLit,
+          isolation,
+          containers,
+        ].join('|') + (words ? JSON.stringify([words, isNew]) : '');
       if (now === seen) return;
       seen = now;
-      root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${(fault ?? failure) === undefined ? '' : ' faulty'}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
-      root.classList.toggle('placeholder', look === 'ready' && reason?.id === 'placeholder');
+      root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${card.isFaulty ? ' faulty' : ''}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
+      root.classList.toggle('placeholder', card.isPlaceholder);
       const colour = level === 'mark' ? undefined : colourInName(item.name);
       if (colour !== undefined) root.classList.add(`colour-${colour}`);
       root.style.transform = `translate(${x}px, ${y}px)`;
       setPixels(root, { width, height });
-      root.classList.toggle('measured', cpu !== undefined && level !== 'mark');
-      root.style.setProperty('--fill', `${cpu?.fillPercent ?? 0}%`);
-      root.title = [item.name, word, containers, isolation, words ? podDetailsText(words) : '']
-        .filter((text) => text !== '')
-        .join(' · ');
+      root.classList.toggle('measured', fillPercent !== undefined && level !== 'mark');
+      root.style.setProperty('--fill', `${fillPercent ?? 0}%`);
+      const facts = [item.name, card.note, containers, isolation, words ? podDetailsText(words) : ''];
+      root.title = `${facts.filter((text) => text !== '').join(' · ')}\n${card.meaning}`.trimEnd();
       const hasShape = level !== 'mark' || (look === 'broken' && width >= shapeMin);
       const children: Node[] = hasShape && !words ? [element('i', {})] : [];
-      if (words) children.push(...closePodContent(placed, words, word, isolation !== ''));
+      if (words) children.push(...closePodContent(placed, words, card, isolation !== ''));
       else if (level !== 'mark') {
-        const name = element('span', { class: 'name' }, shortName(item));
-        const claim = look === 'ready' && (cause ?? cpu) === undefined ? ownClaimOf(item) : undefined;
-        const below = claim === undefined ? element('small', {}, word) : element('small', { class: 'claim' }, claim);
-        children.push(element('span', { class: 't' }, name, level === 'card' && below));
+        children.push(level === 'card' ? cardContent(item, card) : chipContent(item, card));
         if (isolation !== '') children.push(element('span', { class: 'shield' }));
       }
       root.classList.toggle('several', containers !== '');
-      if (containers !== '' && level !== 'mark')
+      if (containers !== '' && level !== 'mark' && card.ready === '')
         children.push(element('span', { class: 'container-count' }, containers));
       if (mark !== undefined) children.push(element('span', { class: 'number' }, String(mark)));
       root.replaceChildren(...children);
@@ -87,21 +80,28 @@ export function createPodView(uid: string): PodView {
   };
 }
 
-/** How the calls to a pod's own address fail. No Service's line can show that. */
-function directFailureOf(item: PodItem, scene: Scene): string | undefined {
-  const app = scene.census.appOf(item);
-  const calls = app ? failuresOf(app, scene).filter(({ pod, service }) => pod === item.name && service === '') : [];
-  return failureText(calls) || undefined;
+const span = (look: string, text: string): HTMLElement | false => text !== '' && element('span', { class: look }, text);
+
+/** The name and READY, and below them STATUS with a note. */
+function cardContent(item: PodItem, { look, ready, status, note }: PodCard): HTMLElement {
+  const claim = look === 'ready' && note === '' ? ownClaimOf(item) : undefined;
+  return element(
+    'span',
+    { class: 't' },
+    element('span', { class: 'name-line' }, span('name', shortName(item)), span('k ready-count', ready)),
+    element('small', {}, span('status', status), span(claim ? 'note claim' : 'note', claim ?? note)),
+  );
+}
+
+/** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble is cut, but stays. */
+function chipContent(item: PodItem, { look, ready, status }: PodCard): HTMLElement {
+  const word = span('k status', status);
+  const more = element('span', { class: 'if-room' }, look === 'ready' && word, span('k ready-count', ready));
+  return element('span', { class: 't name-line' }, span('name', shortName(item)), look !== 'ready' && word, more);
 }
 
 /** The first claim that a StatefulSet has made for this pod alone. */
 function ownClaimOf({ name, owner, uses }: PodItem): string | undefined {
   if (owner?.kind !== 'StatefulSet') return undefined;
-  return uses?.find((used) => used.startsWith('PersistentVolumeClaim ') && used.endsWith(`-${name}`))?.split(' ')[1];
-}
-
-/** A reason knows more than the pod's own state. */
-function lookWith(health: GraphReason['health'], own: PodLook): PodLook {
-  if (health === 'none' || own === 'lost' || own === 'ending' || own === 'deleted') return own;
-  return health === 'error' ? 'broken' : own === 'starting' ? 'notReady' : own;
+  return uses?.find(([kind, used]) => kind === 'PersistentVolumeClaim' && used.endsWith(`-${name}`))?.[1];
 }

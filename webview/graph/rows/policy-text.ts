@@ -1,6 +1,9 @@
-import { type App, limits, type PolicyItem } from '../../../src/editor/graph/index.ts';
+import type { App, PolicyItem } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
+
+const limits = (policies: readonly PolicyItem[], direction: string): boolean =>
+  policies.some(({ directions }) => directions.includes(direction));
 
 /** What NetworkPolicies do to a pod or an app, or '' if there are none. */
 export function isolationText(policies: readonly PolicyItem[]): string {

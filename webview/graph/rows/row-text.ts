@@ -1,21 +1,31 @@
 import {
   type App,
   type BandLabel,
-  countApp,
+  type ClaimItem,
   narrowApp,
   type PlannedRow,
   railStart,
   type ServiceItem,
   type ServiceLine,
+  type UsedObject,
   unusedClaimsOf,
+  usedObjectsOf,
   wantedOf,
 } from '../../../src/editor/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { closeUpButtonSize, offersCloseUp } from '../close/close-up.ts';
-import { revisionText } from '../close/pod-words.ts';
+import { isHidden, revisionText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
+import {
+  describeAddress,
+  describeRoutes,
+  outsideTexts,
+  routeEnd,
+  routeText,
+  type RouteWords,
+} from '../service-words.ts';
 import { countText, kindText, taskOf, withShortHash } from '../state-words.ts';
 import { failuresOf, failureText } from './failure-text.ts';
 import { policyText } from './policy-text.ts';
@@ -91,8 +101,7 @@ function bandLabelOf({ workloads, band }: BandLabel, { app, shape }: PlannedRow,
   const detail = isUpdating ? version : image;
   return [
     element('span', { class: 'workload' }, workloadsName(workloads, app)),
-    !band?.isOld &&
-      element('span', { class: 'own-count' }, countText(part, countApp(part, scene.census.isLost), false)),
+    !band?.isOld && element('span', { class: 'own-count' }, countText(part, scene.census.isLost, false)),
     detail !== '' && element('span', { class: 'detail' }, `· ${detail}`),
   ];
 }
@@ -106,8 +115,8 @@ export function footnotesOf({ app, shape }: PlannedRow, scene: Scene): readonly 
       setPixels(element('div', { class: 'text gen uses' }, ...children), { top, left, width: width - left - 12 }),
     );
   if (shape.usesY !== undefined) {
-    const words = usesText(app, scene);
-    const uses = element('span', words.includes('→ Terminating') ? { class: 'k warn' } : {}, words);
+    const isEnding = usedObjectsOf(app).some((used) => claimOf(used, app, scene)?.isTerminating);
+    const uses = element('span', isEnding ? { class: 'k warn' } : {}, usesText(app, scene));
     putBelow(shape.usesY, ...autoscalerOf(app, scene), uses);
   }
   if (shape.claimsY !== undefined) putBelow(shape.claimsY, element('span', {}, unusedClaimsText(app)));
@@ -133,17 +142,19 @@ function autoscalerOf(app: App, { reasons }: Scene): readonly Node[] {
 }
 
 /** `Uses: ConfigMap settings · PersistentVolumeClaim data → pvc-eb0b3008 1Gi`, or '' if the pods use nothing. */
-export function usesText({ sets, namespace }: App, { census }: Scene): string {
-  const uses = [...new Set(sets.flatMap(({ pods }) => [...pods.uses.keys()]))].sort();
-  const words = uses.map((used, at) => {
-    const [kind, name] = used.split(' ');
-    const volume = kind === 'PersistentVolumeClaim' ? census.volumeOf(namespace, name ?? '') : undefined;
-    const end = volume === undefined ? '' : ` → ${volume}`;
-    if (at === 0) return `${translate('Uses')}: ${used}${end}`;
-    return uses[at - 1]?.startsWith(`${kind} `) === true ? `, ${name}${end}` : ` · ${used}${end}`;
+export function usesText(app: App, scene: Scene): string {
+  const words = usedObjectsOf(app).map((used, at, all) => {
+    const [kind, name] = used;
+    const volume = claimOf(used, app, scene)?.volume;
+    const end = volume === undefined ? name : `${name} → ${volume}`;
+    if (at === 0) return `${translate('Uses')}: ${kind} ${end}`;
+    return all[at - 1]?.[0] === kind ? `, ${end}` : ` · ${kind} ${end}`;
   });
   return words.join('');
 }
+
+const claimOf = ([kind, name]: UsedObject, { namespace }: App, { census }: Scene): ClaimItem | undefined =>
+  kind === 'PersistentVolumeClaim' ? census.claimOf(namespace, name) : undefined;
 
 /** `Claims left by earlier pods: data-db-1, data-db-2`, or '' if there are none. */
 export function unusedClaimsText(app: App): string {
@@ -151,14 +162,14 @@ export function unusedClaimsText(app: App): string {
   return names.length === 0 ? '' : translate('Claims left by earlier pods: {0}', names.join(', '));
 }
 
-function nameOf({ app, count, shape }: PlannedRow, { plan: { grid }, marks, reasons }: Scene): readonly Node[] {
+function nameOf({ app, count, shape }: PlannedRow, { census, plan: { grid }, marks, reasons }: Scene): readonly Node[] {
   const task = taskOf(app);
   const isShort =
     task === undefined ? count.broken > 0 && count.ready < (wantedOf(app) ?? count.pods) : task.state === 'failed';
   const refused = reasons.ofMissingPods(app);
   const own = reasons.ofOwnRow(app);
   // A wide row has little room for text, and the empty places of its pods say “refused”.
-  const words = [own?.short ?? countText(app, count, false), grid.isWide ? '' : (refused?.short ?? '')];
+  const words = [own?.short ?? countText(app, census.isLost, false), grid.isWide ? '' : (refused?.short ?? '')];
   if (!grid.isWide) words.push(updateText(shape.bands));
   const kind = kindText(app);
   const state = words.filter((word) => word !== '').join(' · ');
@@ -192,22 +203,20 @@ export function numberOf(object: Parameters<typeof objectKey>[0], marks: Scene['
 }
 
 /** `Service kubia-http:80`, or `Ingress shop.local → frontend:80` if an Ingress leads there. */
-function serviceOf(
-  { service, state }: ServiceLine,
-  app: App,
-  { census, marks, plan, reasons, failing }: Scene,
-  others: number,
-): readonly Node[] {
-  const hosts = hostsOf(service, app, census);
-  const [host] = hosts;
+function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, others: number): readonly Node[] {
+  const { census, marks, plan, reasons, failing } = scene;
+  const routes = describeRoutes(service, app);
+  const [route] = routes;
   const rate = failing.has(app.id) ? 0 : Math.round(census.traffic.rateOf(service));
-  const route = host?.match(/^([^/]*)(.*)$/);
+  const address = describeAddress(service.address, (fact) => isHidden(fact, app.namespace, scene));
+  const title = [...routes.map(routeText), `${address.type} ${addressOf(service)}`, ...outsideTexts(address)];
+  const outside = address.type === 'headless' ? address.type : (outsideTexts(address)[0] ?? '');
   // Where room is short, the host is cut first, then the path, and the name and port last.
   const name = element(
     'span',
-    { class: 'service', title: `${route ? `Ingress ${hosts.join(', ')} → ` : ''}${addressOf(service)}` },
-    element('span', { class: 'k' }, route ? `Ingress ${route[1]}` : 'Service'),
-    element('span', { class: 'k' }, route ? `${route[2]} →` : ''),
+    { class: 'service', title: title.join('\n') },
+    element('span', { class: route ? routeLook(route) : 'k' }, route ? `Ingress ${route.host}` : 'Service'),
+    element('span', { class: route ? routeLook(route) : 'k' }, route ? `${route.path} ${routeEnd(route)}` : ''),
     element('span', {}, ` ${addressOf(service)}`),
   );
   name.dataset['service'] = service.uid;
@@ -215,23 +224,16 @@ function serviceOf(
   return [
     name,
     ...numberOf(service, marks),
+    ...(outside === '' ? [] : [element('span', { class: 'k outside' }, outside)]),
     ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app, reasons))] : []),
     ...(others > 0 ? [more] : []),
     ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
   ];
 }
 
-/** The hosts that Ingresses lead to one of an app's Services. */
-export function hostsOf(service: ServiceItem, app: App, census: Scene['census']): readonly string[] {
-  const leadsHere = (host: string): boolean =>
-    census
-      .all('Ingress')
-      .flatMap(({ namespace, routes }) => (namespace === app.namespace ? routes : []))
-      .some((route) => route[0] === host && route[1] === service.name);
-  return (app.services.length === 1 ? app.hosts : app.hosts.filter(leadsHere)).map(
-    (host) => host || translate('any host'),
-  );
-}
+/** The classes of a route's text. */
+export const routeLook = ({ state }: RouteWords): string =>
+  `k route${state === 'fine' ? '' : state === 'idle' ? ' warn' : ' bad'}`;
 
 /** Says why a Service leads nowhere. In an exercise, the learner has to find that out. */
 export function nowhereText({ sets, namespace }: App, { quiet }: Scene['reasons']): string {
@@ -239,7 +241,8 @@ export function nowhereText({ sets, namespace }: App, { quiet }: Scene['reasons'
   return sets.some(({ pods }) => pods.count > 0) ? translate('no pod is ready') : translate('no pods');
 }
 
-const addressOf = ({ name, ports }: ServiceItem): string => (ports === '' ? name : `${name}:${ports}`);
+const addressOf = ({ name, address: { ports } }: ServiceItem): string =>
+  ports.length === 0 ? name : `${name}:${[...new Set(ports.map(({ port }) => port))].join(', ')}`;
 
 function imageOf(sets: PlannedRow['shape']['bands'][number]['sets']): string {
   for (const { pods } of sets)

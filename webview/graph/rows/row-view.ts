@@ -1,5 +1,7 @@
 import {
+  isHeadless,
   isOnRail,
+  isOnRailOf,
   placeMissing,
   type PlacedPod,
   placeSubject,
@@ -18,6 +20,7 @@ import { serviceLines, shareLabels } from '../close/service-lines.ts';
 import { objectKey } from '../object-key.ts';
 import type { Scene } from '../scene.ts';
 import { cellText } from '../screen-reader-texts.ts';
+import { describeRoutes, routeText } from '../service-words.ts';
 import { kindText, progressText } from '../state-words.ts';
 import { createCells, drawCells } from './cells.ts';
 import { failuresOf, failureText } from './failure-text.ts';
@@ -170,12 +173,13 @@ const isLit = ({ app }: PlannedRow, { lit }: Scene): boolean =>
   lit.size > 0 && [...app.workloads, ...app.services].some((object) => lit.has(objectKey(object)));
 
 /** What a screen reader says of the row's name. */
-function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
+function spokenName({ app, shape }: PlannedRow, scene: Scene): string {
   const more = [
     ...workloadProgressTexts(app, scene),
-    ...(shape.close?.services ?? []).map(
-      ({ service }) => `Service ${service.name} ${serviceDetailsText(service, scene)}`,
-    ),
+    ...shape.lines.flatMap(({ service }) => [
+      ...describeRoutes(service, app).map(routeText),
+      `Service ${service.name} ${serviceDetailsText(service, scene)}`,
+    ]),
     ...shape.lines
       .filter(({ state }) => state === 'apart')
       .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app, scene.reasons)])
@@ -190,7 +194,7 @@ function spokenName({ app, count, shape }: PlannedRow, scene: Scene): string {
   return [
     app.name,
     kindText(app) || 'Service',
-    scene.reasons.ofOwnRow(app)?.short ?? progressText(app, count),
+    scene.reasons.ofOwnRow(app)?.short ?? progressText(app, scene.census.isLost),
     scene.reasons.ofMissingPods(app)?.short ?? [],
     more.filter((text) => text !== ''),
   ]
@@ -245,18 +249,16 @@ function drawWires(
   const { grid } = plan;
   const start = railStart(grid);
   if (shape.railY !== undefined) {
-    const onRail = shape.lines.filter(isOnRail);
     const apart = new Set(shape.lines.flatMap(({ service, state }) => (state === 'apart' ? service.name : [])));
-    const served = placed
-      .filter(({ pod }) => census.lookOf(pod) === 'ready')
-      .filter(({ pod }) => onRail.some(({ service }) => census.traffic.sendsTo(service, pod.item)));
+    const served = placed.filter(({ pod }) => isOnRailOf(shape, pod, census));
     const calls = failing.get(app.id)?.filter(({ service }) => service !== '' && !apart.has(service)) ?? [];
     const failed = served.filter(({ pod }) => calls.some((call) => call.pod === pod.item.name));
     const working = served.filter((place) => !failed.includes(place));
     if (failed.length > 0) parts.push(svg('path', { class: 'rail failing', d: railPath(failed, shape.railY, grid) }));
     for (const { x, y, height } of failed)
       parts.push(svg('path', { class: 'cross failing', d: `M${x - 10} ${y + height / 2 - 4}l8 8m0 -8l-8 8` }));
-    parts.push(svg('path', { class: 'rail', d: railPath(working, shape.railY, grid) }));
+    const isListing = shape.lines.filter(isOnRail).every(({ service }) => isHeadless(service.address));
+    parts.push(svg('path', { class: isListing ? 'rail listed' : 'rail', d: railPath(working, shape.railY, grid) }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: shape.railY, r: 3 }));
   }
   for (const line of shape.lines) {

@@ -1,6 +1,5 @@
 import {
   type App,
-  countApp,
   narrowApp,
   reachOfService,
   type ServiceItem,
@@ -15,7 +14,7 @@ const namedMax = 2;
 
 /** Where a Service leads that does not share its row's line: `only to shop-green`. '' if it has no ready pod. */
 export function reachText(service: ServiceItem, app: App, { census }: Scene): string {
-  const { pods, workloads } = reachOfService(service, app, census.traffic);
+  const { pods, workloads } = reachOfService(service, app, census.endpoints);
   if (pods.length === 0) return '';
   const names = workloads.length > 0 ? workloads.map(({ name }) => name) : pods.map(shortName);
   return translate('only to {0}', names.length > namedMax ? podsText(pods.length) : names.join(', '));
@@ -35,6 +34,6 @@ export function workloadProgressTexts(app: App, { census }: Scene): readonly str
     .filter(({ kind }) => kind !== 'Pod')
     .map((workload) => {
       const part = narrowApp(app, [workload]);
-      return `${workload.kind} ${workload.name}: ${progressText(part, countApp(part, census.isLost))}`;
+      return `${workload.kind} ${workload.name}: ${progressText(part, census.isLost)}`;
     });
 }

@@ -32,8 +32,8 @@ export function faceOfPod({ item, isDeleted }: Pod, width: number): PodFace {
   const inner = width - paddingX;
   const nameLines = countLines(item.name, Math.max(1, Math.floor(inner / nameLetterWidth)));
   const isNarrow = width < wideMin;
-  const isLong = ({ name, image, isInit }: ContainerDetails): boolean =>
-    (name.length + image.length + (isInit ? 5 : 0)) * letterWidth > inner - 34;
+  const isLong = ({ name, image, role }: ContainerDetails): boolean =>
+    (name.length + image.length + (role?.length ?? 0)) * letterWidth > inner - 34;
   const hasImageLines = isNarrow || containers.some(isLong);
   const isBrief = isDeleted === true || item.state === 'ending' || item.state === 'done' || item.isFailedTry === true;
   const lines = (isNarrow ? 2 : 1) + containers.length * (hasImageLines ? 2 : 1) + Math.min(1, omitted);

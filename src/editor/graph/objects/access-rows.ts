@@ -1,6 +1,6 @@
 import { addTo } from '../../../base/index.ts';
 import type { Box, Frame } from './diagram.ts';
-import { familyOf, isBinding, isRole } from './kinds.ts';
+import { familyOf, isBinding, isRole } from '../relations/kinds.ts';
 
 /** One line of RBAC. A place is empty if nothing is there, or if its box stands in a row above. */
 export type AccessRow = readonly [subject: Box | undefined, binding: Box | undefined, role: Box | undefined];
@@ -14,7 +14,7 @@ export function groupAccessRows({ boxes, lines }: Frame): readonly (readonly Acc
   const subjects = new Map<Box, Box[]>();
   const roles = new Map<Box, Box>();
   // A manifest that is being typed can name any kind.
-  const fits = (box: Box): boolean => box.form === 'hidden-cause' || (familyOf(box) === 'access' && !isBinding(box));
+  const fits = (box: Box): boolean => familyOf(box) === 'access' && !isBinding(box);
   for (const { from, to, relation } of lines) {
     if (relation === 'binds' && fits(from)) addTo(subjects, to, from);
     if (relation === 'grants' && fits(to)) roles.set(from, to);

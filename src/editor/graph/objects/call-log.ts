@@ -1,7 +1,7 @@
 import { isSystemNamespace } from '../../../kubernetes/api/index.ts';
 import type { FlowItem } from '../graph-item.ts';
 import type { ObservedCall } from './diagram.ts';
-import { familyOf } from './kinds.ts';
+import { familyOf } from '../relations/kinds.ts';
 import type { ObjectItem } from './object-item.ts';
 import type { ObjectSet } from './object-set.ts';
 
@@ -18,15 +18,10 @@ export class CallLog {
   }
 
   /**
-   * Takes all flows that exist now. True if a call changed. quiet: the namespaces in which a broken call is a secret.
+   * Takes all flows that exist now. True if a call changed.
    * miscalled: the uids of the Services that were lately called on a port that they still lack.
    */
-  observe(
-    flows: readonly FlowItem[],
-    set: ObjectSet,
-    quiet: readonly string[] = [],
-    miscalled?: ReadonlySet<string | undefined>,
-  ): boolean {
+  observe(flows: readonly FlowItem[], set: ObjectSet, miscalled?: ReadonlySet<string | undefined>): boolean {
     const before = this.byEnds;
     const now = new Map<string, ObservedCall>();
     for (const [key, call] of before)
@@ -42,10 +37,9 @@ export class CallLog {
       if (from.namespace !== to.namespace && (isDirect || isSystemNamespace(to.namespace))) continue;
       const key = `${from.uid} ${to.uid}`;
       if (now.has(key) ? now.get(key)?.state === 'broken' : now.size >= callsMax) continue;
-      const isQuiet = [from, to].some(({ namespace = '' }) => quiet.includes(namespace));
-      const missingPort = !isQuiet && miscalled?.has(to.uid) ? unrouted?.port : undefined;
-      const isBlocked = missingPort !== undefined || (barredAt !== undefined && !isQuiet);
-      const isOver = unrouted ? !isQuiet && !isBlocked : pod !== '' && server === undefined;
+      const missingPort = miscalled?.has(to.uid) ? unrouted?.port : undefined;
+      const isBlocked = missingPort !== undefined || barredAt !== undefined;
+      const isOver = unrouted ? !isBlocked : pod !== '' && server === undefined;
       const state = isOver ? (now.get(key)?.state ?? 'idle') : isBlocked ? 'broken' : 'fine';
       now.set(key, { fromUid: from.uid, toUid: to.uid, state, missingPort });
     }
@@ -63,7 +57,7 @@ export class CallLog {
 function servicesByAddress({ spaces }: ObjectSet): ReadonlyMap<string, ObjectItem> {
   const services = new Map<string, ObjectItem>();
   for (const { objects } of spaces.values())
-    for (const { item } of objects.values()) if (item.clusterIp) services.set(item.clusterIp, item);
+    for (const { item } of objects.values()) if (item.address) services.set(item.address.clusterIp, item);
   return services;
 }
 

@@ -1,11 +1,13 @@
 import { type Message, message, shortText } from '../../../base/index.ts';
-import { isJsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
+import { completionsText, isJsonObject, type Job, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { stateOf } from '../../../kubernetes/health/index.ts';
-import { isDrawnKind, isMistypedKind } from './kinds.ts';
-import type { ObjectItem, ObjectName, Permission } from './object-item.ts';
-import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from './read-fields.ts';
+import { isDrawnKind, isMistypedKind } from '../relations/kinds.ts';
+import { readyReplicasOf } from '../pod-state.ts';
+import type { ObjectName } from '../relations/links.ts';
+import type { ObjectItem, Permission } from './object-item.ts';
+import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from '../relations/read-fields.ts';
 
-type State = Pick<ObjectItem, 'health' | 'state'>;
+type State = Pick<ObjectItem, 'health' | 'state' | 'ratio'>;
 
 /** Kubernetes' own words, which stay in English. */
 const verbatim = (text: string): Message | undefined => (text === '' ? undefined : { text: '{0}', values: [text] });
@@ -21,14 +23,20 @@ const allAt = (object: unknown, pattern: string): string => joined(findAll(objec
 export function liveState(object: KubernetesObject, kind: string, wanted: number | undefined): State {
   const { health, text } = stateOf(object, kind);
   if (object.metadata.deletionTimestamp !== undefined) return { health, state: message('Terminating') };
-  const count = (field: string): number => numberAt(object, `status.${field}`) ?? 0;
-  if (wanted !== undefined)
-    return { health, state: message('{0}/{1} ready', count('readyReplicas') + count('numberReady'), wanted) };
+  if (wanted !== undefined) {
+    const ready = readyReplicasOf(object);
+    return { health, ratio: `${ready}/${wanted}`, state: message('{0}/{1} ready', ready, wanted) };
+  }
   switch (kind) {
-    case 'Job':
-      if (health === 'error' || health === 'none')
-        return { health, state: health === 'error' ? message('failed') : message('suspended') };
-      return { health, state: message('{0}/{1} done', count('succeeded'), numberAt(object, 'spec.completions') ?? 1) };
+    case 'Job': {
+      const ratio = completionsText(object as Job);
+      if (health === 'error') return { health, ratio, state: message('{0} · failed', ratio) };
+      return {
+        health,
+        ratio,
+        state: health === 'none' ? message('{0} · suspended', ratio) : message('{0} done', ratio),
+      };
+    }
     case 'PersistentVolume':
     case 'PersistentVolumeClaim':
       return { health, state: verbatim(stringAt(object, 'status.phase')) };

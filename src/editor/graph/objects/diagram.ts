@@ -1,15 +1,18 @@
 import type { LessonObjects } from '../leftovers.ts';
 import type { PodState } from '../graph-item.ts';
-import type { ObjectItem, ObjectName, Relation, RouteRule } from './object-item.ts';
+import type { Hiding } from '../relations/hidden-relations.ts';
+import type { ObjectName, RelationKind, RouteRule } from '../relations/links.ts';
+import type { Knowledge, Relation } from '../relations/relation.ts';
+import type { ObjectItem } from './object-item.ts';
 
 /** A box of the picture. */
 export interface Box extends ObjectName {
   /**
    * object: one that exists. stack: several equal ones. planned: what a workload would make. The others stand at the
    * end of a reference. missing: it does not exist. optional: the same, but it need not. unknown: nobody has listed it.
-   * hidden-cause: a lesson asks what is wrong. person: a User or a Group, which is only a name.
+   * person: a User or a Group, which is only a name.
    */
-  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'hidden-cause' | 'person';
+  readonly form: 'object' | 'stack' | 'planned' | 'missing' | 'optional' | 'unknown' | 'person';
   /** The first one speaks for a stack. Empty at the end of a reference that leads to nothing. */
   readonly items: readonly ObjectItem[];
   /** Boxes with a lower number are older, and stand higher. */
@@ -41,18 +44,22 @@ export interface DrawnLabel {
   readonly isGenerated: boolean;
 }
 
+/** What a line says. A Service has one line to a box of pods, whether it selects them, sends to them, or both. */
+export type LineKind = Exclude<RelationKind, 'sends'> | 'calls';
+
 /** An arrow between two boxes. */
 export interface Line {
   readonly key: string;
   readonly from: Box;
   readonly to: Box;
-  readonly relation: Relation;
+  readonly relation: LineKind;
   /** The end that has the field. */
   readonly holder: Box;
   readonly field: string;
   readonly value: string;
   /** idle: nothing goes along it now, e.g. to a pod that is not ready. broken: it leads to nothing. */
-  readonly state: 'fine' | 'idle' | 'broken';
+  readonly state: Relation['state'];
+  readonly gap?: Relation['gap'];
   /** For a line from an Ingress or a route to a Service. */
   readonly rules?: readonly RouteRule[] | undefined;
 }
@@ -61,7 +68,7 @@ export interface Line {
 export interface ObservedCall {
   readonly fromUid: string;
   readonly toUid: string;
-  /** idle: only pods that are gone took part. broken: a NetworkPolicy blocks it, or the port is missing. */
+  /** idle: no such call is seen any more. broken: a NetworkPolicy blocks it, or the port is missing. */
   readonly state: Line['state'];
   /** The called port, if the Service does not have it. It becomes the value of the line. */
   readonly missingPort?: number | undefined;
@@ -74,10 +81,12 @@ export interface Frame {
   /** Oldest first. */
   readonly boxes: readonly Box[];
   readonly lines: readonly Line[];
+  /** Some kinds of lines are left out, because they could show a hidden cause. */
+  readonly hidesLines?: boolean | undefined;
 }
 
 /** What decides the boxes, apart from the objects. */
-export interface DiagramOptions {
+export interface DiagramOptions extends Knowledge, Hiding {
   /** The keys of objects that never go into a stack. */
   readonly pinned: ReadonlySet<string>;
   /** Only the objects of this lesson are drawn, with what they refer to. */
@@ -85,12 +94,6 @@ export interface DiagramOptions {
   readonly calls?: readonly ObservedCall[] | undefined;
   /** The stacks that the user has unfolded. */
   readonly unfolded: ReadonlySet<string>;
-  /** The objects are those of a file, and do not exist yet. */
-  readonly isPreview: boolean;
-  /** True if an object of this kind that is not in the set does not exist. */
-  isListed(object: ObjectName): boolean;
-  /** True if a lesson asks the learner to find a mistake in this namespace. */
-  isCauseHidden(namespace: string): boolean;
 }
 
 /** The box of one object. */

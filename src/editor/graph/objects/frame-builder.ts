@@ -1,4 +1,4 @@
-import { addTo, closestName } from '../../../base/index.ts';
+import { addTo } from '../../../base/index.ts';
 import {
   type Box,
   boxOfItem,
@@ -9,26 +9,33 @@ import {
   stackOf,
 } from './diagram.ts';
 import { singlesMax } from './fold-pods.ts';
-import { isUserOrGroup, nameObject } from './kinds.ts';
-import type { ObjectItem, ObjectName, PodSelector, Reference } from './object-item.ts';
-import type { ObjectSet } from './object-set.ts';
-import { PodIndex } from './select-pods.ts';
+import { isUserOrGroup } from '../relations/kinds.ts';
+import type { ObjectName, Reference, RelationKind } from '../relations/links.ts';
+import { relationsOf } from '../relations/relation-table.ts';
+import type { Linked, Relation } from '../relations/relation.ts';
+import type { ObjectItem } from './object-item.ts';
+import { type Entry, type ObjectSet, toLinked } from './object-set.ts';
+import { PodBoxes } from './pod-boxes.ts';
 
-const referencesOfStacks = new WeakMap<Box, readonly Reference[]>();
+const linkedOfBoxes = new WeakMap<Box, Linked>();
+const kindsByName: readonly RelationKind[] = ['routes', 'uses', 'binds', 'grants', 'scales'];
 
-/** Collects the boxes of one frame, and follows their fields to more boxes. */
+/** Collects the boxes of one frame, and follows their relations to more boxes. */
 export class FrameBuilder {
   private readonly namespace: string;
   private readonly set: ObjectSet;
   private readonly options: DiagramOptions;
+  /** The kinds of relations that get no line. */
+  private readonly hidden: readonly RelationKind[];
   /** Also has the keys of the objects in a stack, unless they are pods. */
   private readonly byKey = new Map<string, Box>();
   private readonly boxes: Box[] = [];
   private readonly lines = new Map<string, Line>();
-  private readonly implied: (readonly [Box, Reference])[] = [];
+  private readonly implied: (readonly [Box, Relation])[] = [];
   private followedCount = 0;
 
-  constructor(namespace: string, set: ObjectSet, options: DiagramOptions) {
+  constructor(namespace: string, set: ObjectSet, options: DiagramOptions, hidden: readonly RelationKind[]) {
+    this.hidden = hidden;
     this.namespace = namespace;
     this.set = set;
     this.options = options;
@@ -49,28 +56,33 @@ export class FrameBuilder {
     while (this.followedCount < this.boxes.length) {
       const box = this.boxes[this.followedCount++] as Box;
       if (!this.isAtHome(box)) continue;
-      const references = referencesOfBox(box);
-      if (box.form === 'stack') this.stackTargets(box, references);
-      for (const reference of references)
-        if (reference.need === 'implied') this.implied.push([box, reference]);
-        else this.refer(box, reference);
+      const relations = this.relationsOf(box, kindsByName);
+      if (box.form === 'stack') this.stackTargets(box, relations);
+      for (const relation of relations)
+        if (relation.need === 'implied') this.implied.push([box, relation]);
+        else this.refer(box, relation);
     }
   }
 
-  /** Adds the lines of owners, selectors and calls. */
+  /** Adds the lines of owners, selectors, endpoints and calls. */
   finish(): Frame {
     this.follow();
-    for (const [box, reference] of this.implied) if (this.byKey.has(reference.to.key)) this.refer(box, reference);
-    const pods = new PodIndex(this.boxes.filter(({ kind, items }) => kind === 'Pod' && items.length > 0));
+    for (const [box, relation] of this.implied) if (this.byKey.has(relation.to.key)) this.refer(box, relation);
+    const pods = new PodBoxes(this.boxes, this.set);
     for (const box of this.boxes) {
-      const [item] = box.items;
-      if (item === undefined || !this.isAtHome(box)) continue;
-      if (item.owner !== undefined) this.own(box, item.owner);
-      if (item.selector !== undefined) this.select(box, item.selector, pods);
+      if (!this.isAtHome(box)) continue;
+      for (const relation of this.relationsOf(box, ['owns'])) this.own(box, relation);
+      this.select(box, pods);
     }
-    this.addCalls(this.options.calls ?? []);
+    if (this.options.quiet?.includes(this.namespace) !== true) this.addCalls(this.options.calls ?? []);
     const boxes = this.boxes.toSorted((a, b) => a.order - b.order);
-    return { namespace: this.namespace, boxes, lines: [...this.lines.values()] };
+    return { namespace: this.namespace, boxes, lines: [...this.lines.values()], hidesLines: this.hidden.length > 0 };
+  }
+
+  private relationsOf(box: Box, kinds: readonly RelationKind[]): readonly Relation[] {
+    const linked = linkedOf(box);
+    const shown = this.hidden.length === 0 ? kinds : kinds.filter((kind) => !this.hidden.includes(kind));
+    return linked === undefined ? [] : relationsOf(linked, shown, this.set.index, this.options);
   }
 
   /** The fields of an object from another namespace are drawn in its own frame. */
@@ -79,11 +91,11 @@ export class FrameBuilder {
   }
 
   /** What the objects of a stack have one each of, such as claims, becomes a stack too. */
-  private stackTargets(box: Box, references: readonly Reference[]): void {
-    if (references.length <= singlesMax) return;
+  private stackTargets(box: Box, relations: readonly Relation[]): void {
+    if (relations.length <= singlesMax) return;
     const common = new Set(fieldsOf(box.items[0]).map(({ field }) => field));
     const byField = new Map<string, ObjectItem[]>();
-    for (const { to, field } of references) {
+    for (const { to, field } of relations) {
       const entry = this.set.get(to.key);
       const isFree = entry !== undefined && !this.byKey.has(to.key) && !this.options.pinned.has(to.key);
       if (isFree && common.has(field)) addTo(byField, field, entry.item);
@@ -95,69 +107,46 @@ export class FrameBuilder {
     }
   }
 
-  private refer(holder: Box, { to, field, relation, isReversed, isRefused, need, rules }: Reference): void {
+  private refer(holder: Box, relation: Relation): void {
+    const { to, kind, isReversed } = relation;
     const entry = this.set.get(to.key);
     if (entry === undefined && holder.isGone) return;
-    if (need === 'ifMissing' && (entry !== undefined || !this.options.isListed(to))) return;
-    if (relation === 'binds' && !this.isAtHome(to) && !this.isAtHome({ ...holder, namespace: holder.namespace ?? '' }))
+    if (kind === 'binds' && !this.isAtHome(to) && !this.isAtHome({ ...holder, namespace: holder.namespace ?? '' }))
       return; // a ClusterRoleBinding is drawn in the frame of each of its accounts
-    const target =
-      this.byKey.get(to.key) ??
-      this.add(
-        entry ? boxOfItem(entry.item, entry.order, entry.goneAtMs !== undefined) : this.absent(holder, to, need),
-      );
-    const [from, end] = isReversed ? [target, holder] : [holder, target];
-    const value = target.form === 'hidden-cause' ? '' : target.name;
-    this.connect({ from, to: end, relation, holder, field, value, rules }, isRefused);
+    const target = this.byKey.get(to.key) ?? this.add(entry ? boxOfEntry(entry) : absentBox(relation, holder.order));
+    this.connect(relation, isReversed ? [target, holder] : [holder, target], target.name);
   }
 
-  private absent(holder: Box, to: ObjectName, need: Reference['need']): Box {
-    const { isPreview, isListed, isCauseHidden } = this.options;
-    const box = { ...to, items: [], order: holder.order };
-    if (isUserOrGroup(to)) return { ...box, form: 'person' };
-    if (need === 'optional') return { ...box, form: isListed(to) ? 'optional' : 'unknown' };
-    if (isCauseHidden(this.namespace)) return isListed(to) ? { ...box, ...hiddenCause } : { ...box, form: 'unknown' };
-    const others = [...(this.set.spaces.get(to.namespace ?? '')?.objects.values() ?? [])]
-      .filter(({ item, goneAtMs }) => item.kind === to.kind && goneAtMs === undefined)
-      .map(({ item }) => item.name);
-    const text = closestName(to.name, others);
-    const near = text === undefined ? undefined : { text, key: nameObject(to.kind, to.namespace, text).key };
-    return { ...box, form: isListed(to) || (isPreview && near !== undefined) ? 'missing' : 'unknown', near };
-  }
-
-  private own(box: Box, owner: NonNullable<ObjectItem['owner']>): void {
+  /** A planned box has a planned owner, which is in no list. */
+  private own(box: Box, relation: Relation): void {
+    const owner = box.items[0]?.owner;
+    if (owner === undefined) return;
     const entry = this.set.ofUid(owner.uid);
-    const { key, apiVersion, kind, namespace, name } = entry?.item ?? owner;
-    const form = this.options.isListed(owner) ? 'optional' : 'unknown';
-    const from =
-      this.byKey.get(key) ??
-      this.add(
-        entry
-          ? boxOfItem(entry.item, entry.order, entry.goneAtMs !== undefined)
-          : { key, apiVersion, kind, namespace, name, form, items: [], order: box.order },
-      );
-    const field = 'metadata.ownerReferences';
-    this.connect({ from, to: box, relation: 'owns', holder: box, field, value: `${kind} ${name}` });
+    const { key, kind, name } = entry?.item ?? owner;
+    const from = this.byKey.get(key) ?? this.add(entry ? boxOfEntry(entry) : absentBox(relation, box.order));
+    this.connect(from.items.length > 0 ? { ...relation, state: 'fine' } : relation, [from, box], `${kind} ${name}`);
   }
 
-  private select(holder: Box, selector: PodSelector, pods: PodIndex): void {
-    const { isPreview, isListed, isCauseHidden } = this.options;
-    const { field, relation, text: value, takesUnready } = selector;
-    const found = pods.select(selector);
-    for (const to of found) {
-      const isReady = to.counts?.has('ready') ?? to.items[0]?.run?.state === 'ready';
-      const isIdle = relation === 'selects' && !isPreview && !isReady && !(takesUnready && to.form !== 'planned');
-      this.connect({ from: holder, to, relation, holder, field, value }, isIdle);
+  /** A Service's line to a box of pods is idle, unless its EndpointSlices send requests to one of them. */
+  private select(holder: Box, pods: PodBoxes): void {
+    const [item] = holder.items;
+    if (item?.selector === undefined && item?.address === undefined) return;
+    const { field = '', text = '' } = item.selector ?? {};
+    for (const relation of this.relationsOf(holder, ['selects', 'covers'])) {
+      const state = relation.kind === 'selects' && !this.options.isPreview ? 'idle' : 'fine';
+      if (relation.pods !== undefined)
+        for (const to of pods.ofGroup(relation.pods.key)) this.connect({ ...relation, state }, [holder, to], text);
+      else if (!holder.isGone) this.connect(relation, [holder, this.add(selectorBox(holder, relation, pods))], text);
     }
-    if (found.length > 0 || value === '' || holder.isGone) return;
-    const pod = { ...nameObject('Pod', holder.namespace, value), key: `selected/${holder.key}` };
-    const isHidden = isCauseHidden(this.namespace);
-    const near = isHidden ? undefined : pods.nearest(selector, !isPreview);
-    const form = isListed(pod) || (isPreview && near !== undefined) ? 'missing' : 'unknown';
-    // It stands last, so that a typo does not push the app down.
-    const box = { ...pod, form, items: [], order: Number.MAX_SAFE_INTEGER, isSelector: true, near } as const;
-    const to = this.add(isHidden && form === 'missing' ? { ...box, ...hiddenCause } : box);
-    this.connect({ from: holder, to, relation, holder, field, value });
+
+    const served = new Set<Box>();
+    for (const relation of this.relationsOf(holder, ['sends'])) {
+      const to = pods.ofPod(relation);
+      if (to === undefined || served.has(to)) continue;
+      if (relation.state === 'fine') served.add(to);
+      const isSelected = this.lines.get(`${holder.key} selects ${to.key}`)?.field === field;
+      this.connect({ ...relation, kind: 'selects', field: isSelected ? field : '' }, [holder, to], text);
+    }
   }
 
   /** A Service of another namespace is drawn in the frame of its caller too. */
@@ -171,8 +160,8 @@ export class FrameBuilder {
       const from = caller?.namespace === this.namespace ? boxOf(caller) : undefined;
       const callee = from && this.set.ofUid(toUid);
       if (from === undefined || callee === undefined) continue;
-      const { item, order, goneAtMs } = callee;
-      const to = this.isAtHome(item) ? boxOf(item) : this.add(boxOfItem(item, order, goneAtMs !== undefined));
+      if (this.options.quiet?.includes(callee.item.namespace ?? '')) continue;
+      const to = this.isAtHome(callee.item) ? boxOf(callee.item) : this.add(boxOfEntry(callee));
       if (to === undefined || to === from) continue;
       const key = `${from.key} calls ${to.key}`;
       if (this.lines.get(key)?.state !== 'broken')
@@ -189,27 +178,55 @@ export class FrameBuilder {
     }
   }
 
-  private connect(line: Omit<Line, 'key' | 'state'>, isIdle = false): void {
-    const { from, to, relation, holder } = line;
-    const { form } = holder === from ? to : from;
-    const key = `${from.key} ${relation} ${to.key}`;
-    const isBroken = form === 'missing' || form === 'hidden-cause';
-    const state = isBroken ? 'broken' : isIdle || form === 'optional' || from.isGone || to.isGone ? 'idle' : 'fine';
-    if (from !== to) this.lines.set(key, { ...line, key, state });
+  private connect(relation: Relation, [from, to]: readonly [Box, Box], value: string): void {
+    const { kind, field, rules, gap, isReversed } = relation;
+    if (from === to || kind === 'sends') return;
+    const key = `${from.key} ${kind} ${to.key}${gap === 'port' ? ' port' : ''}`;
+    const state = from.isGone || to.isGone ? 'idle' : relation.state;
+    this.lines.set(key, {
+      key,
+      from,
+      to,
+      relation: kind,
+      holder: isReversed ? to : from,
+      field,
+      value,
+      rules,
+      state,
+      gap,
+    });
   }
 }
 
-/** Says that something is wrong, but not what. */
-const hiddenCause = { form: 'hidden-cause', apiVersion: '', kind: '', name: '?' } as const;
+const boxOfEntry = ({ item, order, goneAtMs }: Entry): Box => boxOfItem(item, order, goneAtMs !== undefined);
 
-const fieldsOf = (item: ObjectItem | undefined): readonly Reference[] =>
-  (item?.kind === 'Pod' ? item.pod?.references : item?.references) ?? [];
+/** The box at the end of a relation that leads to no object. */
+function absentBox({ to, state, near }: Relation, order: number): Box {
+  const forms = { broken: 'missing', idle: 'optional', fine: 'unknown' } as const;
+  return { ...to, form: isUserOrGroup(to) ? 'person' : forms[state], items: [], order, near };
+}
 
-function referencesOfBox(box: Box): readonly Reference[] {
-  if (box.form !== 'stack') return fieldsOf(box.items[0]);
-  const references = referencesOfStacks.get(box) ?? [
-    ...new Map(box.items.flatMap(fieldsOf).map((each) => [each.to.key, each])).values(),
-  ];
-  referencesOfStacks.set(box, references);
-  return references;
+/** The box for the pods of a selector that finds none. It stands last, so that a typo does not push the app down. */
+function selectorBox(holder: Box, relation: Relation, pods: PodBoxes): Box {
+  const [nearBox] = pods.ofGroup(relation.near?.key ?? '');
+  const near = relation.near && nearBox && { text: relation.near.text, key: nearBox.key };
+  return { ...absentBox(relation, Number.MAX_SAFE_INTEGER), key: `selected/${holder.key}`, isSelector: true, near };
+}
+
+const fieldsOf = (item: ObjectItem | undefined): readonly Reference[] => (item && toLinked(item).references) ?? [];
+
+/** A stack has the references of all its objects. */
+function linkedOf(box: Box): Linked | undefined {
+  const [item] = box.items;
+  if (item === undefined) return undefined;
+  let linked = linkedOfBoxes.get(box);
+  if (linked !== undefined) return linked;
+  linked = toLinked(item);
+  if (box.form === 'stack')
+    linked = {
+      ...linked,
+      references: [...new Map(box.items.flatMap(fieldsOf).map((each) => [each.to.key, each])).values()],
+    };
+  linkedOfBoxes.set(box, linked);
+  return linked;
 }

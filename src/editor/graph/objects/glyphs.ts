@@ -1,6 +1,6 @@
 import { ownValue } from '../../../base/index.ts';
-import { isDrawnKind, isUserOrGroup } from './kinds.ts';
-import type { ObjectName } from './object-item.ts';
+import { isDrawnKind, isUserOrGroup } from '../relations/kinds.ts';
+import type { ObjectName } from '../relations/links.ts';
 
 const cube = 'M7 1 12.2 4v6L7 13 1.8 10V4zM1.8 4 7 7l5.2-3M7 7v6';
 const copies = 'M1.5 5.5h7v7h-7zM3.5 5.5v-2h7v7h-2M5.5 3.5v-2h7v7h-2';

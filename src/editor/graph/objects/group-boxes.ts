@@ -2,7 +2,7 @@ import { addTo } from '../../../base/index.ts';
 import { UnionFind } from '../union-find.ts';
 import type { AccessRow } from './access-rows.ts';
 import type { Box, Frame } from './diagram.ts';
-import { drawnKinds, familyOf } from './kinds.ts';
+import { drawnKinds, familyOf } from '../relations/kinds.ts';
 import { orderTiers } from './order-tiers.ts';
 
 /** A box with those that hang on it. */

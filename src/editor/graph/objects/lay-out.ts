@@ -82,10 +82,9 @@ function layOutFrame(
   return { ...placement, ...(needs.routers > 0 ? mirror(drawing, columns) : drawing) };
 }
 
-/** Leaves out RBAC's rows and what is cluster-scoped. A hidden cause stays, because its place would give its kind away. */
+/** Leaves out RBAC's rows and what is cluster-scoped. */
 function partInTrees(frame: Frame, inRows: ReadonlySet<Box | undefined>): Frame {
-  const isInside = (box: Box): boolean =>
-    !inRows.has(box) && (frame.namespace === '' || box.namespace !== undefined || box.form === 'hidden-cause');
+  const isInside = (box: Box): boolean => !inRows.has(box) && (frame.namespace === '' || box.namespace !== undefined);
   const lines = frame.lines.filter(({ from, to }) => isInside(from) && isInside(to));
   return { ...frame, boxes: frame.boxes.filter(isInside), lines };
 }

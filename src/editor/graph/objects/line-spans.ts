@@ -1,15 +1,14 @@
 import { addTo } from '../../../base/index.ts';
 import type { Columns } from './columns.ts';
-import type { Box, Line } from './diagram.ts';
+import { isHeadless } from '../relations/read-links.ts';
+import type { Box, Line, LineKind } from './diagram.ts';
 import { isPodBox } from './group-boxes.ts';
-import type { Relation } from './object-item.ts';
 import type { PlacedBox, Placement } from './place-boxes.ts';
 
 /** The looks of lines. */
-export type LineStyle = 'owns' | 'requests' | 'calls' | 'uses' | 'controls';
+export type LineStyle = 'owns' | 'requests' | 'names' | 'calls' | 'uses' | 'controls';
 
-/** The look of each relation. */
-export const lineStyles: Readonly<Record<Relation, LineStyle>> = {
+const lineStyles: Readonly<Record<LineKind, LineStyle>> = {
   owns: 'owns',
   selects: 'requests',
   routes: 'requests',
@@ -20,6 +19,10 @@ export const lineStyles: Readonly<Record<Relation, LineStyle>> = {
   scales: 'controls',
   covers: 'controls',
 };
+
+/** The look of a line. A headless Service only names its pods in DNS. */
+export const styleOf = ({ relation, from }: Line): LineStyle =>
+  relation === 'selects' && isHeadless(from.items[0]?.address) ? 'names' : lineStyles[relation];
 
 /** A line between two places. */
 export interface Span {
@@ -78,7 +81,7 @@ export function bundleSpans(spans: readonly Span[]): readonly (readonly Span[])[
   const lookOf = (span: Span): string => {
     const { relation, state } = span.line;
     const mood = relation === 'calls' ? state : relation === 'routes' ? span.from.box.key : state === 'broken';
-    return `${span.gutter} ${lineStyles[relation]} ${hubOf(span) === span.from} ${mood}`;
+    return `${span.gutter} ${styleOf(span.line)} ${hubOf(span) === span.from} ${mood}`;
   };
   const byHub = new Map<string, Span[]>();
   for (const span of spans) addTo(byHub, `${lookOf(span)} ${hubOf(span).box.key}`, span);

@@ -1,3 +1,6 @@
+import { isLookupKind } from '../relations/kinds.ts';
+import { RelationIndex } from '../relations/relation-index.ts';
+import type { Linked } from '../relations/relation.ts';
 import type { ObjectItem } from './object-item.ts';
 
 /** An object and its place among the others. */
@@ -33,6 +36,10 @@ const goneMsMax = 10_000;
 export class ObjectSet {
   /** By namespace. '' has the objects without one. */
   readonly spaces = new Map<string, Space>();
+  /** Also has the objects that are gone but still drawn. */
+  readonly index: RelationIndex = new RelationIndex();
+  /** By uid: the objects that are only in the index. */
+  private readonly lookups = new Map<string, ObjectItem>();
   private readonly byKey = new Map<string, Entry>();
   private readonly keysByUid = new Map<string, string>();
   private readonly gone = new Set<string>();
@@ -57,6 +64,8 @@ export class ObjectSet {
 
   update(upserted: readonly ObjectItem[], deleted: readonly string[], nowMs: number): void {
     for (const uid of deleted) {
+      const lookup = this.lookups.get(uid);
+      if (lookup !== undefined && this.lookups.delete(uid)) this.index.delete(lookup);
       const entry = this.ofUid(uid);
       if (entry === undefined) continue;
       this.put({ ...entry, goneAtMs: nowMs });
@@ -71,10 +80,10 @@ export class ObjectSet {
    * wait for the whole list, because a part would show references as broken.
    */
   updateStates(items: readonly ObjectItem[]): void {
-    for (const { key, uid, health, state, run } of items) {
+    for (const { key, uid, health, state, ratio, run } of items) {
       const before = this.byKey.get(key)?.item;
       // An owner keeps its uid, because what it owns in this picture refers to it.
-      if (before !== undefined) this.upsert({ ...before, health, state, ...(run && { uid, run }) });
+      if (before !== undefined) this.upsert({ ...before, health, state, ratio, ...(run && { uid, run }) });
     }
   }
 
@@ -92,11 +101,16 @@ export class ObjectSet {
 
   /** A new object with the name of a deleted one takes its place. */
   private upsert(item: ObjectItem): void {
+    if (isLookupKind(item)) {
+      this.lookups.set(item.uid, item);
+      return this.index.put(item);
+    }
     const before = this.byKey.get(item.key);
     if (before !== undefined && familyKeyOf(before.item) !== familyKeyOf(item)) this.remove(before.item);
     if (before !== undefined) this.keysByUid.delete(before.item.uid);
     this.gone.delete(item.key);
     this.keysByUid.set(item.uid, item.key);
+    this.index.put(toLinked(item));
     this.put({ item, order: before?.order ?? this.count++ });
   }
 
@@ -117,6 +131,7 @@ export class ObjectSet {
     const { key, uid, namespace = '' } = item;
     const { objects, families } = this.spaces.get(namespace) as Space;
     const family = families.get(familyKeyOf(item) ?? '');
+    this.index.delete(item);
     this.byKey.delete(key);
     this.keysByUid.delete(uid);
     this.gone.delete(key);
@@ -129,3 +144,11 @@ export class ObjectSet {
 
 const familyKeyOf = ({ run, owner, namespace, detail }: ObjectItem): string | undefined =>
   run && `pods/${owner?.uid ?? `${namespace}/${detail}`}`;
+
+/** An item as the table of relations reads it. The references of a workload's template belong to its pods. */
+export function toLinked(item: ObjectItem): Linked {
+  const { pod, kind } = item;
+  return pod === undefined
+    ? item
+    : { ...item, labels: pod.labels, ...(kind === 'Pod' && { references: pod.references }) };
+}

@@ -140,7 +140,8 @@ function inletsOf(
 }
 
 const isGateway = ({ box }: Tree): boolean => box.kind === 'Gateway';
-const isHeadless = ({ box, children }: Tree): boolean => box.items[0]?.clusterIp === 'None' && children.length === 0;
+const isHeadless = ({ box, children }: Tree): boolean =>
+  box.items[0]?.address?.clusterIp === 'None' && children.length === 0;
 const hasOwnClaims = ({ claims, children }: Tree): boolean => claims.length > 0 || children.some(hasOwnClaims);
 const isScaler = ({ kind }: Box): boolean => kind === 'HorizontalPodAutoscaler';
 
@@ -253,7 +254,7 @@ class Placer {
     const cells = places.flatMap((place, at) => {
       const box = row[at];
       if (box === undefined) return [];
-      const isAtHome = (box.namespace ?? '') === this.frame || box.form === 'hidden-cause';
+      const isAtHome = (box.namespace ?? '') === this.frame;
       return { ...place, box, outsideOn: isAtHome ? undefined : at === 0 ? 'left' : 'right' } as const;
     });
     const height = Math.max(...cells.map(({ box, width }) => this.measures.boxHeight(box, width, this.frame)));

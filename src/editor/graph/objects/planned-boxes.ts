@@ -1,5 +1,5 @@
 import { type Box, boxOfItem, type DiagramOptions } from './diagram.ts';
-import { nameObject } from './kinds.ts';
+import { nameObject } from '../relations/kinds.ts';
 import type { ObjectItem } from './object-item.ts';
 
 /**

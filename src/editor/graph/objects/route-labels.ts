@@ -1,6 +1,6 @@
 import type { Column, Columns } from './columns.ts';
 import type { Line } from './diagram.ts';
-import { routeRuleText } from './read-routes.ts';
+import { routeRuleText } from '../relations/read-routes.ts';
 
 /** The room for a line's text, in pixels. No box and no other label is in it. */
 export interface LineLabel {
@@ -56,9 +56,8 @@ export function stackInlets(
   return { byLine, height: y && y + (labelWidth > 0 ? 12 : 2) };
 }
 
-/** A rule that is too long breaks after its host. While the cause is hidden, the broken rule is too. */
-function rowsOf({ rules = [], to }: Line, fits: (text: string) => boolean): readonly string[] {
-  if (to.form === 'hidden-cause') return [];
+/** A rule that is too long breaks after its host. */
+function rowsOf({ rules = [] }: Line, fits: (text: string) => boolean): readonly string[] {
   const rows = rules.slice(0, rulesShownMax).flatMap((rule) => {
     const text = routeRuleText(rule);
     return rule.host === '' || fits(text) ? text : [rule.host, text.slice(rule.host.length)];

@@ -2,7 +2,7 @@ import { addTo } from '../../../base/index.ts';
 import type { Columns } from './columns.ts';
 import type { Line } from './diagram.ts';
 import { Gutter, newTrunk, type Trunk } from './gutter.ts';
-import { bundleSpans, entersRow, type LineStyle, lineStyles, type Span, spansOf } from './line-spans.ts';
+import { bundleSpans, entersRow, type LineStyle, styleOf, type Span, spansOf } from './line-spans.ts';
 import { bandGap, indentWidth, type PlacedBox, type Placement } from './place-boxes.ts';
 import { dropInset, labelRowHeight, type LineLabel } from './route-labels.ts';
 
@@ -18,7 +18,14 @@ export interface RoutedLine {
 }
 
 /** Below a box's top: where a line meets it, unless another line is there. */
-const ports: Readonly<Record<LineStyle, number>> = { owns: 20, requests: 20, uses: 32, controls: 41, calls: 49 };
+const ports: Readonly<Record<LineStyle, number>> = {
+  owns: 20,
+  requests: 20,
+  names: 20,
+  uses: 32,
+  controls: 41,
+  calls: 49,
+};
 /** Lines keep away from the round corners of a box. */
 const cornerSize = 6;
 
@@ -136,7 +143,7 @@ class LineRouter {
     const { trunk } = bundle;
     // A Service on the owners' side keeps its arrows apart from theirs.
     const isBesideOwners = line.relation === 'selects' && from.column < to.column;
-    const port = isBesideOwners ? ports.controls : ports[lineStyles[line.relation]];
+    const port = isBesideOwners ? ports.controls : ports[styleOf(line)];
     const join = (start: Point, end: Point): Point[] => [start, [trunk.x, start[1]], [trunk.x, end[1]], end];
     const inlet = this.inlets.get(line);
     if (inlet !== undefined) {

@@ -5,13 +5,14 @@ import {
   type Pod,
   labDriverAccount,
 } from '../../../kubernetes/api/index.ts';
-import { podState } from '../pod-state.ts';
+import type { Links, ObjectName } from '../relations/links.ts';
+import { declaredLinksOf, linksOf } from '../relations/read-links.ts';
+import { containerStateOf, initRoleOf, podState } from '../pod-state.ts';
 import { configValuesOf, declaredState, detailOf, liveState, permissionsOf } from './describe-object.ts';
-import { familyOf, isDrawnKind, isRole, nameObject } from './kinds.ts';
-import type { ContainerItem, ObjectItem, ObjectName, PodParts, Reference } from './object-item.ts';
-import { findAll, labelsAt, listAt, numberAt, stringAt, valueAt } from './read-fields.ts';
-import { servicePortsOf } from './read-routes.ts';
-import { ownSelectorOf, podSelectorOf, referencesOf, referencesOfPod } from './references.ts';
+import { familyOf, isDrawnKind, isLookupKind, isRole, nameObject } from '../relations/kinds.ts';
+import type { ContainerItem, ObjectItem, PodParts } from './object-item.ts';
+import { findAll, labelsAt, listAt, numberAt, stringAt, valueAt } from '../relations/read-fields.ts';
+import { allReferencesOfPod, ownSelectorOf } from '../relations/references.ts';
 
 /** Takes from an object of a cluster what is drawn. Returns undefined for the lab's own helper pods. */
 export function toObjectItem(object: KubernetesObject, apiVersion: string, kind: string): ObjectItem | undefined {
@@ -20,7 +21,8 @@ export function toObjectItem(object: KubernetesObject, apiVersion: string, kind:
   const named = nameObject(kind, namespace, name, apiVersion);
   const known = isDrawnKind(named) ? kind : '';
   const owner = ownerReferences?.find(({ controller }) => controller === true) ?? ownerReferences?.[0];
-  const parts = declaredParts(object, named);
+  const links = linksOf(object, isLookupKind(named) ? kind : known);
+  const parts = declaredParts(object, named, links, known === 'Pod' ? (object as Pod) : undefined);
   const wanted = known === 'DaemonSet' ? (numberAt(object, 'status.desiredNumberScheduled') ?? 0) : parts.wanted;
   return {
     ...parts,
@@ -32,7 +34,7 @@ export function toObjectItem(object: KubernetesObject, apiVersion: string, kind:
     },
     wanted,
     revision: known === 'ReplicaSet' ? Number(annotations?.[annotationDeploymentRevision]) || undefined : undefined,
-    isBuiltIn: isBuiltIn(object, known) || undefined,
+    isBuiltIn: isBuiltIn(object, known) || isLookupKind(named) || undefined,
     ...(known === 'Pod'
       ? { health: 'none', run: { ...podState(object as Pod), node: (object as Pod).spec.nodeName } }
       : liveState(object, known, wanted)),
@@ -41,40 +43,50 @@ export function toObjectItem(object: KubernetesObject, apiVersion: string, kind:
 
 /** The same for a manifest, whose fields may have any shape. */
 export function manifestToObjectItem(manifest: unknown, named: ObjectName): ObjectItem {
-  const parts = declaredParts(manifest, named);
+  const links = declaredLinksOf(manifest, isDrawnKind(named) ? named.kind : '', named.namespace);
+  const parts = declaredParts(manifest, named, links);
   const state = declaredState(manifest, named, parts.wanted);
   return { ...parts, ...state, uid: named.key, createdAt: '' };
 }
 
 const withReplicas: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet']);
 
-function declaredParts(object: unknown, named: ObjectName): Omit<ObjectItem, 'uid' | 'createdAt' | 'health'> {
+/** live: the same object, if it is a pod of a cluster. */
+function declaredParts(
+  object: unknown,
+  named: ObjectName,
+  links: Links,
+  live?: Pod,
+): Omit<ObjectItem, 'uid' | 'createdAt' | 'health'> {
   const kind = isDrawnKind(named) ? named.kind : '';
-  const selector = podSelectorOf(object, kind);
-  const pod = podPartsOf(object, named);
-  const images = pod?.containers.filter(({ isInit }) => !isInit).map(({ image }) => image.replace(/^.*\//, ''));
+  const pod = podPartsOf(object, named, live);
+  const images = pod?.containers
+    .filter(({ role }) => role === undefined)
+    .map(({ image }) => image.replace(/^.*\//, ''));
   return {
     ...named,
-    references: referencesOf(object, kind, named.namespace),
-    selector,
+    ...links,
+    references: links.references ?? [],
     ownSelector: familyOf(named) === 'workload' ? ownSelectorOf(object, kind) : undefined,
     permissions: isRole(named) ? permissionsOf(object) : undefined,
-    ports: kind === 'Service' ? servicePortsOf(object) : undefined,
-    clusterIp: kind === 'Service' ? stringAt(object, 'spec.clusterIP') : undefined,
     values: kind === 'ConfigMap' ? configValuesOf(object) : undefined,
     pod,
     wanted: withReplicas.has(kind) ? (numberAt(object, 'spec.replicas') ?? 1) : undefined,
-    ...chooseDetail(detailOf(object, kind), selector?.text, [...new Set(images)].join(', ')),
+    ...chooseDetail(detailOf(object, kind), links.selector?.text, [...new Set(images)].join(', ')),
   };
 }
 
-function podPartsOf(object: unknown, named: ObjectName): PodParts | undefined {
+function podPartsOf(object: unknown, named: ObjectName, live: Pod | undefined): PodParts | undefined {
   const family = familyOf(named);
   if (family !== 'pod' && family !== 'workload') return undefined;
   const path = named.kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template';
   const pod = family === 'pod' ? object : valueAt(object, path);
-  const containersAt = (list: string, isInit?: true): readonly ContainerItem[] =>
-    listAt(pod, list).map((each) => ({ name: stringAt(each, 'name'), image: stringAt(each, 'image'), isInit }));
+  const containersAt = (list: string, isInit = false): readonly ContainerItem[] =>
+    listAt(pod, list).map((each) => {
+      const name = stringAt(each, 'name');
+      const role = isInit ? initRoleOf(stringAt(each, 'restartPolicy')) : undefined;
+      return { name, image: stringAt(each, 'image'), role, state: live && containerStateOf(live, name) };
+    });
   const emptyDirs = findAll(pod, 'spec.volumes[].name').filter(
     ({ parent }) => valueAt(parent, 'emptyDir') !== undefined,
   );
@@ -82,25 +94,8 @@ function podPartsOf(object: unknown, named: ObjectName): PodParts | undefined {
     emptyDirs: emptyDirs.length === 0 ? undefined : emptyDirs.map(({ text }) => text),
     labels: labelsAt(pod, 'metadata.labels'),
     containers: [...containersAt('spec.initContainers', true), ...containersAt('spec.containers')],
-    references: [...referencesOfPod(pod, named.namespace), ...claimsOf(object, named)],
+    references: allReferencesOfPod(pod, object, named),
   };
-}
-
-/** The claims whose names no field of the pod has: those of ephemeral volumes, and of a StatefulSet's first pod. */
-function claimsOf(object: unknown, { kind, namespace, name }: ObjectName): readonly Reference[] {
-  const claim = (field: string, claimName: string, need?: 'implied'): Reference => ({
-    to: nameObject('PersistentVolumeClaim', namespace, claimName),
-    field,
-    relation: 'uses',
-    need,
-  });
-  if (kind === 'Pod')
-    return findAll(object, 'spec.volumes[].name')
-      .filter(({ parent }) => valueAt(parent, 'ephemeral') !== undefined)
-      .map(({ field, text }) => claim(field.replace(/name$/, 'ephemeral'), `${name}-${text}`, 'implied'));
-  return findAll(object, 'spec.volumeClaimTemplates[].metadata.name').map(({ field, text }) =>
-    claim(field, `${text}-${name}-0`, 'implied'),
-  );
 }
 
 function isBuiltIn({ metadata }: KubernetesObject, kind: string): boolean {

@@ -78,7 +78,8 @@ function statusText(job: Job): string {
   return hasJobCondition(job, 'SuccessCriteriaMet') ? 'SuccessCriteriaMet' : 'Running';
 }
 
-function completionsText({ spec, status }: Job): string {
+/** The column COMPLETIONS: `1/3`, or `2/1 of 2` for a work queue. */
+export function completionsText({ spec, status }: Job): string {
   const succeeded = status?.succeeded ?? 0;
   if (spec.completions !== undefined) return `${succeeded}/${spec.completions}`;
   const parallelism = spec.parallelism ?? 0;

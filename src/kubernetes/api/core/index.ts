@@ -34,4 +34,5 @@ export { replicationControllers } from './replication-controller.ts';
 export { resourceQuotas } from './resource-quota.ts';
 export { secrets } from './secret.ts';
 export { serviceAccounts } from './service-account.ts';
+export { externalIpText } from './service-columns.ts';
 export { services } from './service.ts';

@@ -24,7 +24,7 @@ function portsText(ports: readonly ServicePort[]): string {
 }
 
 /** Kubernetes: printers, getServiceExternalIP. */
-function externalIpText({ spec, status }: Service): string {
+export function externalIpText({ spec, status }: Service): string {
   const externalIPs = spec.externalIPs ?? [];
   switch (spec.type) {
     case 'ClusterIP':

@@ -1,7 +1,7 @@
 import { message } from '../../../base/index.ts';
 import type { Ingress, ObjectRef, Service } from '../../api/index.ts';
 import { changeField, changeTo, openManifest } from '../fixes.ts';
-import { type IngressRule, ingressRulesOf } from '../ingress-rule.ts';
+import { hasServicePort, type IngressRule, ingressRulesOf, neededIngressClass } from '../ingress-rule.ts';
 import { nearObject, workloadNamed } from '../near-miss/live-objects.ts';
 import { describeMissing, meantName } from '../near-miss/references.ts';
 import { soleItem, nearName } from '../near-miss/search.ts';
@@ -41,10 +41,9 @@ export const ingressPathRule: ManifestRule<'Ingress'> = manifestRule(
     around.isOtherCluster ? [] : findIngressMistakes(ingress, around.ingressesOf ?? (() => [ingress])),
 );
 
-/** Some controllers serve a class without its object. Then the Ingress has an address. */
 function classReason(ingress: Ingress, view: HealthView): Reason | undefined {
-  const name = ingress.spec?.ingressClassName;
-  if (name === undefined || name === 'nginx' || ingress.status?.loadBalancer?.ingress?.length) return undefined;
+  const name = neededIngressClass(ingress);
+  if (name === undefined) return undefined;
   if (view.list('IngressClass') === undefined || view.get('IngressClass', undefined, name) !== undefined)
     return undefined;
   const classes = Array.from(view.list('IngressClass') ?? [], ({ metadata }) => metadata.name);
@@ -90,8 +89,7 @@ function backendReason(rule: IngressRule, view: HealthView): Reason | undefined 
     sentence: message('A rule of this Ingress has no valid backend.'),
   } as const;
   const wanted = service.port?.number ?? service.port?.name ?? '';
-  const hasPort = ({ spec }: Service): boolean =>
-    spec.type === 'ExternalName' || spec.ports?.some(({ port, name }) => port === wanted || name === wanted) === true;
+  const hasPort = ({ spec }: Service): boolean => hasServicePort(spec, wanted);
   const backend = view.get('Service', namespace, service.name);
   if (backend === undefined) {
     const target = { kind: 'Service', name: service.name, namespace } as const;

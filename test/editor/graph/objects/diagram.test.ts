@@ -85,14 +85,20 @@ describe('the lines', () => {
     `);
   });
 
-  it('don’t name what is missing while a lesson asks for it', () => {
-    expect(brokenOf(framesOf(shop, { isCauseHidden: () => true }))).toMatchInlineSnapshot(`
-      [
-        "Ingress shop routes  ? (hidden-cause): spec.rules[0].http.paths[1].backend.service.name",
-        "Pod alone uses  ? (hidden-cause): spec.containers[0].envFrom[0].configMapRef.name",
-        "Service typo selects  ? (hidden-cause): spec.selector",
-      ]
-    `);
+  const kindsIn = (frames: readonly Frame[]) =>
+    [...new Set(frames.flatMap(({ lines }) => lines.map(({ relation }) => relation)))].sort();
+
+  it('of each kind that has a broken one are left out while a lesson asks for the cause', () => {
+    const frames = framesOf(shop, { hiddenCauses: ['shop'] });
+    expect(brokenOf(frames)).toEqual([]);
+    expect(kindsIn(frames)).toEqual(['binds', 'covers', 'grants', 'owns', 'scales', 'selects']);
+    expect(frames[0]?.hidesLines).toBe(true);
+  });
+
+  it('are only those of owners and endpoints in an exercise', () => {
+    const frames = framesOf(shop, { hiddenCauses: ['shop'], quiet: ['shop'] });
+    expect(kindsIn(frames)).toEqual(['owns', 'selects']);
+    expect(frames.flatMap(({ lines }) => lines).filter(({ field }) => field === 'spec.selector')).toEqual([]);
   });
 
   it('of a Service are idle to pods that are not ready', async () => {
@@ -184,11 +190,14 @@ describe('the boxes', () => {
 
   it('of an old picture show the state of a pod that was made again, before the new list is complete', () => {
     const alone = shop.find(({ name }) => name === 'alone') as ObjectItem;
-    const crashed = { ...alone, run: { state: 'broken', status: 'CrashLoopBackOff', restarts: 2 } } as const;
+    const crashed = {
+      ...alone,
+      run: { state: 'broken', status: 'CrashLoopBackOff', ready: [0, 1], restarts: 2 },
+    } as const;
     const set = new ObjectSet(shop.map((item) => (item === alone ? crashed : item)));
     const before = buildFrames(set, usual);
 
-    const run = { state: 'ready', status: 'Running', restarts: 0 } as const;
+    const run = { state: 'ready', status: 'Running', ready: [1, 1], restarts: 0 } as const;
     const stranger = { ...alone, ...nameObject('Pod', 'shop', 'stranger'), uid: 'stranger' };
     set.updateStates([{ ...alone, uid: 'second', run, pod: undefined }, stranger]);
     const after = buildFrames(set, usual);

@@ -3,7 +3,7 @@ import {
   type DiagramOptions,
   type Layout,
   type Line,
-  lineStyles,
+  styleOf,
   type Point,
 } from '../../../../src/editor/graph/index.ts';
 
@@ -12,7 +12,6 @@ export const usual: DiagramOptions = {
   unfolded: new Set(),
   isPreview: false,
   isListed: () => true,
-  isCauseHidden: () => false,
 };
 
 export const measures = {
@@ -60,8 +59,8 @@ export function flawsOf(layout: Layout): readonly string[] {
   }
   for (const { frame, outline } of layout.frames)
     for (const placed of layout.boxes) {
-      const { key, namespace, form } = placed.box;
-      if (frame.namespace === '' || form === 'hidden-cause') continue;
+      const { key, namespace } = placed.box;
+      if (frame.namespace === '') continue;
       const isInside = isWithin(outline, placed);
       if (isInside && namespace === undefined) flaws.push(`${key} is in ${frame.namespace}`);
       if (!isInside && namespace === frame.namespace && placed.frame === namespace) flaws.push(`${key} is outside`);
@@ -77,7 +76,7 @@ export function flawsOf(layout: Layout): readonly string[] {
 /** Lines that run along each other, and so show a connection that does not exist. */
 export function mergedLinesOf(layout: Layout): readonly string[] {
   const segments = segmentsOf(layout);
-  const keyOf = ({ from, relation }: Line, { to }: Line): string => `${from.key} ${lineStyles[relation]} ${to.key}`;
+  const keyOf = (line: Line, { to }: Line): string => `${line.from.key} ${styleOf(line)} ${to.key}`;
   const real = new Set(layout.lines.map(({ line }) => keyOf(line, line)));
   const isAlong = (a: Area, b: Area): boolean =>
     (a.y === b.y && Math.min(a.x + a.width, b.x + b.width) > Math.max(a.x, b.x)) ||

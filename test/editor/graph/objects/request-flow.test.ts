@@ -19,7 +19,11 @@ import { flawsOf, measures, mergedLinesOf, usual } from './layout-checks.ts';
 function item(kind: string, name: string, spec: object = {}, owner?: ObjectItem, namespace = 'default'): ObjectItem {
   const metadata = { labels: { app: name.split('-')[0] } };
   const made = manifestToObjectItem({ metadata, spec }, nameObject(kind, namespace, name));
-  return { ...made, owner, run: kind === 'Pod' ? { state: 'ready', status: 'Running', restarts: 0 } : undefined };
+  return {
+    ...made,
+    owner,
+    run: kind === 'Pod' ? { state: 'ready', status: 'Running', ready: [1, 1], restarts: 0 } : undefined,
+  };
 }
 
 /** A Service, and the pods `name-0`, `name-1`… below a chain of owners. */
@@ -94,12 +98,6 @@ describe('routes', () => {
     expect(route.references[0]?.rules?.map(routeRuleText)).toEqual(expected);
   });
 
-  it('go on from the port of a Service to that of its pods, unless it is headless', () => {
-    const ports = [{ port: 80, targetPort: 'http' }, { port: 53, protocol: 'UDP' }, null];
-    expect(item('Service', 's', { ports }).ports).toEqual(['80 → http', '53 → 53/UDP']);
-    expect(item('Service', 's', { ports, clusterIP: 'None' }).ports).toEqual(['80', '53/UDP']);
-  });
-
   it.each([490, 790])('have their Gateway before them, not between them, at %i px', (width) => {
     const spec = { parentRefs: [{ name: 'g' }], rules: [{ backendRefs: [{ name: 'web' }] }] };
     const { boxes } = draw([...app('web', []), item('HTTPRoute', 'a', spec), item('HTTPRoute', 'b', spec)], [], width);
@@ -127,9 +125,9 @@ describe('routes', () => {
     ]);
   });
 
-  it('don’t tell which rule a hidden cause is about', () => {
+  it('are all left out if one of them would show a hidden cause', () => {
     const items = [...shop, ingress('shop', { '/': 'web', '/cart': 'missing' })];
-    expect(labelsOf(draw(items, [], 1290, { isCauseHidden: () => true }))).toEqual(['shop.localhost/ → 80']);
+    expect(labelsOf(draw(items, [], 1290, { hiddenCauses: ['default'] }))).toEqual([]);
   });
 
   it.each([490, 790])('read from left to right, and leave no column empty at %i px', (width) => {
@@ -193,25 +191,30 @@ describe('calls', () => {
     const lost = (address: string) => flow('api', '', { service: '', pod: '', unrouted: { address, port: 81 } });
     const flows = [lost('10.96.0.9'), lost('10.96.0.10')];
     const [log, set] = [new CallLog(), new ObjectSet([...shop, cache])];
-    const seen = (quiet: string[], ...miscalled: string[]) => {
-      log.observe(flows, set, quiet, new Set(miscalled));
+    const seen = (...miscalled: string[]) => {
+      log.observe(flows, set, new Set(miscalled));
       return log.calls.map(({ toUid, state, missingPort }) => [toUid, state, missingPort]);
     };
-    expect(seen([], cache.uid)).toEqual([[cache.uid, 'broken', 81]]);
-    expect(seen(['default'], cache.uid)).toEqual([[cache.uid, 'fine', undefined]]);
-    expect(seen([])).toEqual([[cache.uid, 'idle', undefined]]);
+    expect(seen(cache.uid)).toEqual([[cache.uid, 'broken', 81]]);
+    expect(seen()).toEqual([[cache.uid, 'idle', undefined]]);
   });
 
-  it('outlive their pods but not their workload, and are not shown as blocked in a puzzle', () => {
+  it('are all left out in an exercise, blocked or not', () => {
+    const flows = [flow('api', 'db', { barredAt: 'Ingress' }), flow('web', 'api')];
+    const callsIn = (options: Partial<DiagramOptions>) =>
+      draw(shop, flows, 790, options).lines.filter(({ line }) => line.relation === 'calls').length;
+    expect([callsIn({}), callsIn({ quiet: ['default'] })]).toEqual([2, 0]);
+  });
+
+  it('outlive their pods but not their workload', () => {
     const log = new CallLog();
     const flows = [flow('api', 'db', { barredAt: 'Ingress' }), flow('api', 'db')];
-    const without = (kinds: readonly string[], ...quiet: string[]) => [
-      log.observe(flows, new ObjectSet(shop.filter(({ kind }) => !kinds.includes(kind))), quiet),
+    const without = (kinds: readonly string[]) => [
+      log.observe(flows, new ObjectSet(shop.filter(({ kind }) => !kinds.includes(kind)))),
       ...log.calls.map(({ state }) => state),
     ];
     expect(without([])).toEqual([true, 'broken']);
     expect(without([])).toEqual([false, 'broken']);
-    expect(without([], 'default')).toEqual([true, 'fine']);
     expect(without(['Pod'])).toEqual([true, 'idle']);
     expect(without(['Pod', 'Deployment'])).toEqual([true]);
   });

@@ -38,7 +38,9 @@ export async function startScene(nodes = 3): Promise<Scene> {
     },
     async items() {
       const items: ObjectItem[] = [];
-      for (const ref of Object.keys(drawnKinds).flatMap((kind) => refs[kind] ?? []))
+      for (const ref of [...Object.keys(drawnKinds), 'EndpointSlice', 'IngressClass'].flatMap(
+        (kind) => refs[kind] ?? [],
+      ))
         for (const object of (await cluster.resource(apiVersionOf(ref), ref.resource).list()).items)
           items.push(...[toObjectItem(object, apiVersionOf(ref), ref.kind) ?? []].flat());
       return items;

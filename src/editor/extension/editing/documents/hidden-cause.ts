@@ -50,6 +50,10 @@ export function hiddenCauseOf(
   return isPosed ? own : { ...own, isForLater: true };
 }
 
+/** The namespaces in which the graph must not show where a mistake is. */
+export const hiddenNamespacesOf = (hiddenCause: HiddenCause | undefined): readonly string[] =>
+  hiddenCause === undefined ? [] : [...hiddenCause.namespaces, ...(hiddenCause.names.length > 0 ? ['default'] : [])];
+
 /** Adds the namespaces of exercises whose causes stay hidden while the panel shows something else. */
 export function withQuietNamespaces(
   hiddenCause: HiddenCause | undefined,

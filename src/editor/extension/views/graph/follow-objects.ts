@@ -3,7 +3,7 @@ import { type Disposable, DisposableStore, messageOf } from '../../../../base/in
 import { realClock } from '../../../../platform/real/index.ts';
 import type { GraphHostMessage } from '../../../protocol/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import type { HiddenCause } from '../../editing/documents/hidden-cause.ts';
+import { hiddenNamespacesOf } from '../../editing/documents/hidden-cause.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import type { PanelTools } from '../../ui/panel.ts';
 import type { Reasons } from '../why/reasons.ts';
@@ -49,7 +49,7 @@ export function followObjects(
       new ObjectsFeed(session, wish.revision, {
         clock: realClock,
         post,
-        hiddenCauses: () => namespacesOf(reasons.hiddenCause),
+        hiddenCauses: () => hiddenNamespacesOf(reasons.hiddenCause),
         quiet: () => reasons.hiddenCause?.quiet,
         onError: (error) => log.warn(`objects: ${messageOf(error)}`),
       });
@@ -74,6 +74,3 @@ export function followObjects(
     },
   };
 }
-
-const namespacesOf = (hiddenCause: HiddenCause | undefined): readonly string[] =>
-  hiddenCause === undefined ? [] : [...hiddenCause.namespaces, ...(hiddenCause.names.length > 0 ? ['default'] : [])];

@@ -1,13 +1,22 @@
-import { isPodReady, type KubernetesObject, labelServiceName, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import {
+  type Ingress,
+  isPodReady,
+  type KubernetesObject,
+  labelServiceName,
+  resourceRefs,
+} from '../../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore } from '../../../../base/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import type { GraphFeed } from './graph-feed.ts';
+import type { BatchFeed } from './graph-feed.ts';
 
 /**
  * The graph's lines follow EndpointSlices. For a user who may not list them, every Service would seem to lead nowhere.
  * So this gives each a slice of the pods that it selects.
  */
-export function addUnseenSlices({ other, objects }: ClusterSession, feed: GraphFeed): Disposable {
+export function addUnseenSlices(
+  { other, objects }: Pick<ClusterSession, 'other' | 'objects'>,
+  feed: Pick<BatchFeed<unknown>, 'upsert' | 'delete'>,
+): Disposable {
   const disposables = new DisposableStore();
   let given: ReadonlySet<string> = new Set();
   const give = () => {
@@ -21,10 +30,13 @@ export function addUnseenSlices({ other, objects }: ClusterSession, feed: GraphF
         .filter((pod) => wanted.every(([key, value]) => pod.metadata.labels?.[key] === value))
         .map((pod) => ({
           targetRef: { kind: 'Pod', name: pod.metadata.name },
-          conditions: { ready: isPodReady(pod) && pod.metadata.deletionTimestamp === undefined },
+          conditions: {
+            ready: spec.publishNotReadyAddresses || (isPodReady(pod) && pod.metadata.deletionTimestamp === undefined),
+          },
         }));
       const uid = `slice/${metadata.uid}`;
-      const slice = { metadata: { ...metadata, uid, labels: { [labelServiceName]: metadata.name } }, endpoints };
+      const labels = { [labelServiceName]: metadata.name };
+      const slice = { metadata: { ...metadata, uid, labels }, endpoints, ports: spec.ports ?? [{}] };
       feed.upsert(slice as KubernetesObject, 'discovery.k8s.io/v1', 'EndpointSlice');
       uids.add(uid);
     }
@@ -38,4 +50,14 @@ export function addUnseenSlices({ other, objects }: ClusterSession, feed: GraphF
   };
   void objects.informer(resourceRefs.EndpointSlice).waitForSync().then(follow);
   return disposables;
+}
+
+/** An Ingress without its class if the user may not list the classes, so that the graph does not call it missing. */
+export function withoutUnseenClass(
+  { other }: Pick<ClusterSession, 'other'>,
+  object: KubernetesObject,
+): KubernetesObject {
+  const { spec } = object as Partial<Ingress>;
+  if (spec?.ingressClassName === undefined || other?.gapOf(resourceRefs.IngressClass) === undefined) return object;
+  return { ...object, spec: { ...spec, ingressClassName: undefined } } as KubernetesObject;
 }

@@ -11,6 +11,7 @@ import {
 import { realClock } from '../../../../platform/real/index.ts';
 import { lessonReferenceOf, type Course, type Topics } from '../../../lessons/index.ts';
 import { setSpeed } from '../../cluster/break/break-choices.ts';
+import { hiddenNamespacesOf } from '../../editing/documents/hidden-cause.ts';
 import { setControlPlanes } from '../../cluster/break/etcd-members.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { ControlPlanes } from '../../cluster/lab/control-planes.ts';
@@ -420,7 +421,8 @@ export class GraphHost {
       });
     }
     const outageNode = outageNodeOf(this.tools.chosen.session);
-    this.post({ ...toGraphReasons(current, this.reasonOptions()), quiet: reasons.hiddenCause?.quiet, outageNode });
+    const hiding = { hiddenCauses: hiddenNamespacesOf(reasons.hiddenCause), quiet: reasons.hiddenCause?.quiet };
+    this.post({ ...toGraphReasons(current, this.reasonOptions()), ...hiding, outageNode });
     this.why.send();
   }
 

@@ -8,7 +8,7 @@ import { type Disposable, DisposableStore } from '../../../../base/index.ts';
 import type { EventHandler } from '../../../../kubernetes/client/index.ts';
 import { followCustomKind } from '../../cluster/connection/follow-custom-kind.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
-import { addUnseenSlices } from './graph-endpoints.ts';
+import { addUnseenSlices, withoutUnseenClass } from './graph-endpoints.ts';
 import { addUnseenNodes, withoutWrongLoad } from './graph-nodes.ts';
 import type { GraphFeed } from './graph-feed.ts';
 import { resourcesInGraph } from './graph-objects.ts';
@@ -18,7 +18,8 @@ export function feedFromWatches(session: ClusterSession, feed: GraphFeed): Dispo
   const disposables = new DisposableStore();
   const handlerOf = (resource: ResourceRef<KubernetesObject>): EventHandler<KubernetesObject> => {
     const apiVersion = apiVersionOf(resource);
-    const add = (object: KubernetesObject) => feed.upsert(withoutWrongLoad(session, object), apiVersion, resource.kind);
+    const add = (object: KubernetesObject) =>
+      feed.upsert(withoutUnseenClass(session, withoutWrongLoad(session, object)), apiVersion, resource.kind);
     return {
       onAdd: add,
       onUpdate: (_, object) => add(object),

@@ -8,10 +8,18 @@ import {
 import { type Disposable, DisposableStore } from '../../../../base/index.ts';
 import type { Informer } from '../../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
-import { drawnKinds, isDrawnKind, keyOfKind, type ObjectItem, toObjectItem } from '../../../graph/index.ts';
+import {
+  drawnKinds,
+  isDrawnKind,
+  isLookupKind,
+  keyOfKind,
+  type ObjectItem,
+  toObjectItem,
+} from '../../../graph/index.ts';
 import type { DiagramItems, DiagramLimits } from '../../../protocol/index.ts';
 import { findDefinitions } from '../../cluster/connection/discovery.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { addUnseenSlices, withoutUnseenClass } from './graph-endpoints.ts';
 import { BatchFeed } from './graph-feed.ts';
 import { ItemQueue } from './graph-objects.ts';
 import { pagesOfPast } from './past-pages.ts';
@@ -94,7 +102,7 @@ export class ObjectsFeed implements Disposable {
       if (this.resources.size >= Object.keys(drawnKinds).length + customKindsMax)
         return void this.leftOut.add(resource.kind);
       this.resources.set(key, resource);
-      const list = revision === undefined ? this.watch(resource) : this.readPast(resource, revision);
+      const list = this.read(resource, revision);
       const note = (isWhole: boolean): void => {
         if (isWhole) this.listed.add(key);
         if (this.sentLimits !== '') this.sendLimits();
@@ -104,8 +112,12 @@ export class ObjectsFeed implements Disposable {
     for (const resource of discovery.resources) {
       const { group, kind, verbs } = resource;
       const isNewest = discovery.ofGroupKind(group, kind) === resource;
-      if (isNewest && verbs.has('watch') && isDrawnKind({ apiVersion: apiVersionOf(resource), kind })) add(resource);
+      const type = { apiVersion: apiVersionOf(resource), kind };
+      if (!isNewest || !verbs.has('watch')) continue;
+      if (isDrawnKind(type)) add(resource);
+      else if (isLookupKind(type)) waiting.push(this.read(resource, revision).catch(this.tools.onError));
     }
+    if (revision === undefined) this.disposables.add(addUnseenSlices(this.session, this.feed));
     if (definitionInformer !== undefined) {
       const see = (definition: CustomResourceDefinition): void => void resourceOf(definition).map(add);
       this.disposables.add(definitionInformer.addEventHandler({ onAdd: see, onUpdate: (_, next) => see(next) }));
@@ -116,13 +128,18 @@ export class ObjectsFeed implements Disposable {
     this.feed.endList();
   }
 
+  private read(resource: Resource, revision: string | undefined): Promise<boolean> {
+    return revision === undefined ? this.watch(resource) : this.readPast(resource, revision);
+  }
+
   /** Resolves when the resource is listed. */
   private async watch(resource: Resource): Promise<boolean> {
     // Outside the lab, a kind that the discovery does not have yet would seem to have no objects.
     await this.session.resourceOf({ apiVersion: apiVersionOf(resource), kind: resource.kind });
     if (this.disposables.isDisposed) return false;
     const informer: Informer<KubernetesObject> = this.session.objects.borrow(resource, this.disposables);
-    const upsert = (object: KubernetesObject): void => this.feed.upsert(object, apiVersionOf(resource), resource.kind);
+    const upsert = (object: KubernetesObject): void =>
+      this.feed.upsert(withoutUnseenClass(this.session, object), apiVersionOf(resource), resource.kind);
     this.disposables.add(
       informer.addEventHandler({
         onAdd: upsert,

@@ -9,10 +9,19 @@ const textLengthMax = 253;
 /** Of one list or map. */
 const entriesMax = 100;
 
+/** All paths are written in the code, and each is read for every pod. */
+const splitPaths = new Map<string, readonly string[]>();
+
+function keysOf(path: string): readonly string[] {
+  let keys = splitPaths.get(path);
+  if (keys === undefined) splitPaths.set(path, (keys = path.split('.')));
+  return keys;
+}
+
 /** The value at a path such as `spec.replicas`. */
 export function valueAt(root: unknown, path: string): unknown {
   let value = root;
-  for (const key of path.split('.')) value = isJsonObject(value) ? ownValue(value, key) : undefined;
+  for (const key of keysOf(path)) value = isJsonObject(value) ? ownValue(value, key) : undefined;
   return value;
 }
 

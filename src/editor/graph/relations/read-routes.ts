@@ -1,4 +1,4 @@
-import type { RouteRule } from './object-item.ts';
+import type { RouteRule } from './links.ts';
 import { listAt, scalarText, stringAt } from './read-fields.ts';
 
 /** Of the rules that lead from one object to one Service. */
@@ -27,15 +27,3 @@ const pathOfMatch = (match: unknown): string =>
 
 /** `shop.localhost/api → 80`. */
 export const routeRuleText = ({ host, path, port }: RouteRule): string => `${host}${path}${port && ` → ${port}`}`;
-
-/** Each port of a Service with that of its pods: `80 → 8080`. */
-export function servicePortsOf(service: unknown): readonly string[] {
-  if (stringAt(service, 'spec.type') === 'ExternalName') return [];
-  // The clients of a headless Service dial the pod, so nothing translates their port.
-  const isHeadless = stringAt(service, 'spec.clusterIP') === 'None';
-  return listAt(service, 'spec.ports').flatMap((each) => {
-    const [port, protocol] = [stringAt(each, 'port'), stringAt(each, 'protocol') || 'TCP'];
-    const target = isHeadless ? '' : ` → ${stringAt(each, 'targetPort') || port}`;
-    return port === '' ? [] : `${port}${target}${protocol === 'TCP' ? '' : `/${protocol}`}`;
-  });
-}

@@ -1,6 +1,6 @@
 import { ownValue } from '../../../base/index.ts';
 import { splitApiVersion } from '../../../kubernetes/api/index.ts';
-import type { ObjectName } from './object-item.ts';
+import type { ObjectName } from './links.ts';
 
 /** What a kind is for. It decides the place and the colour of a box. */
 export type KindFamily = 'pod' | 'workload' | 'network' | 'config' | 'storage' | 'access' | 'policy' | 'custom';
@@ -52,6 +52,16 @@ export function isDrawnKind({ apiVersion, kind }: Typed): boolean {
   const known = ownValue(drawnKinds, kind)?.[0];
   return known === apiVersion || (known !== undefined && groupOf(known) === groupOf(apiVersion));
 }
+
+/** The kinds that decide the state of a line, with their groups. They get no box. */
+const lookupKinds: Readonly<Record<string, string>> = {
+  EndpointSlice: 'discovery.k8s.io',
+  IngressClass: 'networking.k8s.io',
+};
+
+/** True for an EndpointSlice or an IngressClass. */
+export const isLookupKind = ({ apiVersion, kind }: Typed): boolean =>
+  Object.hasOwn(lookupKinds, kind) && lookupKinds[kind] === groupOf(apiVersion);
 
 /** True for `deployment`, or for a Deployment in `v1`. It can't be a custom kind, because their groups have a dot. */
 export function isMistypedKind(object: Typed): boolean {

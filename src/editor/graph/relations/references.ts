@@ -1,7 +1,7 @@
 import { ownValue } from '../../../base/index.ts';
 import { compileSelector, type LabelRequirement } from '../../../kubernetes/api/index.ts';
 import { drawnKinds, isUserOrGroup, nameObject, rbacVersion } from './kinds.ts';
-import type { PodSelector, Reference, Relation } from './object-item.ts';
+import type { ObjectName, PodSelector, Reference, RelationKind } from './links.ts';
 import { findAll, labelsAt, listAt, scalarText, stringAt, valueAt } from './read-fields.ts';
 import { routeRulesAt, routeRulesMax } from './read-routes.ts';
 
@@ -9,7 +9,7 @@ import { routeRulesAt, routeRulesMax } from './read-routes.ts';
 type Rule = readonly [
   pattern: string,
   kind: string,
-  relation?: Relation,
+  relation?: RelationKind,
   more?: Pick<Reference, 'need' | 'isReversed'>,
 ];
 
@@ -75,6 +75,30 @@ export function referencesOfPod(pod: unknown, namespace: string | undefined): re
     .map((each) =>
       each.to.kind === 'ServiceAccount' && each.to.name === 'default' ? { ...each, need: 'implied' } : each,
     );
+}
+
+/** The same, with the claims whose names no field has: those of ephemeral volumes, and of a StatefulSet's first pod. */
+export function allReferencesOfPod(
+  pod: unknown,
+  object: unknown,
+  named: Omit<ObjectName, 'key'>,
+): readonly Reference[] {
+  const { kind, namespace, name } = named;
+  const claim = (field: string, claimName: string): Reference => ({
+    to: nameObject('PersistentVolumeClaim', namespace, claimName),
+    field,
+    relation: 'uses',
+    need: 'implied',
+  });
+  const claims =
+    kind === 'Pod'
+      ? findAll(object, 'spec.volumes[].name')
+          .filter(({ parent }) => valueAt(parent, 'ephemeral') !== undefined)
+          .map(({ field, text }) => claim(field.replace(/name$/, 'ephemeral'), `${name}-${text}`))
+      : findAll(object, 'spec.volumeClaimTemplates[].metadata.name').map(({ field, text }) =>
+          claim(field, `${text}-${name}-0`),
+        );
+  return [...referencesOfPod(pod, namespace), ...claims];
 }
 
 /** Of several fields that name the same object, the first one that needs it counts. */

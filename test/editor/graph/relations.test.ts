@@ -1,0 +1,98 @@
+import { describe, expect, it } from 'vitest';
+import { Census, type GraphItem, lineToPod, type PodItem, reportedReadyOf } from '../../../src/editor/graph/index.ts';
+import { ingress, itemOf, ownedBy, pod, service, slice, workload } from './items.ts';
+
+function censusOf(...items: readonly GraphItem[]): Census {
+  const census = new Census();
+  census.update(items, [], 0);
+  return census;
+}
+
+const rowsOf = ({ apps }: Census) =>
+  apps.map(({ workloads, services }) =>
+    [...workloads, ...services].map(({ kind, name }) => `${kind} ${name}`).join(', '),
+  );
+const routesOf = ({ apps }: Census) =>
+  apps.flatMap(({ routes }) =>
+    routes.map(({ rules = [], state, gap }) => `${rules.map(({ host }) => host)} ${state} ${gap}`),
+  );
+
+const db = workload('StatefulSet', 'db', { wanted: 2, ready: 2 });
+const dbPod = (name: string, labels = {}): PodItem => pod(name, { ...ownedBy(db), labels: { app: 'db', ...labels } });
+
+describe('a Service', () => {
+  it('follows a label that is added to one pod, and taken away', () => {
+    const census = censusOf(db, dbPod('db-0'), dbPod('db-1'), service('primary', { role: 'leader' }));
+    expect(rowsOf(census)).toEqual(['StatefulSet db', 'Service primary']);
+    census.update([dbPod('db-0', { role: 'leader' })], [], 0);
+    expect(rowsOf(census)).toEqual(['StatefulSet db, Service primary']);
+    census.update([dbPod('db-0')], [], 0);
+    expect(rowsOf(census)).toEqual(['StatefulSet db', 'Service primary']);
+  });
+
+  it('goes by a template only while its workload has no pod', () => {
+    const census = censusOf(db, service('front', { app: 'db' }));
+    expect(rowsOf(census)).toEqual(['StatefulSet db, Service front']);
+    census.update([dbPod('db-0', { app: 'old' })], [], 0);
+    expect(rowsOf(census)).toEqual(['StatefulSet db', 'Service front']);
+  });
+
+  it('stays with the pods of its stale EndpointSlice, until that is updated', () => {
+    const front = service('front', { app: 'other' });
+    const first = dbPod('db-0');
+    const census = censusOf(db, first, front);
+    expect(rowsOf(census)).toHaveLength(2);
+    census.update([slice('front', [['db-0', true]])], [], 0);
+    expect(census.apps.map((app) => lineToPod(front, first, app, census))).toEqual(['sends']);
+    census.update([slice('front', [])], [], 0);
+    expect(rowsOf(census)).toHaveLength(2);
+  });
+
+  it('only lists its pods if it is headless', () => {
+    const names = service('names', { app: 'db' }, { clusterIP: 'None' });
+    const pods = [dbPod('db-0'), dbPod('db-1')];
+    const census = censusOf(db, ...pods, names, slice('names', [['db-0', true]]));
+    expect(census.apps.flatMap((app) => pods.map((each) => lineToPod(names, each, app, census)))).toEqual([
+      'lists',
+      'idle',
+    ]);
+  });
+});
+
+describe('a route', () => {
+  const api = service('api', undefined, { ports: [{ name: 'http', port: 80 }] });
+  const door = ingress(
+    'door',
+    [80, 'http', 5678, 'admin'].map((port) => [`to-${port}`, 'api', port] as const),
+  );
+
+  it('is broken for each rule whose port its Service lacks', () => {
+    expect(routesOf(censusOf(api, door))).toEqual(['to-80,to-http fine undefined', 'to-5678,to-admin broken port']);
+  });
+
+  it('is broken without its class, and idle until a controller of that class gives it an address', () => {
+    const census = censusOf(api, ingress('door', [['shop', 'api', 80]], { ingressClassName: 'traefik' }, {}));
+    expect(routesOf(census)).toEqual(['shop broken class']);
+    const { namespace: _, ...traefik } = itemOf('networking.k8s.io/v1', 'IngressClass', 'traefik', {});
+    census.update([traefik], [], 0);
+    expect(routesOf(census)).toEqual(['shop idle address']);
+  });
+
+  it('is left out with all its neighbours while a lesson hides the cause', () => {
+    const census = censusOf(api, door, ingress('healthy', [['shop', 'api', 80]]));
+    census.hideCauses({ hiddenCauses: ['default'] });
+    expect(routesOf(census)).toEqual([]);
+    census.update([], ['door'], 0);
+    expect(routesOf(census)).toEqual(['shop fine undefined']);
+    census.hideCauses({ hiddenCauses: ['default'], quiet: ['default'] });
+    expect(routesOf(census)).toEqual([]);
+  });
+});
+
+it('joins no apps again when a pod or its workload only changes its state', () => {
+  const census = censusOf(db, dbPod('db-0'), service('front', { app: 'db' }), slice('front', [['db-0', true]]));
+  const { apps } = census;
+  census.update([{ ...dbPod('db-0'), state: 'broken' }, { ...db, ready: 1 }, slice('front', [['db-0', false]])], [], 0);
+  expect(census.apps).toBe(apps);
+  expect(apps.map((app) => reportedReadyOf(app, census.isLost))).toEqual([1]);
+});
