@@ -6,43 +6,27 @@ import { feedFromWatches } from '../../src/editor/extension/views/graph/graph-wa
 import { ObjectsFeed } from '../../src/editor/extension/views/graph/objects-feed.ts';
 import {
   appOfSubject,
-  type Box,
   buildFrames,
   Census,
-  type ContainerItem,
   describeCluster,
   type DockerPicture,
   findDockerCard,
+  type Frame,
   isAppShown,
   keyOfObject,
+  type ObjectName,
   ObjectSet,
   toDockerPicture,
 } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphPoint, ObjectRef } from '../../src/editor/protocol/index.ts';
-import type { Reason } from '../../src/kubernetes/health/index.ts';
-
-/** A pod as a tab draws it. */
-export interface DrawnPod {
-  readonly namespace?: string | undefined;
-  readonly name: string;
-  readonly containers: readonly string[];
-}
 
 /** What the panel's own code adds to the model. Its files need the DOM's types, so they can't be imported statically. */
 interface PanelFunctions {
   pointingOf(point: GraphPoint): { namespace?: string; namespaces: readonly string[]; pinned: ReadonlySet<string> };
-  faceOf(
-    box: Box,
-    width: number,
-    frame: string,
-    wording: object,
-  ): { rows: readonly { container?: ContainerItem; isState?: boolean }[] };
 }
 
 const importFromPanel = (name: string): Promise<PanelFunctions> => import(`../../webview/graph/objects/${name}.ts`);
 const { pointingOf } = await importFromPanel('pointing');
-const { faceOf } = await importFromPanel('box-face');
-const boxWidth = 200;
 
 /** The graph beside a lesson in its own lab: the product's feeds and models, without a DOM. */
 export class LiveGraph implements Disposable {
@@ -64,32 +48,6 @@ export class LiveGraph implements Disposable {
     this.feeds.add(sendDocker(session, clock, post));
   }
 
-  podsInApps({ about }: GraphPoint): readonly DrawnPod[] {
-    const subject = about && appOfSubject(this.census, about);
-    return this.census.apps
-      .filter((app) => isAppShown(app, { subject }))
-      .flatMap(({ sets }) => sets.flatMap(({ pods }) => [...pods.cells.values()]))
-      .flatMap(({ slots }) => slots.flatMap((pod) => pod?.item ?? []))
-      .map((item) => ({ ...item, containers: item.details?.containers.map(({ name }) => name) ?? [] }));
-  }
-
-  /** A reason takes room in its pod's box. */
-  podsInObjects(point: GraphPoint, reasons: readonly Reason[]): readonly DrawnPod[] {
-    const reasonOf = ({ key }: Box): object | undefined => {
-      const reason = reasons.find(({ object }) => keyOfObject(object) === key);
-      return reason && { health: reason.health, short: reason.short.text };
-    };
-    return this.boxesAt(point).flatMap((box) => {
-      if (box.kind !== 'Pod') return [];
-      const { rows } = faceOf(box, boxWidth, box.namespace ?? '', { isPreview: false, reasonOf });
-      const all = box.items[0]?.pod?.containers ?? [];
-      // By design, an only container gives its row to a long state.
-      const givesWay = all.length === 1 && rows.some(({ isState }) => isState);
-      const containers = (givesWay ? all : rows.flatMap(({ container }) => container ?? [])).map(({ name }) => name);
-      return box.items.map((item) => ({ ...item, containers }));
-    });
-  }
-
   /** True if the point's tab draws this subject. *Request* and *etcd* draw none. */
   draws(point: GraphPoint, about: ObjectRef): boolean {
     const { census } = this;
@@ -100,7 +58,9 @@ export class LiveGraph implements Disposable {
         return isNode || (subject !== undefined && isAppShown(subject, { subject }));
       }
       case 'objects':
-        return this.boxesAt(point).some(({ key }) => key === keyOfObject(about));
+        return this.framesAt(point)
+          .flatMap(({ boxes }) => boxes)
+          .some(({ key, form }) => key === keyOfObject(about) && (form === 'object' || form === 'stack'));
       case 'inside': {
         const options = {
           frame: undefined,
@@ -124,19 +84,16 @@ export class LiveGraph implements Disposable {
     this.feeds.dispose();
   }
 
-  /** The boxes of *Objects* that stand for something that exists. */
-  private boxesAt(point: GraphPoint): readonly Box[] {
+  /** The boxes and lines of *Objects*. */
+  framesAt(point: GraphPoint): readonly Frame[] {
     const { namespace: first, namespaces: wanted, pinned } = pointingOf(point);
     const options = {
       pinned,
       unfolded: new Set<string>(),
       isPreview: false,
-      isListed: () => true,
-      isCauseHidden: () => false,
+      isListed: ({ kind }: ObjectName) => kind !== 'Node', // the feed lists no nodes
     };
     this.objects.sweep(Number.POSITIVE_INFINITY, new Set());
-    return buildFrames(this.objects, options, { first, wanted })
-      .flatMap(({ boxes }) => boxes)
-      .filter(({ form }) => form === 'object' || form === 'stack');
+    return buildFrames(this.objects, options, { first, wanted });
   }
 }

@@ -19,6 +19,7 @@ import { getField, parsePath, withFields } from '../../src/editor/practice/field
 import { type Action, type Exercise, needsOwnLab } from '../../src/editor/practice/index.ts';
 import { readManifestDocuments, readTypedLine, toYaml } from '../../src/formats/index.ts';
 import { runHere } from '../../test/support/run-here.ts';
+import { GraphCheck } from './true-graph/graph-check.ts';
 import { until } from './until.ts';
 import { runOnNode } from '../../src/editor/extension/cluster/connection/run-command.ts';
 
@@ -42,6 +43,8 @@ export interface Attempt {
   expectUnsolved(what: string, waitMs: number): Promise<void>;
   /** Waits until a keep tells the learner what has to stay. Rejects if the exercise is solved first. */
   expectAdvice(what: string): Promise<void>;
+  /** Waits until the graph is true, as it would be drawn with no cause hidden. */
+  expectTrueGraph(what: string): Promise<void>;
 }
 
 const retryMs = 700;
@@ -146,6 +149,11 @@ function createAttempt(session: LessonSession, scene: LessonScene, terminal: Ter
       await terminal.cluster.clock.sleep(waitMs);
       await session.evaluated();
       assert(!isSolved(), `${what} counts as solved`);
+    },
+    async expectTrueGraph(what) {
+      const check = new GraphCheck(terminal.cluster);
+      await check.oracle.listed;
+      await check.expectTrue(what).finally(() => check.dispose());
     },
     async expectAdvice(what) {
       await until(

@@ -40,11 +40,11 @@ import {
 } from '../../src/editor/extension/course/player/learner-script.ts';
 import { act, reportCommand, type Desk, waitForStep } from '../../src/editor/extension/course/player/player.ts';
 import { takeStep } from './learner.ts';
-import { LiveGraph } from './live-graph.ts';
 import { openLessonOutput } from './output/lesson-output.ts';
 import { addRuntimesOfLesson, needsRealTime } from './runtimes.ts';
 import { createTerminal, type InstalledPrograms, learnerEnvironment, type Terminal } from './terminal.ts';
-import { expectTruePicture, isSubjectDrawn } from './true-picture.ts';
+import { GraphCheck } from './true-graph/graph-check.ts';
+import { expectTruePicture, expectTrueStart, isSubjectDrawn } from './true-picture.ts';
 import { waiter } from './until.ts';
 
 /** The pause before each command of a recording. */
@@ -152,6 +152,9 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
   const progress = { ...noProgress, doneSteps, isCleanedUp: doneSteps.length > 0 };
   const skips = options.onlyRequired || options.onlyAdded;
   const taken = lesson.steps.filter(({ id, isOptional }) => !doneSteps.includes(id) && !(skips && isOptional));
+  // Its first lists must be over before a step counts requests. Empty machines have no API server yet.
+  const graph = checksPicture(copy, options) ? new GraphCheck(lab.session) : undefined;
+  if (!lesson.emptyMachines) await graph?.oracle.listed;
   let desk = await openDesk(copy, computer, options, [progress, progress]);
   let { terminal } = desk;
   let stage: 'summary.yaml' | 'clean-up' | undefined;
@@ -162,7 +165,6 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
   };
   const { records = false } = options;
   const output = records || isUsualPlay(options) ? await openLessonOutput(lesson, source, folder, records) : undefined;
-  const graph = checksPicture(copy, options) ? new LiveGraph(lab.session) : undefined;
   try {
     for (const script of scriptsOf(lesson, taken, scripts)) {
       if (skips) for (const session of desk.sessions) session.skip();
@@ -234,10 +236,11 @@ function checksPicture({ source, lesson }: LessonCopy, options: PlayOptions): bo
   return path.dirname(source) === lessonsFolder || lesson.steps.some(({ problems }) => problems !== undefined);
 }
 
-async function takeStepBesideGraph(desk: Desk, script: StepScript, graph: LiveGraph, { session }: Lab): Promise<void> {
+async function takeStepBesideGraph(desk: Desk, script: StepScript, check: GraphCheck, { session }: Lab): Promise<void> {
   await waitForStep(desk);
-  const wasSubjectDrawn = isSubjectDrawn(graph, session, desk.sessions[0].state);
-  await takeStep(desk, script, () => expectTruePicture(graph, session, () => desk.sessions[0].state, wasSubjectDrawn));
+  await expectTrueStart(check, session, desk.sessions[0].state);
+  const wasSubjectDrawn = isSubjectDrawn(check.graph, session, desk.sessions[0].state);
+  await takeStep(desk, script, () => expectTruePicture(check, session, () => desk.sessions[0].state, wasSubjectDrawn));
 }
 
 /** What has scrolled out of sight in the step that was just taken, in each language. */

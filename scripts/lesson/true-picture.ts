@@ -5,18 +5,17 @@ import { lessonNamespaces } from '../../src/editor/extension/course/scene/lesson
 import { checkedObjects, pointNowhere, stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.ts';
 import type { LessonState } from '../../src/editor/lessons/index.ts';
 import type { GraphPoint } from '../../src/editor/protocol/index.ts';
-import { isSystemNamespace, type Pod, resourceRefs } from '../../src/kubernetes/api/index.ts';
+import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { isProblem, memberStates, quorumReason, type Reason } from '../../src/kubernetes/health/index.ts';
 import { reasonsIn } from '../../test/support/ask-why.ts';
-import type { DrawnPod, LiveGraph } from './live-graph.ts';
+import type { LiveGraph } from './live-graph.ts';
+import type { GraphCheck } from './true-graph/graph-check.ts';
 import { until } from './until.ts';
 
 type StepState = Pick<LessonState, 'lesson' | 'step' | 'progress'>;
 
 const pollMs = 1000;
-/** A box names so many containers, and counts the rest. */
-const containersMax = 4;
 /** While Why? reports one of these, the API server answers no list of pods. */
 const isOutage = ({ id, down = [] }: Reason): boolean =>
   id === 'no-quorum' || down.includes('kube-apiserver') || down.includes('etcd');
@@ -26,27 +25,38 @@ const isOutage = ({ id, down = [] }: Reason): boolean =>
  * deadline rejects. wasSubjectDrawn: at the step's start, which counts if the step deletes its subject.
  */
 export async function expectTruePicture(
-  graph: LiveGraph,
+  check: GraphCheck,
   cluster: LabSession,
   stateNow: () => StepState,
   wasSubjectDrawn = false,
 ): Promise<void> {
+  const { graph } = check;
   let flaws: readonly string[] = [];
+  let reasons: readonly Reason[] = [];
   const isTrue = async (): Promise<boolean> => {
     const state = stateNow();
-    const reasons = await askWhy(cluster);
+    reasons = await askWhy(cluster);
     const point = pointOf(state, cluster);
     const hasSubject =
       isSubjectDrawn(graph, cluster, state) || (wasSubjectDrawn && (await isSubjectGone(cluster, point)));
     flaws = [
-      ...(await findWrongContents(graph, cluster, point, reasons)),
+      ...(await findWrongContainers(graph, cluster, reasons)),
       ...(hasSubject ? [] : [`the view ${point.tab?.view} does not draw what the step is about`]),
       ...findUndeclaredProblems(state, reasons),
     ];
     return flaws.length === 0;
   };
   await until(() => flaws.join('\n'), isTrue, pollMs);
+  const state = stateNow();
+  await check.expectTrue(`the end of ${nameStep(state)}`, { point: pointOf(state, cluster), reasons });
 }
+
+/** Waits until *Apps* and *Objects* are true. It does not ask *Why?*, whose requests the open step could count. */
+export function expectTrueStart(check: GraphCheck, cluster: LabSession, state: StepState): Promise<void> {
+  return check.expectTrue(`the start of ${nameStep(state)}`, { point: pointOf(state, cluster), reasons: [] });
+}
+
+const nameStep = ({ lesson, step }: StepState): string => `${lesson.id}/${step.id}`;
 
 /** True also for a step without a subject. A packet is drawn on top of the view. */
 export function isSubjectDrawn(graph: LiveGraph, cluster: LabSession, state: StepState): boolean {
@@ -85,44 +95,23 @@ function findUndeclaredProblems({ step }: StepState, reasons: readonly Reason[])
     );
 }
 
-/** Compares the tabs with new lists, which share no watch with them. Kubernetes' own pods are left out. */
-async function findWrongContents(
+/** Compares the tab *Docker* with a new list, which shares no watch with it. */
+async function findWrongContainers(
   graph: LiveGraph,
   { client }: LabSession,
-  point: GraphPoint,
   reasons: readonly Reason[],
 ): Promise<readonly string[]> {
   if (reasons.some(isOutage)) return [];
-  const lists = await Promise.all([
-    client.resource(resourceRefs.Pod).list({ fieldSelector: 'metadata.namespace!=kube-system' }),
-    client.resource(resourceRefs.DockerContainer).list(),
-  ]).catch(() => undefined);
-  if (lists === undefined) return ['the cluster does not list its pods'];
+  const list = await client
+    .resource(resourceRefs.DockerContainer)
+    .list()
+    .catch(() => undefined);
+  if (list === undefined) return ['the cluster does not list its containers'];
 
-  const pods = describePods(lists[0].items.map(toDrawnPod));
-  const containers = lists[1].items.map(({ metadata }) => metadata.name);
-  const cards = graph.docker.groups.flatMap((group) => group.containers.map(({ name }) => name));
+  const listed = list.items.map(({ metadata }) => metadata.name);
+  const drawn = graph.docker.groups.flatMap((group) => group.containers.map(({ name }) => name));
   return [
-    ...findDifferences('apps', describePods(graph.podsInApps(point)), pods),
-    ...findDifferences('objects', describePods(graph.podsInObjects(point, reasons)), pods),
-    ...findDifferences('docker', cards, containers),
+    ...listed.filter((one) => !drawn.includes(one)).map((one) => `the view docker lacks ${one}`),
+    ...drawn.filter((one) => !listed.includes(one)).map((one) => `the view docker draws ${one}, which does not exist`),
   ];
 }
-
-const toDrawnPod = ({ metadata, spec }: Pod): DrawnPod => ({
-  ...metadata,
-  containers: [...(spec.initContainers ?? []), ...spec.containers].map(({ name }) => name),
-});
-
-const describePods = (pods: readonly DrawnPod[]): readonly string[] =>
-  pods
-    .filter(({ namespace }) => !isSystemNamespace(namespace))
-    .map(({ namespace, name, containers }) => `${namespace}/${name} (${describeContainers(containers)})`);
-
-const describeContainers = (names: readonly string[]): string =>
-  names.length < containersMax ? names.toSorted().join(', ') : `${containersMax} containers or more`;
-
-const findDifferences = (view: string, drawn: readonly string[], listed: readonly string[]): readonly string[] => [
-  ...listed.filter((one) => !drawn.includes(one)).map((one) => `the view ${view} lacks ${one}`),
-  ...drawn.filter((one) => !listed.includes(one)).map((one) => `the view ${view} draws ${one}, which does not exist`),
-];

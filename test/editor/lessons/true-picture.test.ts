@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { withLab } from '../../../scripts/lesson/lab.ts';
-import { LiveGraph } from '../../../scripts/lesson/live-graph.ts';
+import { GraphCheck } from '../../../scripts/lesson/true-graph/graph-check.ts';
 import { expectTruePicture } from '../../../scripts/lesson/true-picture.ts';
 import { messageOf } from '../../../src/base/index.ts';
 import { type LessonStep, noProgress } from '../../../src/editor/lessons/index.ts';
@@ -15,13 +15,13 @@ const program = await buildProgram();
 
 it('finds a stale picture, a subject that is not drawn, and an undeclared problem', () =>
   withLab({ program, time: 'virtual', isOnDisk: false }, async ({ session }) => {
-    const graph = new LiveGraph(session);
+    const check = new GraphCheck(session);
     const lesson = await readLessonAt('pods', 'en');
     const written = lesson.steps.find(({ id }) => id === 'complete') as LessonStep; // about the pod cache
     const judge = (changes: Partial<LessonStep>): Promise<string> => {
       const step = { ...written, ...changes };
       const state = { lesson: { ...lesson, steps: [step] }, step, progress: noProgress };
-      return expectTruePicture(graph, session, () => state).then(() => 'true', messageOf);
+      return expectTruePicture(check, session, () => state).then(() => 'true', messageOf);
     };
     const pods = session.client.resource(resourceRefs.Pod);
     const metadata = { namespace: 'pods', name: 'cache' };
@@ -37,15 +37,15 @@ it('finds a stale picture, a subject that is not drawn, and an undeclared proble
     await session.clock.sleep(3000);
     expect(await judge({ problems: ['image-not-here'] })).toBe('true');
 
-    graph.dispose(); // the picture stays as it is
+    check.graph.dispose(); // the picture stays as it is
     await pods.delete(metadata, { gracePeriodSeconds: 0 });
     await createPod('one', 'two', 'three');
+    const stale = await judge({ problems: ['image-not-here'] });
+    expect(stale).toContain('apps: missing container: three in Pod pods/cache is not drawn');
+    expect(stale).toContain('objects: missing container: three in Pod pods/cache is not drawn');
     expect(await judge({ view: 'docker' })).toMatchInlineSnapshot(`
-      "the view apps lacks pods/cache (one, three, two)
-      the view apps draws pods/cache (one, two), which does not exist
-      the view objects lacks pods/cache (one, three, two)
-      the view objects draws pods/cache (one, two), which does not exist
-      the view docker does not draw what the step is about
+      "the view docker does not draw what the step is about
       "problems" lacks image-not-here, which Why? reports for Pod cache: This lab does not have the image redis:0.0."
     `);
+    check.dispose();
   }));

@@ -42,9 +42,11 @@ export function playRepair(lab: PracticeLab, recipe: PuzzleRecipe, restarts = fa
           expectReason(open.cluster, exercise.lesson.namespace, fault.reason, () => open.tryOnce(visit)),
       ]);
       if (fault === placements[0]?.fault) await open.expectOutput(visit, shows);
+      await open.expectTrueGraph(`the fault ${fault.id} of ${exercise.code}`);
       await open.act(repair);
     }
     await open.expectSolved('the repair');
+    await open.expectTrueGraph(`the repair of ${exercise.code}`);
   });
 }
 
