@@ -73,7 +73,7 @@ export async function takeFirstMinute(walk: Walk): Promise<void> {
     const welcome = await webviewWith(page, 'button.start');
     await welcome.locator('button', { hasText: '한국어' }).click();
     await welcome.locator('h1', { hasText: '첫 번째 앱이 실행 중입니다.' }).waitFor();
-    await (await webviewWith(page, '.pod')).locator('.pod', { hasText: '실행 중' }).first().waitFor();
+    await (await webviewWith(page, '.pod')).locator('.pod', { hasText: 'Running' }).first().waitFor();
     await page.locator('.statusbar-item', { hasText: '노드 3개' }).waitFor();
     await picture('42-first-app-korean');
     await welcome.locator('button', { hasText: 'English' }).click();

@@ -17,11 +17,14 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
 
   // The keyboard reaches every cell, and a cell says what is in it.
   await page.locator('[role=rowheader]').first().focus();
-  assert.equal(await focused(), 'kubia, ReplicationController, 2 of 3 ready');
+  assert.equal(
+    await focused(),
+    'kubia, ReplicationController, 2 of 3 ready, Service kubia port 80/TCP · selects app=kubia',
+  );
   await page.keyboard.press('ArrowRight');
-  assert.match(await focused(), /^kubia, node-1: 1 pod, \w{5}, running$/);
+  assert.match(await focused(), /^kubia, node-1: 1 pod, \w{5}, 1\/1 Running$/);
   await page.keyboard.press('ArrowRight');
-  assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, unreachable$/);
+  assert.match(await focused(), /^kubia, node-2: 1 pod, \w{5}, 1\/1 Running, Unreachable$/);
   await page.keyboard.press('ArrowUp');
   assert.match(await focused(), /^node-2: 5 pods, CPU 25% reserved, Memory 0% reserved, silent for \d+ s$/);
 

@@ -35,7 +35,7 @@ async function checkKeysAndMenus({ page }: GraphPage): Promise<void> {
   await page.keyboard.press('ArrowRight');
   assert.equal(
     await page.locator(':focus').getAttribute('aria-label'),
-    `shop, node-1: 1 pod, ${shopPodName(0)}, running, 10.244.0.5, 1/1 ready, 0 restarts, app=shop, container web, nginx:1.27, port 8080, emptyDir cache → /cache, 75% · 3 requests`,
+    `shop, node-1: 1 pod, ${shopPodName(0)}, 1/1 Running, 10.244.0.5, 0 restarts, app=shop, container web, Running, nginx:1.27, port 8080, emptyDir cache → /cache, 75% · 3 connections`,
   );
   await page.keyboard.press('Enter');
   await page.locator('.box', { hasText: 'runs on node-1' }).waitFor();
@@ -49,7 +49,7 @@ async function checkKeysAndMenus({ page }: GraphPage): Promise<void> {
 
 /** The markup includes the tooltips and what a screen reader says. */
 async function checkHiddenFacts({ page, post }: GraphPage): Promise<void> {
-  const facts = ['10.244.', '10.96.', 'nginx', '8080', 'app=shop', '/cache', 'restarts', '3 requests'];
+  const facts = ['10.244.', '10.96.', 'nginx', '8080', 'app=shop', '/cache', 'restarts', '3 connections'];
   const shown = async () => {
     await settle(page);
     const markup = await page.locator('.grid').innerHTML();

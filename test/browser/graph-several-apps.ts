@@ -97,6 +97,7 @@ async function checkSharedRow(browser: Browser): Promise<void> {
   assert.equal(
     await spoken(),
     'shop, 2 Deployments, 4 of 4 ready, Deployment shop-green: 3 of 3 ready, Deployment shop-trial: 1 of 1 ready, ' +
+      'Service shop-preview port 80/TCP · selects slot=green, Service shop port 80/TCP · selects app=shop, ' +
       'Service shop-preview: only to shop-green',
   );
 

@@ -143,7 +143,7 @@ async function checkContainerCounts(panel: GraphPage): Promise<void> {
   await post(point({ hiddenFacts: ['containers'] }));
   await showIn(panel, 'apps', [two]);
   await page.locator('.pod.card', { hasText: 'multi-container' }).waitFor();
-  for (const selector of ['.pod.chip:has-text("2 containers")', '.pod.mark.several']) {
+  for (const selector of ['.pod.chip[title*="2 containers"]', '.pod.mark.several']) {
     await page.locator('.view-menu').click();
     await page.getByRole('menuitem', { name: 'Fewer details' }).click();
     await post(point({}));

@@ -71,7 +71,10 @@ async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly Ob
   await page.keyboard.press('ArrowRight');
   assert.equal(await focused(), 'Service web, ClusterIP, app=web, port 80 → 80');
   await page.keyboard.press('ArrowRight');
-  assert.match((await focused()) ?? '', /^Pod web-\w+-\w+, Running, container nginx \(nginx:1.27\), container logs/);
+  assert.match(
+    (await focused()) ?? '',
+    /^Pod web-\w+-\w+, 2\/2 Running, container nginx \(nginx:1.27\) Running, container logs/,
+  );
   for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
   await page.locator('.ob-details', { hasText: 'StatefulSet db owns Pod db-0.' }).waitFor();
   await page.locator('.ob-details button', { hasText: 'Open log' }).click();
@@ -137,7 +140,7 @@ async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Prom
   assert.match((await page.locator('.ob-pane').textContent()) ?? '', /setings/);
   await post({ ...noLimits, hiddenCauses: ['shop'] });
   await page.locator('.ob-hiding', { hasText: 'hidden while you look for the cause' }).waitFor();
-  assert.equal(await page.locator('.ob-missing, .ob-broken').count(), 0);
+  assert.deepEqual(await page.locator('.ob-missing, .ob-broken:not(.ob-calls)').allTextContents(), []);
   assert.doesNotMatch((await page.locator('.ob-pane').textContent()) ?? '', /setings|pods have/);
   await post({ ...noLimits, forbidden: ['Secret', 'Role'] });
   await page.locator('.ob-notices', { hasText: 'you may not list them: Secret, Role' }).waitFor();

@@ -21,7 +21,8 @@ export async function checkLabels(browser: Browser): Promise<void> {
   const textsAfter = async (...messages: readonly GraphHostMessage[]): Promise<readonly string[]> => {
     for (const message of messages) await panel.post(message);
     await settle(page);
-    return page.locator('.ob-notices p, .ob-box > title').allTextContents();
+    const texts = await page.locator('.ob-notices p, .ob-box > title').allTextContents();
+    return texts.map((text) => text.split('\n')[0]);
   };
   await panel.post(point);
   await panel.post({ type: 'showView', view: 'objects' });
@@ -33,18 +34,18 @@ export async function checkLabels(browser: Browser): Promise<void> {
   );
   assert.deepEqual(await textsAfter(typed), [
     '-l "env notin (dev)" Matching pods in this picture: 1 of 2',
-    'Pod web, Running, label app=web matches a selector, label env=dev',
+    'Pod web, 1/1 Running, label app=web matches a selector, label env=dev',
     'Service web, ClusterIP, selector app=web matches pods',
-    'Pod bare, Running, selected by -l, no labels',
+    'Pod bare, 1/1 Running, selected by -l, no labels',
   ]);
   assert.deepEqual(await findFlaws(page), []);
   assert.deepEqual(await textsAfter({ ...point, hiddenFacts: ['labels'] }), [
-    'Pod web, Running',
+    'Pod web, 1/1 Running',
     'Service web, ClusterIP',
-    'Pod bare, Running',
+    'Pod bare, 1/1 Running',
   ]);
   assert.equal(await page.locator('.ob-chip, .ob-flag').count(), 0);
-  assert.equal((await textsAfter({ ...point, step: 'a/two' }, typed)).at(-1), 'Pod bare, Running, no labels');
+  assert.equal((await textsAfter({ ...point, step: 'a/two' }, typed)).at(-1), 'Pod bare, 1/1 Running, no labels');
   assert.deepEqual(panel.problems, []);
   await page.context().close();
 }

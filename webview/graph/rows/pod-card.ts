@@ -2,7 +2,7 @@ import { cpuOf, type Pod, type PodItem, type PodLook } from '../../../src/editor
 import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { isHidden } from '../close/pod-words.ts';
 import type { Scene } from '../scene.ts';
-import { faultWord, stateWord } from '../state-words.ts';
+import { faultWord, lookWord, stateWord } from '../state-words.ts';
 import { statusMeaning } from '../status-meaning.ts';
 import { failuresOf, failureText } from './failure-text.ts';
 
@@ -14,7 +14,7 @@ export interface PodCard {
   readonly status: string;
   /** kubectl's READY, or '' while a lesson hides the number of containers. */
   readonly ready: string;
-  /** What kubectl does not show: a cause, a fault, failing calls or the use of CPU. Often ''. */
+  /** What kubectl does not show: a cause, a fault, a lost node, failing calls or the use of CPU. Often ''. */
   readonly note: string;
   /** The note tells of a fault or of failing calls. */
   readonly isFaulty: boolean;
@@ -46,7 +46,7 @@ export function podCardOf(pod: Pod, scene: Scene): PodCard {
     look,
     status: stateWord(own, item),
     ready: showsReady ? item.ready.join('/') : '',
-    note: cpu?.text ?? cause,
+    note: own === 'lost' ? lookWord(own) : (cpu?.text ?? cause),
     isFaulty: trouble !== '',
     isPlaceholder: look === 'ready' && reason?.id === 'placeholder',
     fillPercent: cpu?.fillPercent,
