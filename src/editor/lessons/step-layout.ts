@@ -6,10 +6,14 @@ export interface StepLayout {
   readonly pane: StepPane;
   /** The rows that the terminal needs, including the next prompt. A reading keeps those of the step before it. */
   readonly rows: number;
+  /** True if the graph's tab needs more height than most, and the step asks for no more rows than usual. */
+  readonly needsTallGraph: boolean;
 }
 
 const usualRows = { editor: 10, graph: 12, terminal: 22 } as const;
-const firstLayout: StepLayout = { pane: 'graph', rows: usualRows.graph };
+const firstLayout: StepLayout = { pane: 'graph', rows: usualRows.graph, needsTallGraph: false };
+/** Their diagrams have a fixed height. */
+const tallViews: readonly StepView[] = ['inside', 'request', 'etcd'];
 /** Commands that print a page or more, such as `kubectl describe pod web`. */
 const longOutput =
   /\b(?:describe|explain|inspect|api-resources|helm template)\b|(?:-o|--output)[ =]?(?:yaml|json)\b|--help\b/;
@@ -23,7 +27,8 @@ export function layoutOf(lesson: Lesson, stepId: string): StepLayout {
   for (const step of lesson.steps) {
     const pane = step.layout ?? defaultPaneOf(lesson, step);
     const rows = step.rows ?? (pane === undefined || pane === 'reading' ? working.rows : usualRows[pane]);
-    const layout = { pane: pane ?? working.pane, rows };
+    const needsTallGraph = tallViews.includes(viewAt(lesson, step)) && rows <= usualRows.graph;
+    const layout = { pane: pane ?? working.pane, rows, needsTallGraph };
     if (step.id === stepId) return layout;
     if (pane !== 'reading') working = layout;
   }

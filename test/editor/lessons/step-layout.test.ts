@@ -28,6 +28,11 @@ it.each([
   expect(layouts.map(({ pane, rows }) => `${pane} ${rows}`).join(', ')).toBe(expected);
 });
 
+it('keeps a tall tab’s height, unless a step asks for more rows', () => {
+  const lesson = lessonOf([{}, { view: 'inside' }, { rows: 16 }, runs('ls'), { view: 'apps' }]);
+  expect(lesson.steps.map(({ id }) => layoutOf(lesson, id).needsTallGraph)).toEqual([false, true, false, true, false]);
+});
+
 it.each([
   [{}, true],
   [{ files, body: 'Watch the graph.' }, false],

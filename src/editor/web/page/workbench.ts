@@ -14,7 +14,21 @@ export interface Folders {
   readonly drydock: string;
 }
 
+/** A browser on a small laptop is 650 px high, or less. These give the editor's own bars to the lesson's panes. */
+const compactSettings = {
+  'window.commandCenter': false,
+  'workbench.layoutControl.enabled': false,
+  'workbench.navigationControl.enabled': false,
+  'window.customTitleBarVisibility': 'never',
+  'window.density.editorTabHeight': 'compact',
+  'breadcrumbs.enabled': false,
+  'editor.minimap.enabled': false,
+  'editor.stickyScroll.enabled': false,
+  'terminal.integrated.fontSize': 13,
+};
+
 const settings = {
+  ...compactSettings,
   'telemetry.telemetryLevel': 'off',
   'workbench.enableExperiments': false,
   'workbench.startupEditor': 'none',

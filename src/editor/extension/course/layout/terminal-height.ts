@@ -16,9 +16,7 @@ interface Shares {
 
 const sharesKey = 'drydock.terminalShares';
 /** With the tab. An editor then shows about 17 lines. */
-const abovePxMin = { editor: 400, graph: 300 } as const;
-/** They get this much less in a step whose work is in the terminal. */
-const yieldedPx = 100;
+const abovePxMin = { editor: 400, graph: 300, tallGraph: 370 } as const;
 const rowsMin = 10;
 /** A tall window has rows to spare. */
 const shareMin = 0.28;
@@ -90,10 +88,10 @@ export class TerminalHeight {
     if (JSON.stringify(shares) !== JSON.stringify(this.shares)) void this.storage.update(sharesKey, shares);
   }
 
-  private pxFor(height: number, { rows, pane, above }: RowsNeed): number {
+  private pxFor(height: number, { rows, above, needsTallGraph }: RowsNeed): number {
     const pxOf = (count: number): number => count * this.rowPx + framePx;
     const least = Math.min(Math.max(pxOf(rowsMin), height * shareMin), height / 2);
-    const most = height - abovePxMin[above] + (pane === 'terminal' ? yieldedPx : 0);
+    const most = height - abovePxMin[above === 'graph' && needsTallGraph ? 'tallGraph' : above];
     return Math.ceil(Math.max(least, Math.min(pxOf(rows), most)));
   }
 }

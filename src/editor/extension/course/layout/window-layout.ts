@@ -50,7 +50,7 @@ interface OwnLayout {
   readonly hadTerminal?: boolean;
 }
 
-const noStep: StepLayout = { pane: 'graph', rows: 0 };
+const noStep: StepLayout = { pane: 'graph', rows: 0, needsTallGraph: false };
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
 const isAlive = (terminal: vscode.Terminal): boolean => terminal.exitStatus === undefined && !hasLostTab(terminal);

@@ -10,8 +10,8 @@ import {
 import { type RowsNeed, TerminalHeight } from '../../../../../src/editor/extension/course/layout/terminal-height.ts';
 
 const laptop = { width: 1310, height: 700 };
-const usual: RowsNeed = { rows: 12, pane: 'graph', above: 'graph' };
-const tall: RowsNeed = { rows: 22, pane: 'terminal', above: 'graph' };
+const usual: RowsNeed = { rows: 12, pane: 'graph', above: 'graph', needsTallGraph: false };
+const tall: RowsNeed = { ...usual, rows: 22, pane: 'terminal' };
 
 /** A laptop's window, whose 14 px font has rows of this height. */
 function openWindow(rowPx = 16) {
@@ -29,14 +29,24 @@ function openWindow(rowPx = 16) {
 
 it.each([14, 16, 17.6, 19, 20])('gives a step its rows, and at least ten, if a row has %d px', (rowPx) => {
   const { rowsFor } = openWindow(rowPx);
-  for (const rows of [22, 6, 17, 12]) expect(rowsFor({ ...tall, rows }) - Math.max(rows, 10)).toBeOneOf([0, 1, 2]);
+  for (const rows of [18, 6, 17, 12]) expect(rowsFor({ ...tall, rows }) - Math.max(rows, 10)).toBeOneOf([0, 1, 2]);
 });
 
 it('leaves room for what is above the terminal', () => {
   const { rowsFor } = openWindow(20);
   const mostRows = (above: RowsNeed['above']) => [tall, usual].map((need) => rowsFor({ ...need, rows: 50, above }));
-  expect(mostRows('graph')).toEqual([23, 18]);
-  expect(mostRows('editor')).toEqual([18, 13]);
+  expect(mostRows('graph')).toEqual([18, 18]);
+  expect(mostRows('editor')).toEqual([13, 13]);
+});
+
+it.each([
+  ['a broken cluster', 612, tall, 300],
+  ['a broken cluster', 547, tall, 300],
+  ['a tall tab', 612, { ...usual, needsTallGraph: true }, 370],
+])('keeps the graph’s height for %s in a browser’s %d px', (_, areaPx, need, graphPx) => {
+  const { height, layout } = openWindow(19);
+  height.measure(layout, 10);
+  expect(areaPx - height.allot(areaPx, need)).toBe(graphPx);
 });
 
 it('does not shrink for two rows', () => {
