@@ -46,7 +46,10 @@ export class LineEditor {
     this.keys = new KeyReader(process, 3 * commandLengthMax);
     this.editor = new DraftEditor(history, commandLengthMax);
     this.output = new PromptOutput(process, terminal);
-    const resizes = terminal.onResize(() => this.keys.wake());
+    const resizes = terminal.onResize(() => {
+      this.output.noteResize();
+      this.keys.wake();
+    });
     process.onExit(() => resizes.dispose());
   }
 

@@ -83,6 +83,13 @@ export class LineDisplay {
     return output + (endsWithFullRow(this.frame.glyphs) ? '\x1b[K' : '\n');
   }
 
+  /** Like `erase`, after a terminal may have cut the cursor's row and moved the cursor to the left. */
+  eraseAfterCut(): string {
+    if (this.frame.glyphs.length === 0) return '';
+    this.at = { row: this.at.row, column: 0 };
+    return `\r${this.erase()}`;
+  }
+
   /** Removes the prompt and the draft from the screen. */
   erase(): string {
     if (this.frame.glyphs.length === 0) return '';

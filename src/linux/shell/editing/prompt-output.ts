@@ -21,6 +21,7 @@ export class PromptOutput {
   private display: LineDisplay | undefined;
   private shown: LineView | undefined;
   private ownWriteCount = 0;
+  private wasResized = false;
 
   constructor(process: Process, terminal: TerminalControl) {
     this.process = process;
@@ -30,6 +31,14 @@ export class PromptOutput {
 
   get size(): ScreenSize {
     return screenSize(this.process, this.terminal);
+  }
+
+  /**
+   * Call this at each resize, also one to the same size. While panes move, VS Code's terminal has widths that it never
+   * reports, and cuts the prompt to them. So the next `show` draws all of it again.
+   */
+  noteResize(): void {
+    this.wasResized = true;
   }
 
   /** Brings the screen up to date. */
@@ -79,8 +88,12 @@ export class PromptOutput {
 
   private draw(change: (display: LineDisplay) => string): Promise<void> {
     const isVsCode = this.process.variable('TERM_PROGRAM') === 'vscode';
-    if (this.display !== undefined && !this.isDisturbed)
-      return this.write(this.display.resize(this.size, isVsCode) + change(this.display));
+    const mayBeCut = isVsCode && this.wasResized;
+    this.wasResized = false;
+    if (this.display !== undefined && !this.isDisturbed) {
+      const erasure = this.display.resize(this.size, isVsCode) + (mayBeCut ? this.display.eraseAfterCut() : '');
+      return this.write(erasure + change(this.display));
+    }
     const { column, isRowEmpty } = this.terminal.screen;
     const start = this.isManaged ? (isRowEmpty && column === 0 ? '' : '\n') + bracketedPasteOn : '';
     this.display = new LineDisplay(this.size, this.isManaged ? 0 : column);

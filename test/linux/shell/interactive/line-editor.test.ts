@@ -78,6 +78,13 @@ describe('a draft that wraps', () => {
     expect(await user.resize(12)).toEqual(['$ echo out', 'out', ...rows]);
   });
 
+  it('is drawn anew if VS Code has cut it at a width that it never reports', async () => {
+    const user = await openTerminal({ profile: "PS1='[lesson lab] rollout $ '" });
+    await user.type('echo out\r', `ls -l${left}`);
+    user.emulator.resize(12, 10);
+    expect((await user.resize(40)).slice(-2)).toEqual(['out', '[lesson lab] rollout $ ls -‸l']);
+  });
+
   it('keeps the output above it also in a terminal that wraps it anew by itself', async () => {
     const user = await openTerminal({ columns: 12, reflowsCursorLine: true });
     await user.type('echo out\r', 'echo 123456789 123456789 abc');
