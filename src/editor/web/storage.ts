@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { type Disposable, lazyLoad, messageOf } from '../../base/index.ts';
+import { type Disposable, DisposableStore, lazyLoad, messageOf } from '../../base/index.ts';
 import { flush, isTakenOver, onStorageState, openTabStorage } from '../../platform/browser/storage/tab-storage.ts';
 import type { CommandId } from '../extension/command-ids.ts';
 import { t } from '../extension/ui/l10n.ts';
@@ -9,6 +9,7 @@ import { storageName } from './page/page-commands.ts';
 
 /** A key of the global state: the user was told that the browser may delete the work. */
 const toldKey = 'drydock.toldOfEviction';
+const explainCommand = 'drydock.explainStorage';
 
 /** Stores what the user has just done. */
 export interface WorkStorage extends Disposable {
@@ -41,32 +42,48 @@ export function watchStorage(globalState: vscode.Memento): WorkStorage {
           'The browser has no room left for Drydock, so your latest changes are only in this tab. Keep it open, and delete files or finished labs, or free space on the disk.',
         )
       : t('The browser could not store your latest changes, so they are only in this tab. Drydock tries again.');
+  const disposables = new DisposableStore();
   const listener = onStorageState((state) => {
     isFull = state === 'full';
     if (state === 'storing') void showInformation(t('All your changes are stored again.'));
     else if (state !== 'stopped')
       void showWithButton(showError, describeFailure(), t('Course Map'), 'drydock.openCourse', 'record');
   });
+  disposables.add(listener);
 
   const askToPersist = lazyLoad(async () => {
     if ((await callPage('persist')) || globalState.get(toldKey) === true) return;
-    void globalState.update(toldKey, true);
-    void showWithButton(
-      showWarning,
-      t(
-        'Your work is stored only in this browser, which may delete it when the disk is full or after a week without a visit. Export it after each class to keep a copy.',
-      ),
-      t('Export…'),
-      'drydock.exportProgress',
-    );
+    disposables.add(showEvictionNotice(() => void globalState.update(toldKey, true)));
   });
   return {
     async saveWork() {
       askToPersist().catch(() => undefined); // the next work asks again
       await flush().catch((cause: unknown) => Promise.reject(new Error(describeFailure(), { cause })));
     },
-    dispose: () => listener.dispose(),
+    dispose: () => disposables.dispose(),
   };
+}
+
+/** Warns in the status bar, because a notification would cover the first command. It stays until the user opens it. */
+function showEvictionNotice(onOpened: () => void): Disposable {
+  const text = t(
+    'Your work is stored only in this browser, which may delete it when the disk is full or after a week without a visit. Export it after each class to keep a copy.',
+  );
+  const item = vscode.window.createStatusBarItem('drydock.storage', vscode.StatusBarAlignment.Right);
+  item.name = t('Your work is only in this browser');
+  item.text = `$(warning) ${item.name}`;
+  item.tooltip = text;
+  item.accessibilityInformation = { label: text, role: 'button' };
+  item.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
+  item.command = explainCommand;
+  item.show();
+
+  const command = vscode.commands.registerCommand(explainCommand, () => {
+    onOpened();
+    item.hide();
+    return showWithButton(showWarning, text, t('Export…'), 'drydock.exportProgress');
+  });
+  return vscode.Disposable.from(item, command);
 }
 
 /** Tells the user where the damaged file of the global state is now. */
