@@ -23,7 +23,7 @@ const shareMin = 0.28;
 /** The terminal keeps so many rows that a step does not need, so that the window does not jump. */
 const spareRowsMax = 2;
 /** The terminal's tab and margins. */
-const framePx = 38;
+const framesPx = { usual: 38, compact: 29 } as const;
 /** The height of a row for each pixel of the font's size. */
 const rowScales = { min: 0.95, usual: 1.16, max: 1.7 } as const;
 
@@ -31,12 +31,14 @@ const rowScales = { min: 0.95, usual: 1.16, max: 1.7 } as const;
 export class TerminalHeight {
   private readonly storage: Pick<vscode.Memento, 'get' | 'update'>;
   private readonly fontPx: () => number;
+  private readonly hasCompactTabs: () => boolean;
   private rowScale: number = rowScales.usual;
 
   /** fontPx: the terminal's font size times its line height. */
-  constructor(storage: TerminalHeight['storage'], fontPx: () => number) {
+  constructor(storage: TerminalHeight['storage'], fontPx: () => number, hasCompactTabs = (): boolean => false) {
     this.storage = storage;
     this.fontPx = fontPx;
+    this.hasCompactTabs = hasCompactTabs;
   }
 
   /** The pixels for a new row of terminals, in an editor area of this height. The caller must apply them. */
@@ -64,7 +66,7 @@ export class TerminalHeight {
 
   /** Learns from the rows that a terminal has in this layout. No API tells a row's height, which depends on the font. */
   measure(layout: EditorLayout, rows: number): void {
-    const textPx = (terminalPxOf(layout) ?? 0) - framePx;
+    const textPx = (terminalPxOf(layout) ?? 0) - this.framePx;
     const explains = (rowPx: number): boolean => Math.floor(textPx / rowPx) === rows;
     if (explains(this.rowPx)) return;
     const scale = textPx / rows / this.fontPx(); // the tallest row that is possible, so that no step gets too few
@@ -74,6 +76,10 @@ export class TerminalHeight {
   /** Call this when the lesson gives the window back. */
   forget(): void {
     this.save({});
+  }
+
+  private get framePx(): number {
+    return this.hasCompactTabs() ? framesPx.compact : framesPx.usual;
   }
 
   private get rowPx(): number {
@@ -89,7 +95,7 @@ export class TerminalHeight {
   }
 
   private pxFor(height: number, { rows, above, needsTallGraph }: RowsNeed): number {
-    const pxOf = (count: number): number => count * this.rowPx + framePx;
+    const pxOf = (count: number): number => count * this.rowPx + this.framePx;
     const least = Math.min(Math.max(pxOf(rowsMin), height * shareMin), height / 2);
     const most = height - abovePxMin[above === 'graph' && needsTallGraph ? 'tallGraph' : above];
     return Math.ceil(Math.max(least, Math.min(pxOf(rows), most)));

@@ -82,7 +82,7 @@ export class WindowLayout implements Disposable {
   constructor(tools: WindowLayout['tools']) {
     this.tools = tools;
     this.reading = new ReadingMode(tools.context.workspaceState, tools.clock);
-    this.height = new TerminalHeight(tools.context.workspaceState, terminalFontPx);
+    this.height = new TerminalHeight(tools.context.workspaceState, terminalFontPx, hasCompactTabs);
     this.disposables.add(
       dockTerminalsIn(
         (use) => this.mutex(async () => use(await this.makeRoomForTerminal())),
@@ -415,3 +415,6 @@ function terminalFontPx(): number {
   const settings = vscode.workspace.getConfiguration('terminal.integrated');
   return settings.get('fontSize', 14) * settings.get('lineHeight', 1);
 }
+
+const hasCompactTabs = (): boolean =>
+  vscode.workspace.getConfiguration('window.density').get('editorTabHeight') === 'compact';

@@ -49,6 +49,17 @@ it.each([
   expect(areaPx - height.allot(areaPx, need)).toBe(graphPx);
 });
 
+it('learns the height of a row below a compact tab', () => {
+  const storage = { get: () => undefined, update: async () => undefined };
+  const height = new TerminalHeight(
+    storage,
+    () => 13,
+    () => true,
+  );
+  height.measure(lessonLayout(laptop, 29 + 12 * 19), 12);
+  expect(height.allot(612, { ...usual, above: 'editor' })).toBe(29 + 10 * 19);
+});
+
 it('does not shrink for two rows', () => {
   const { rowsFor } = openWindow();
   expect([14, 12, 13, 11].map((rows) => rowsFor({ ...usual, rows }))).toEqual([14, 14, 14, 11]);
