@@ -25,6 +25,7 @@ import { isClosedLessonFile, onDidChangeLessonTab } from './editing/documents/cl
 import { createManifestActions } from './editing/manifests/manifest-actions.ts';
 import { createRefusedManifests } from './editing/manifests/refused-manifests.ts';
 import { createDashboards } from './views/monitoring/dashboard-panel.ts';
+import { closeTabsOfLeftLabs } from './views/objects/lab-tabs.ts';
 import { createObjectActions } from './views/objects/object-actions.ts';
 import { pickObject } from './views/objects/pick-object.ts';
 import { createForwards } from './views/objects/port-forward-menu.ts';
@@ -201,6 +202,7 @@ function createViews(parts: Core & Actions) {
       clusterTree.expandNamespaces(namespace === undefined ? [] : [namespace, ...moreNamespaces]),
     ),
   );
+  keep(closeTabsOfLeftLabs(cluster));
   const dashboards = keep(createDashboards(parts));
   return { terminal, clusterTree, library, lessonTree, trust, graph, dashboards };
 }

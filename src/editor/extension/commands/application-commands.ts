@@ -26,7 +26,7 @@ export function applicationCommands({ context, texts, withObject }: Parts) {
       );
   return {
     'drydock.syncApplication': command(sync),
-    'drydock.diffApplication': command((_, application) => showDiff(texts, application)),
+    'drydock.diffApplication': command((session, application) => showDiff(texts, session, application)),
     'drydock.rollBackApplication': command(rollBack),
     'drydock.shareRepository': command((_, application) => share(application, context.extensionPath)),
   } satisfies Partial<Commands>;
@@ -47,12 +47,15 @@ async function sync(session: ClusterSession, application: Application): Promise<
   if (answer !== undefined) await start(session, application, answer === prune ? { prune: true } : {});
 }
 
-async function showDiff(texts: Texts, application: Application): Promise<unknown> {
+async function showDiff(texts: Texts, session: ClusterSession, application: Application): Promise<unknown> {
   const { name } = application.metadata;
   const { live, desired } = diffTexts(application, t);
   if (application.status?.sync?.status !== 'OutOfSync')
     return void showInformation(t('{0} has no differences to show.', name));
-  const sides = [texts.show(`${name} (${t('in the cluster')}).yaml`, live), texts.show(`${name} (Git).yaml`, desired)];
+  const sides = [
+    texts.show(`${name} (${t('in the cluster')}).yaml`, live, session),
+    texts.show(`${name} (Git).yaml`, desired, session),
+  ];
   const title = t('{0}: in the cluster ↔ in Git', name);
   return vscode.commands.executeCommand('vscode.diff', ...sides, title, {
     preview: true,

@@ -5,12 +5,24 @@ export const textScheme = 'drydock-text';
 /** How many texts are kept for open editors. The oldest are removed first. */
 const textsMax = 100;
 
+/** Marks the URI of a text about the lab. So its tab is known also after a reload. */
+const labFragment = 'lab';
+
+/** The cluster that a text is about. Without `other`, it is the lab. */
+interface Subject {
+  readonly other?: unknown;
+}
+
+/** True for a text about an object of the lab. */
+export const isLabText = ({ scheme, fragment }: vscode.Uri): boolean =>
+  scheme === textScheme && fragment === labFragment;
+
 /** Read-only documents. Their text is fixed, or made again each time it is read. */
 export interface Texts extends vscode.TextDocumentContentProvider {
-  /** Makes a document with a fixed text. */
-  show(name: string, text: string): vscode.Uri;
+  /** Makes a document with a fixed text. about: the session whose object it shows. */
+  show(name: string, text: string, about?: Subject): vscode.Uri;
   /** Makes a document whose text is made when it is opened or refreshed. */
-  showLive(name: string, make: () => Promise<string>): vscode.Uri;
+  showLive(name: string, make: () => Promise<string>, about?: Subject): vscode.Uri;
   refresh(uri: vscode.Uri): void;
 }
 
@@ -24,12 +36,17 @@ export function createTexts(changed: vscode.EventEmitter<vscode.Uri>): Texts {
     if (makers.size > textsMax && oldest.done !== true) makers.delete(oldest.value);
     return uri;
   };
+  const partsOf = (name: string, about: Subject | undefined) => ({
+    scheme: textScheme,
+    path: `/${name}`,
+    fragment: about !== undefined && about.other === undefined ? labFragment : '',
+  });
   return {
     provideTextDocumentContent: async (uri) => (await makers.get(uri.toString())?.()) ?? '',
-    show: (name, text) =>
-      keep(vscode.Uri.from({ scheme: textScheme, path: `/${name}`, query: String(++count) }), async () => text),
-    showLive(name, make) {
-      const uri = keep(vscode.Uri.from({ scheme: textScheme, path: `/${name}` }), make);
+    show: (name, text, about) =>
+      keep(vscode.Uri.from({ ...partsOf(name, about), query: String(++count) }), async () => text),
+    showLive(name, make, about) {
+      const uri = keep(vscode.Uri.from(partsOf(name, about)), make);
       changed.fire(uri);
       return uri;
     },

@@ -38,6 +38,10 @@ export function liveUri(
   return vscode.Uri.from({ scheme: liveScheme, path: inContext(other?.name, objectPath(resource, ref)) });
 }
 
+/** True for a live object of the lab, and not of another cluster. */
+export const isLabFile = ({ scheme, path }: vscode.Uri): boolean =>
+  scheme === liveScheme && splitContext(path).context === undefined;
+
 const pathOf = (uri: vscode.Uri) => parseObjectPath(splitContext(uri.path).path);
 
 interface LiveFileTools extends SaveTools {

@@ -73,7 +73,7 @@ async function askAboutConflict({ language, texts }: SaveTools, file: LiveFile):
   const latest = await session.client.resource(resource).get(file.name);
   if (choice === overwrite) return latest;
   if (choice === compare) {
-    const theirs = texts.show(`${name} (${t('in the cluster')}).yaml`, await language.yamlOf(latest));
+    const theirs = texts.show(`${name} (${t('in the cluster')}).yaml`, await language.yamlOf(latest), session);
     const title = t('{0}: in the cluster ↔ yours', name);
     void vscode.commands.executeCommand('vscode.diff', theirs, uri, title, { viewColumn: columnForText(uri) });
   } else if (choice === reload) setTimeout(() => revert(uri), 0); // after this save has ended

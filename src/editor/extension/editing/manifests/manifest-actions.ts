@@ -175,6 +175,7 @@ export function createManifestActions(
           texts.show(
             `${target.name} (${when}).yaml`,
             object === undefined ? '' : await language.yamlOf(withoutLastApplied(object)),
+            session,
           );
         const sides = [await side(t('in the cluster'), before), await side(t('after apply'), after)];
         const title = t('{0}: in the cluster ↔ after apply', target.name);

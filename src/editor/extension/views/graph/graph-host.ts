@@ -355,7 +355,7 @@ export class GraphHost {
     const { texts, language } = this.tools;
     const object = await readPastObject(session, wanted);
     if (object === undefined) return;
-    const uri = texts.show(`${wanted.name}-${wanted.revision}.yaml`, await language.yamlOf(object));
+    const uri = texts.show(`${wanted.name}-${wanted.revision}.yaml`, await language.yamlOf(object), session);
     await vscode.window.showTextDocument(uri, { preview: true, viewColumn: firstTextColumn() });
   }
 

@@ -28,7 +28,7 @@ export async function showClaimFiles(session: ClusterSession, ref: ObjectRef, te
     const text = isCut
       ? `${content}\n\n${t('The file is longer. kubectl cp can copy all of it to your computer.')}\n`
       : content;
-    const uri = texts.show(`${ref.name}${path}`.replaceAll('/', '\u2215'), text);
+    const uri = texts.show(`${ref.name}${path}`.replaceAll('/', '\u2215'), text, session);
     await vscode.window.showTextDocument(uri, { preview: true, viewColumn: editorColumn() });
   } finally {
     await reader.close();

@@ -57,7 +57,7 @@ export function createObjectActions(
     async describe(session, ref) {
       const where = session.other === undefined ? '' : ` (${session.other.name})`;
       const name = `${ref.kind} ${ref.namespace === undefined ? '' : `${ref.namespace}/`}${ref.name}${where}.txt`;
-      const uri = texts.showLive(name.replaceAll('/', '\u2215'), async () => {
+      const describe = async (): Promise<string> => {
         const [object, resource] = await Promise.all([session.get(ref), session.resourceOf(ref)]);
         const { transport } = session;
         const text = await describeObject(object, resource, {
@@ -69,7 +69,8 @@ export function createObjectActions(
         const reason = await reasonOf(session, ref);
         // The text below is exactly what kubectl prints.
         return reason === undefined ? text : `${t('Why?')} ${sayAll(reason, t)}\n\n${text}`;
-      });
+      };
+      const uri = texts.showLive(name.replaceAll('/', '\u2215'), describe, session);
       await vscode.window.showTextDocument(uri, { preview: true, viewColumn: editorColumn() });
       const resource = await session.resourceOf(ref);
       followObject(session, resource, nameIn(session, resource, ref), uri, () => texts.refresh(uri));

@@ -19,6 +19,11 @@ export const dim = (text: string) => `\u001b[2m${withoutControls(text)}\u001b[0m
 export const terminalName = ({ other }: ClusterSession, { pod, container }: PodContainer) =>
   `${other === undefined ? '' : `${other.name} · `}${pod.metadata.name}/${container}`;
 
+const labLogs = new WeakSet<vscode.Terminal>();
+
+/** True for a terminal that shows the log of a container in the lab. */
+export const isLabLog = (terminal: vscode.Terminal): boolean => labLogs.has(terminal);
+
 /** Shows a container's log and follows it. A terminal needs trust, so in other folders the log is a text. */
 export async function openLogs(session: ClusterSession, target: PodContainer, texts: Texts): Promise<void> {
   if (vscode.workspace.isTrusted) await openInTerminal(session, target);
@@ -68,6 +73,7 @@ async function openInTerminal(session: ClusterSession, target: PodContainer): Pr
       },
     },
   });
+  if (session.other === undefined) labLogs.add(terminal);
   terminal.show();
 }
 
@@ -76,7 +82,11 @@ const followed = new Map<string, Disposable>();
 
 async function openAsText(session: ClusterSession, target: PodContainer, texts: Texts): Promise<void> {
   let log = '';
-  const uri = texts.showLive(`${terminalName(session, target)}.log`.replaceAll('/', '\u2215'), async () => log);
+  const uri = texts.showLive(
+    `${terminalName(session, target)}.log`.replaceAll('/', '\u2215'),
+    async () => log,
+    session,
+  );
   const id = uri.toString();
   const opened = await openWrapped(uri);
   const editor = await vscode.window.showTextDocument(opened, { preview: true, viewColumn: editorColumn() });
