@@ -56,6 +56,7 @@ steps:
       - { id: read, logs: app=shop, contains: "variable: {{other}}, file: {{other}}", after: replaced }
   - id: secret
     type: do
+    scroll: top
     about: aws
     rows: 15
     ask:

@@ -130,6 +130,7 @@ steps:
       - { id: ready, after: deleted, podsOf: deployments.apps/web, ready: 4 }
   - id: csr
     type: observe
+    scroll: top
     rows: 18
     commands:
       - kubectl get csr

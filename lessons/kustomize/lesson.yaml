@@ -12,9 +12,10 @@ steps:
     type: read
   - id: apply
     type: do
+    scroll: top
     view: objects
     about: deployments.apps/dev-web
-    rows: 47
+    rows: 18
     files: [files/base/web.yaml, files/dev/kustomization.yaml]
     commands:
       - kubectl kustomize files/dev

@@ -10,6 +10,7 @@ steps:
     type: read
   - id: four-fields
     type: do
+    scroll: top
     view: objects
     about: mine
     layout: editor

@@ -74,6 +74,7 @@ steps:
     problems: [no-quorum]
   - id: heal
     type: do
+    scroll: top
     problems: [member-out]
     afterRestart:
       - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml

@@ -55,6 +55,7 @@ steps:
     covers: [leader-writes-followers]
   - id: back
     type: do
+    scroll: top
     afterRestart:
       - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
     commands:

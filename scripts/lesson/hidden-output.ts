@@ -24,7 +24,8 @@ export function findHiddenOutput(lesson: Lesson, step: LessonStep, played: Playe
   if (hidden.length === 0) return [];
   const list = hidden.map(([text]) => `"${text}"`).join(', ');
   const enough = Math.max(...hidden.map(([, needed]) => needed));
-  return [`step ${step.id}: ${list} is above the terminal's ${rows} rows. Print less, or declare "rows: ${enough}"`];
+  const side = step.scroll === 'top' ? 'below' : 'above';
+  return [`step ${step.id}: ${list} is ${side} the terminal's ${rows} rows. Print less, or declare "rows: ${enough}"`];
 }
 
 /**
@@ -39,10 +40,11 @@ function measureNeededTexts(step: LessonStep, played: PlayedStep): ReadonlyMap<s
   const columns = step.commands.some(({ keepsRunning }) => keepsRunning) ? columnsSplit : columnsWhole;
   const afterEach = printed.map((run) => [run]);
   const atEnd = [printed.filter((run) => !running.includes(run)), ...running.map((run) => [run])];
+  const countRows = step.scroll === 'top' ? countRowsTo : countRowsFrom;
   const measure = (screens: readonly PrintedOutput[][], texts: readonly string[]): readonly [string, number][] =>
     texts
       .filter((text) => printed.some(({ output }) => hasWord(output, text)))
-      .map((text) => [text, Math.min(...screens.map((runs) => countRowsFrom(text, runs, columns)))]);
+      .map((text) => [text, Math.min(...screens.map((runs) => countRows(text, runs, columns)))]);
 
   const commands = [...step.commands, ...printed.map(({ command }) => command)]; // a node echoes the lines for it
   const known = [...step.files, ...commands.map(({ run }) => run)].join('\n');
@@ -54,10 +56,22 @@ function measureNeededTexts(step: LessonStep, played: PlayedStep): ReadonlyMap<s
 
 /** The rows from the last occurrence of a word to the next prompt, including both. Infinity if it does not occur. */
 function countRowsFrom(word: string, runs: readonly PrintedOutput[], columns: number): number {
-  const text = runs.map(({ command, output }) => `$ ${command.run}\n${output}`).join('');
-  const rows = text.match(new RegExp(`.{1,${columns}}\n?|\n`, 'g')) ?? [];
+  const rows = wrapRuns(runs, columns);
   const first = rows.findLastIndex((_, index) => hasWord(rows.slice(index).join(''), word));
   return first < 0 ? Infinity : rows.length - first + 1;
+}
+
+/** The rows from a command's line to the first occurrence of a word in its output. Infinity if it does not occur. */
+function countRowsTo(word: string, runs: readonly PrintedOutput[], columns: number): number {
+  const run = runs.findLast(({ output }) => hasWord(output, word));
+  if (run === undefined) return Infinity;
+  const rows = wrapRuns([run], columns);
+  return rows.findIndex((_, index) => hasWord(rows.slice(0, index + 1).join(''), word)) + 1;
+}
+
+function wrapRuns(runs: readonly PrintedOutput[], columns: number): readonly string[] {
+  const text = runs.map(({ command, output }) => `$ ${command.run}\n${output}`).join('');
+  return text.match(new RegExp(`.{1,${columns}}\n?|\n`, 'g')) ?? [];
 }
 
 const codeSpansOf = (texts: readonly string[]): readonly string[] =>

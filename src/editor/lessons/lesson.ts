@@ -139,6 +139,8 @@ export interface LessonStep {
   readonly layout?: StepPane;
   /** The terminal rows that its output needs. See layoutOf for the default. */
   readonly rows?: number;
+  /** `top`: the step is about the first lines of an output, so the terminal scrolls back to them. */
+  readonly scroll?: 'top';
   /** What the graph hides until it is done. See hiddenFactsOf for the default. */
   readonly hides?: readonly Fact[];
   /** The ids of the reasons that Why? may report during this step, such as `image-tag`. */

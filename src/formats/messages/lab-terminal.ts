@@ -111,6 +111,8 @@ export type ShellEvent =
   /** `command` is the text as it was typed, without its last line break. */
   | { readonly type: 'started'; readonly command: string }
   | { readonly type: 'ended'; readonly command: string; readonly exitCode: number }
+  /** In a lesson, that command has succeeded, and has taken so many rows, from its own line to the next prompt. */
+  | { readonly type: 'printed'; readonly rows: number }
   /** The last request of the command that has just ended. */
   | ({ readonly type: 'requested' } & ShellHttpRequest)
   /** Open a file in the editor. With an id, answer `edited` when it is closed. */

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createBytePipe, type Disposable, encodeText, loadStrings, type Strings } from '../../base/index.ts';
 import type { ShellEvent, ShellHttpRequest, ShellRequest, WindowOutcome } from '../../formats/messages/index.ts';
+import type { Terminal } from '../../linux/kernel/index.ts';
 import { realClock } from '../../platform/real/index.ts';
 import { LabTerminal } from './lab-terminal.ts';
 import { LessonHints } from './lesson-hints.ts';
@@ -107,6 +108,7 @@ export function startWindowShell(
     onEnd: (command, exitCode) => {
       send({ type: 'ended', command, exitCode });
       hints.endCommand();
+      if (lab.isInLesson && exitCode === 0) send({ type: 'printed', rows: rowsOfCommand(lab.terminal) });
     },
   });
   const receive = (request: ShellRequest): void => {
@@ -131,3 +133,6 @@ export function startWindowShell(
   };
   return { receive, exited: ended.finally(() => screen.flush()), dispose: lab.dispose };
 }
+
+/** The rows from a command's line to the next prompt, including both. `LessonHints` has begun the count below that line. */
+const rowsOfCommand = ({ screen }: Terminal): number => screen.row + Number(!screen.isRowEmpty) + 2;

@@ -96,6 +96,14 @@ describe('output that a step depends on', () => {
     );
   });
 
+  it('counts from the command’s line in a step that scrolls to the top', () => {
+    const { lesson, step } = lessonWith('commands: [a], scroll: top', 'Read `Reason`.');
+    const findAfter = (before: number) =>
+      findHiddenOutput(lesson, step, { printed: [print('a', 'x\n'.repeat(before) + rows(30))], answers: [] });
+    expect(findAfter(10)).toEqual([]);
+    expect(findAfter(11)).toEqual([expect.stringContaining('"Reason" is below the terminal\'s 12 rows')]);
+  });
+
   it('fits a laptop throughout the course, except where a step teaches to search a whole object', () => {
     const rowsMax = { reading: Infinity, editor: 13, graph: 18, terminal: 23 };
     const tooLong = course.flatMap((lesson) =>
@@ -111,7 +119,6 @@ describe('output that a step depends on', () => {
       'jobs/wrong-home',
       'api-rest/read',
       'admission/added',
-      'kustomize/apply',
     ]);
   });
 

@@ -19,6 +19,7 @@ const events = {
   prompt: { folder: ({ folder }: JsonObject) => (typeof folder === 'string' ? folder : undefined) },
   started: { command: parseLongText },
   ended: { command: parseLongText, exitCode: parseCount },
+  printed: { rows: parseCount },
   requested: {
     url: parseLongText,
     host: parseOptionalText,

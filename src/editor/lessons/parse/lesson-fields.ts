@@ -49,6 +49,7 @@ export const fields = {
     'about',
     'layout',
     'rows',
+    'scroll',
     'hides',
     'problems',
     'provokes',

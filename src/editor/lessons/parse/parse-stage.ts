@@ -23,7 +23,7 @@ export function parseView(place: Place): StepView | undefined {
 /** Reads what a step declares about the window. Throws LessonError. */
 export function parseWindowFields(
   step: Place,
-): Pick<LessonStep, 'layout' | 'rows' | 'hides' | 'problems' | 'provokes'> {
+): Pick<LessonStep, 'layout' | 'rows' | 'scroll' | 'hides' | 'problems' | 'provokes'> {
   if (step.at('layout').value === 'reading' && step.at('commands').items().length > 0)
     step.at('layout').fail('a reading covers the terminal, which the commands of this step need');
   const idsAt = (field: string) => (step.has(field) ? step.at(field).map((id) => id.like(reasonId, 'image-tag')) : []);
@@ -31,6 +31,7 @@ export function parseWindowFields(
   return {
     ...(step.has('layout') && { layout: parseChoice(step.at('layout'), stepPanes) }),
     ...(step.has('rows') && { rows: parseRows(step.at('rows')) }),
+    ...(step.has('scroll') && { scroll: parseChoice(step.at('scroll'), ['top'] as const) }),
     ...(step.has('hides') && { hides: step.at('hides').map((fact) => parseChoice(fact, facts)) }),
     ...((step.has('problems') || step.has('provokes')) && { problems: [...idsAt('problems'), ...provokes] }),
     ...(step.has('provokes') && { provokes }),

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { Clock } from '../../../../platform/index.ts';
-import { isDocked, scrollToBottom } from '../../views/terminal/terminal-dock.ts';
+import { isDocked, scrollToWork } from '../../views/terminal/terminal-dock.ts';
 import { getLayout, setLayout } from './editor-layout.ts';
 import { terminalPxOf, withTerminalPx } from './layout-sizes.ts';
 
@@ -9,11 +9,11 @@ const drawingMs = 150;
 /** At least one row, in any usual font. */
 const nudgePx = 32;
 
-/** Scrolls a lesson's terminals to their prompts. Call this after showing or resizing one. */
+/** Scrolls a lesson's terminals to their prompts, or to the output that the step is about. Call this after showing or resizing one. */
 export function showPrompts(clock: Clock): void {
   // The step's own height may follow, and a busy window draws late.
   for (const delayMs of [drawingMs, 4 * drawingMs])
-    clock.schedule(delayMs, () => vscode.window.terminals.filter(isDocked).forEach(scrollToBottom));
+    clock.schedule(delayMs, () => vscode.window.terminals.filter(isDocked).forEach(scrollToWork));
 }
 
 /**

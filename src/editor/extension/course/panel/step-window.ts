@@ -1,5 +1,6 @@
 import type * as vscode from 'vscode';
 import { layoutOf, type LessonState, type StepLayout } from '../../../lessons/index.ts';
+import { setShowsOutputStart } from '../../views/terminal/terminal-dock.ts';
 import type { TerminalPlace } from '../../views/terminal/terminal-tab.ts';
 import { keepLessonActive } from '../layout/editor-layout.ts';
 import { uncoverGraph } from '../workplace/lesson-graph.ts';
@@ -32,7 +33,10 @@ export class StepWindow {
     this.tools = tools;
     this.panel = panel;
     this.host = host;
-    panel.onDidDispose(() => (this.isClosed = true));
+    panel.onDidDispose(() => {
+      this.isClosed = true;
+      setShowsOutputStart(false);
+    });
   }
 
   /** True if the shown step is one that takes the window. */
@@ -108,6 +112,7 @@ export class StepWindow {
   /** A step whose command keeps running shows two terminals. Other steps need the full width for kubectl's tables. */
   private async arrangeFor({ lesson, step }: LessonState): Promise<void> {
     const { layout, terminal } = this.tools;
+    setShowsOutputStart(step.scroll === 'top');
     if (step.commands.some(({ keepsRunning }) => keepsRunning)) layout.splitNewTerminals();
     else if (await layout.joinTerminals()) terminal.revealIdle(lesson.id);
     await layout.showStep(this.stepLayout);

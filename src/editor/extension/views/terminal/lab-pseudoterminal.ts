@@ -34,6 +34,8 @@ export interface LabTerminalWindow {
   t(message: string, ...values: readonly string[]): string;
   onCommand(event: CommandEvent): void;
   onResize(terminal: vscode.Pseudoterminal, rows: number): void;
+  /** hiddenRows: how far the last command's line is above the screen. 0 once the user has gone on. */
+  onOverflow(terminal: vscode.Pseudoterminal, hiddenRows: number): void;
   /** Opens a file. With `waits`, resolves only when the user has closed it. */
   edit(file: string, waits: boolean): Promise<void>;
   createRemoteEdits(terminal: EditingTerminal): RemoteEdits;
@@ -52,7 +54,10 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   readonly onDidWrite = this.written.event;
   readonly onDidClose = this.closed.event;
   readonly onDidChangeName = this.renamed.event;
-  readonly queue = new CommandQueue((command) => this.shell?.send({ type: 'command', ...command }));
+  readonly queue = new CommandQueue((command) => {
+    this.setPrintedRows(0);
+    this.shell?.send({ type: 'command', ...command });
+  });
   /** Where the shell was at its last prompt, unless it has been moved since. */
   workingFolder: string | undefined;
 
@@ -72,6 +77,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   private sentHidden = '';
   private sentTask = '';
   private size = defaultSize;
+  /** The rows that the last command has taken, until the user goes on. */
+  private printedRows = 0;
   private shell: ShellProcess | undefined;
   /** The next shell's process, which loads while the lab starts. */
   private spare: ShellProcess | undefined;
@@ -107,6 +114,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
 
   handleInput(text: string): void {
     if (text === '') return; // it was sent only to scroll
+    this.setPrintedRows(0);
     if (this.queue.running === undefined && this.isInOtherLab) return; // the command would go to the wrong lab
     this.remoteEdits.noteInput(text);
     if (text.includes('\r')) this.sendWhyContext(); // no event tells of another window's exam
@@ -118,6 +126,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.size = { columns, rows };
     this.shell?.send({ type: 'resize', size: this.size });
     this.window.onResize(this, rows);
+    this.setPrintedRows(this.printedRows);
   }
 
   /** Starts a new shell if the last one has crashed. */
@@ -191,6 +200,12 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     this.sentTask = json;
   }
 
+  private setPrintedRows(rows: number): void {
+    if (rows === 0 && this.printedRows === 0) return;
+    this.printedRows = rows;
+    this.window.onOverflow(this, Math.max(rows - this.size.rows, 0));
+  }
+
   /** Its output would look like a clue for this lesson. It stays in the scrollback. */
   private scrollOffOtherLesson(): void {
     const before = this.lessonOnScreen;
@@ -241,6 +256,7 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
   }
 
   private stopShell(): void {
+    this.setPrintedRows(0);
     const command = this.queue.running;
     if (command !== undefined) this.window.onCommand({ type: 'ended', command, exitCode: undefined });
     this.remoteEdits.end();
@@ -274,6 +290,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
       case 'ended':
         this.endCommand();
         return this.window.onCommand(event);
+      case 'printed':
+        return this.setPrintedRows(event.rows);
       case 'requested':
         return void this.window.offers?.offerFor(event).then(
           (text) => text !== undefined && this.shell?.send({ type: 'offer', text }),

@@ -18,7 +18,7 @@ import type { LabPseudoterminal, LabTerminalWindow } from './lab-pseudoterminal.
 import { prepareLab } from './prepare-lab.ts';
 import { RemoteEdits } from './remote-edits.ts';
 import { announceUnseenDrafts, draftsFolderOf, rescueDraft } from './rescued-drafts.ts';
-import { createTerminal, reportRows } from './terminal-dock.ts';
+import { createTerminal, reportOverflow, reportRows } from './terminal-dock.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.ts';
 import { performAction } from './window-actions.ts';
@@ -151,6 +151,7 @@ function describeWindow({
     offers,
     onCommand,
     onResize: reportRows,
+    onOverflow: reportOverflow,
     unsavedFiles: listUnsavedFiles,
     edit: openForEditing,
     createRemoteEdits: (terminal) => new RemoteEdits(terminal, realClock),

@@ -2,7 +2,9 @@
 import * as vscode from 'vscode';
 import { type Disposable, Emitter, type Listen, toDisposable } from '../../../../base/index.ts';
 import { isTerminalTab, untilTabs } from '../../ui/editor-column.ts';
+import { t } from '../../ui/l10n.ts';
 import { runAll } from '../../ui/run-all.ts';
+import { tell } from '../../ui/short-notices.ts';
 
 /**
  * Makes a group for terminals, and calls `use` with its column. Undefined: they belong in the panel. The layout does not
@@ -43,8 +45,35 @@ export const onDidResizeDocked: Listen<number> = resized.event;
 
 /** Call this when VS Code has given a pseudoterminal its size. */
 export function reportRows(pty: vscode.Pseudoterminal, rows: number): void {
+  if (dockedTerminalOf(pty) !== undefined) resized.fire(rows);
+}
+
+function dockedTerminalOf(pty: vscode.Pseudoterminal): vscode.Terminal | undefined {
   const isOwner = ({ creationOptions }: vscode.Terminal) => 'pty' in creationOptions && creationOptions.pty === pty;
-  if (vscode.window.terminals.filter(isDocked).some(isOwner)) resized.fire(rows);
+  return vscode.window.terminals.filter(isDocked).find(isOwner);
+}
+
+let showsOutputStart = false;
+/** The terminals that stay at the start of their last output, with the rows from there to the top of the last screen. */
+const heldRows = new WeakMap<vscode.Terminal, number>();
+
+/** Decides whether docked terminals show the start of a long output, in place of the prompt. It ends the last such hold. */
+export function setShowsOutputStart(isWanted: boolean): void {
+  showsOutputStart = isWanted;
+  for (const terminal of vscode.window.terminals) if (heldRows.delete(terminal)) scrollToWork(terminal);
+}
+
+/** Call this with the rows by which a pseudoterminal's last command is above its screen, whenever they change. */
+export function reportOverflow(pty: vscode.Pseudoterminal, hiddenRows: number): void {
+  const terminal = dockedTerminalOf(pty);
+  if (terminal === undefined || !showsOutputStart) return;
+  if (hiddenRows === 0) {
+    if (heldRows.delete(terminal)) scrollToWork(terminal);
+    return;
+  }
+  if (!heldRows.has(terminal)) tell(t('The terminal shows the start of the output. Type to return to the prompt.'));
+  heldRows.set(terminal, hiddenRows);
+  shown.fire({ wasHidden: false }); // the layout scrolls once the output has been drawn
 }
 
 /** Lets the window's layout decide where terminals open, until the result is disposed. unhide: shows their group. */
@@ -76,16 +105,24 @@ export function revealTerminal(terminal: vscode.Terminal, preserveFocus = false)
 
 /** Scrolls to the prompt, which VS Code does by itself only for the user's keys. */
 export function showPrompt(terminal: vscode.Terminal): void {
-  scrollToBottom(terminal);
+  scrollToWork(terminal);
   if (docked.has(terminal))
     shown.fire({ wasHidden: terminalTabs().some(({ label, isActive }) => label === terminal.name && !isActive) });
+}
+
+/** Scrolls to the prompt, or to the start of an output that the step is about. Only the active terminal can scroll up. */
+export function scrollToWork(terminal: vscode.Terminal): void {
+  const rows = terminal === vscode.window.activeTerminal ? heldRows.get(terminal) : undefined;
+  if (rows === undefined) return scrollToBottom(terminal);
+  const upwards = Array.from({ length: rows }, () => 'workbench.action.terminal.scrollUp');
+  void runAll('workbench.action.terminal.scrollToBottom', ...upwards);
 }
 
 /**
  * Sending text scrolls, even if it is empty. VS Code's command would scroll only the active terminal, and none is
  * active after that one's tab has closed. A system shell gets the command, because it may take an empty write for EOF.
  */
-export function scrollToBottom(terminal: vscode.Terminal): void {
+function scrollToBottom(terminal: vscode.Terminal): void {
   if (!('pty' in terminal.creationOptions)) void run('workbench.action.terminal.scrollToBottom');
   else if (!disposed.has(terminal)) terminal.sendText('', false);
 }

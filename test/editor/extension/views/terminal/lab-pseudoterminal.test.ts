@@ -133,3 +133,18 @@ it('a shell gets a lesson’s task once, and the sign of another window’s exam
     { type: 'keys', text: '\r' },
   ]);
 });
+
+it('reports how far a long output begins above the screen, until the user types', () => {
+  const onOverflow = vi.fn();
+  const parts = { onOverflow, createRemoteEdits: () => ({ noteInput() {} }) };
+  const pty = new LabPseudoterminal({ ...window, ...parts } as never, placeOf('first'));
+  pty.open({ columns: 80, rows: 10 });
+
+  shells.at(-1)?.onEvent({ type: 'printed', rows: 16 });
+  pty.handleInput('');
+  pty.setDimensions({ columns: 80, rows: 12 });
+  pty.handleInput('k');
+  pty.setDimensions({ columns: 80, rows: 10 });
+
+  expect(onOverflow.mock.calls.map(([, rows]) => rows)).toEqual([6, 4, 0]);
+});
