@@ -4,9 +4,10 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { LessonHostMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
+import { isTextInView } from './lesson-parts.ts';
 
 /** So low that a result is out of sight. */
-const viewport = { width: 530, height: 480 };
+const viewport = { width: 530, height: 420 };
 
 const step: LessonStepView = {
   id: 'run',
@@ -51,9 +52,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
     });
   };
   const isInSight = async () => {
-    const text = await page.locator('.result').boundingBox();
-    const checklist = await page.locator('.checklist').boundingBox();
-    return text !== null && checklist !== null && text.y + text.height <= checklist.y;
+    return page.evaluate(`(${isTextInView})(document.querySelector('.result'))`);
   };
   const sent = async () => (await page.evaluate('sent.map(({ type }) => type)')) as readonly string[];
   await post({ type: 'init', language: 'en', strings: {}, cluster: 'running' });
@@ -119,21 +118,20 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
 
   await assertFields(page, show);
   await assertKeysAndWrapping(page, show);
-
-  const steps = ['first', 'last'].map((id) => ({ id, title: id, isDone: true, isOpen: true }));
-  const nextLesson = { id: 'b', title: 'A lesson whose title needs a line of its own in the footer' };
-  const last = { ...step, id: 'last', isDone: true, result, missing: [] };
-  await post({
-    type: 'lesson',
-    lesson: { id: 'a', title: 'A lesson', steps, step: last, nextLesson, isCleanedUp: false, note: '' },
-  });
-  await assertSteadyFooter(page);
   await page.context().close();
 }
+
+/** True if the middle of the element is in view, and nothing covers it. */
+const isUncovered = (page: Page, selector: string): Promise<boolean> =>
+  page.locator(selector).evaluate((node) => {
+    const { x, y, width, height } = node.getBoundingClientRect();
+    return node.contains(node.ownerDocument.elementFromPoint(x + width / 2, y + height / 2));
+  });
 
 async function assertFields(page: Page, show: (shown: LessonStepView) => Promise<unknown>): Promise<void> {
   const answer = { id: 'name', text: 'Its name', isPassed: false, answer: '' };
   const long = { ...step, id: 'typed', body: `${step.body}\n\n`.repeat(9), checks: [...step.checks, answer] };
+  await page.setViewportSize({ ...viewport, height: 590 });
   await show(long);
   const field = page.locator('.checks input');
   await field.pressSequentially('kub');
@@ -148,6 +146,18 @@ async function assertFields(page: Page, show: (shown: LessonStepView) => Promise
   await page.keyboard.type('ia');
   assert.equal(await field.inputValue(), 'kubia', 'a field keeps its text and the focus when the cluster changes');
   assert.equal(await page.evaluate('document.querySelector("main").scrollTop'), 99);
+
+  await show({ ...long, advice: [result.repeat(4)] });
+  await page.locator('.advice').waitFor();
+  assert.equal(await isUncovered(page, '.checks input'), true, 'a long warning does not push the box away');
+  assert.equal(await isUncovered(page, '.advice .status-icon'), true);
+  await field.blur();
+  await show({ ...long, advice: [result.repeat(4), 'The newest.'] });
+  await page.getByText('The newest.').waitFor();
+  assert.equal(await isUncovered(page, '.advice:last-child'), true, 'a new warning comes before an old one');
+  await page.getByRole('button', { name: 'Show all' }).press('Enter');
+  assert.equal(await isUncovered(page, '.advice:focus'), true);
+  assert.equal(await isUncovered(page, '.checks input'), true);
 
   const explain = { ...step, id: 'explain', sentence: { text: '.', isTooShort: true } };
   await show(explain);
@@ -170,25 +180,4 @@ async function assertKeysAndWrapping(page: Page, show: (shown: LessonStepView) =
   assert.deepEqual(await page.evaluate('sent'), [
     { type: 'choose', question: '', option: 'A node', from: { lessonId: 'a', stepId: 'keys' } },
   ]);
-}
-
-/** The result just fits above a footer of one line, but then the button's longer text needs a second one. */
-async function assertSteadyFooter(page: Page): Promise<void> {
-  await page.locator('[data-focus=clean]').waitFor();
-  await page.evaluate('document.querySelector("h1").scrollIntoView({ block: "end" })');
-  const text = await page.locator('.result').boundingBox();
-  const checklist = await page.locator('.checklist').boundingBox();
-  await page.setViewportSize({
-    ...viewport,
-    height: Math.ceil((text?.y ?? 0) + (text?.height ?? 0) + (checklist?.height ?? 0)) + 55,
-  });
-  const heights = await page.evaluate(`(async () => {
-    const heights = [];
-    while (heights.length < 10) {
-      await new Promise(requestAnimationFrame);
-      heights.push(document.querySelector('footer').offsetHeight);
-    }
-    return new Set(heights.slice(4)).size;
-  })()`);
-  assert.equal(heights, 1, 'the footer does not flicker');
 }

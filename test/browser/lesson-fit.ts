@@ -19,12 +19,22 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import type { LessonHostMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage, type ThemeName } from './graph-page.ts';
-import { findHiddenParts } from './lesson-parts.ts';
+import { findHiddenParts, findPinningFaults } from './lesson-parts.ts';
 
 /** A lesson's page in a window of 1366 × 768. The walk `layout` checks this in VS Code. */
 export const laptopPage = { width: 504, height: 667 };
 /** The same page while a reading takes the window. */
 export const widePage = { width: 1310, height: 667 };
+
+/** The page in a browser of 1366 × 650 and of 1280 × 585, a tall one, and a narrow one. */
+const smallPages = [
+  { width: 500, height: 590 },
+  { width: 470, height: 525 },
+  { width: 500, height: 700 },
+  { width: 380, height: 525 },
+];
+/** One step in so many is shown in each small page, in all its states. `EVERY_STEP=1` shows all. */
+const stepsPerSample = process.env.EVERY_STEP ? 1 : 60;
 
 /** VS Code's fonts on Linux, where they are wider than on Windows and macOS. */
 const fonts = {
@@ -50,8 +60,10 @@ export async function checkLessonFit(browser: Browser): Promise<void> {
   const page = await openLessonPage(browser, readFileSync(path.join(root, 'dist', 'webview', 'lesson.js'), 'utf8'));
   assert.ok(await page.evaluate(hasKoreanFont), 'this test needs a Korean font, such as fonts-nanum');
   const problems: string[] = [];
-  for (const language of ['en', 'ko'] as const)
-    problems.push(...(await findUnfitSteps(page, await viewsOfLessons(await readLessons(language), language))));
+  for (const language of ['en', 'ko'] as const) {
+    const course = await viewsOfLessons(await readLessons(language), language);
+    problems.push(...(await findUnfitSteps(page, course)), ...(await findUnfitStates(page, course)));
+  }
   await page.context().close();
   assert.deepEqual(problems, []);
 }
@@ -73,7 +85,7 @@ interface StepViews {
 
 /** A step as it opens, or later. */
 interface Moment {
-  readonly name: 'opening' | 'warning';
+  readonly name: 'opening' | 'warning' | 'halfway' | 'done' | 'exercise' | 'exam';
   readonly isWide: boolean;
   readonly lesson: LessonView;
 }
@@ -87,6 +99,48 @@ export async function findUnfitSteps(page: Page, { init, moments }: StepViews): 
     problems.push(...(await page.evaluate<string[]>(`(${measureSteps})(${JSON.stringify([init, shown])})`)));
   }
   return problems;
+}
+
+/** Says what is out of view or moves when a sample of steps goes through its states in small pages. */
+async function findUnfitStates(page: Page, { init, moments }: StepViews): Promise<readonly string[]> {
+  const steps = moments.filter(({ name, isWide }) => name === 'opening' && !isWide);
+  const problems: string[] = [];
+  for (const [offset, size] of smallPages.entries()) {
+    const sample = steps.filter(
+      (_, index) => index % stepsPerSample === Math.floor((offset * stepsPerSample) / smallPages.length),
+    );
+    assert.ok(sample.length > 0);
+    await page.setViewportSize(size);
+    const shown = sample
+      .flatMap((opening) => [
+        ...moments.filter(({ lesson }) => lesson.id === opening.lesson.id && lesson.step.id === opening.lesson.step.id),
+        ...laterMomentsOf(opening),
+      ])
+      .map(withEmptyReadings);
+    problems.push(...(await page.evaluate<string[]>(`(${measureSteps})(${JSON.stringify([init, shown, true])})`)));
+  }
+  return problems;
+}
+
+/** The step with all its hints and only its last goal open, then done, and as an exercise and in the longest exam. */
+function laterMomentsOf({ lesson }: Moment): readonly Moment[] {
+  const { step } = lesson;
+  const passedUpTo = (count: number) =>
+    step.checks.map(({ missing, ...check }, index) =>
+      index < count ? { ...check, isPassed: true } : { ...check, ...(missing && { missing }) },
+    );
+  const halfway = { ...step, advice: [], checks: passedUpTo(step.checks.length - 1), hintCount: 0 };
+  const done = { ...step, advice: [], checks: passedUpTo(step.checks.length), isDone: true, missing: [] };
+  const tasks = Array.from({ length: 20 }, (_, index) => ({ lessonId: `${index}`, isSolved: index % 2 === 0 }));
+  const exercise = { kind: 'puzzle', code: 'P2-ABCD', lessons: [] } as const;
+  const views: readonly (readonly [Moment['name'], LessonView])[] = [
+    ['halfway', { ...lesson, step: halfway }],
+    ['done', { ...lesson, step: done }],
+    ['exercise', { ...lesson, exercise, hasOwnLab: true }],
+    ['exercise', { ...lesson, exercise, step: done }],
+    ['exam', { ...lesson, exam: { minutesLeft: 120, tasks }, hasOwnLab: true }],
+  ];
+  return views.map(([name, view]) => ({ name, isWide: false, lesson: view }));
 }
 
 /** The earlier readings are most of a view's bytes, and the page shows only their button. */
@@ -103,18 +157,29 @@ const hasKoreanFont = `new Set([...'파드'].map((syllable) => {
 })).size === 2`;
 
 /** Runs in the page. */
-const measureSteps = `async ([init, moments]) => {
+const measureSteps = `async ([init, moments, checksPinning]) => {
   const post = (data) => dispatchEvent(new MessageEvent('message', { data }));
   const all = (selector) => [...document.querySelectorAll(selector)];
   const problems = [];
+  const places = new Map();
   post(init);
   for (const { name, lesson } of moments) {
     post({ type: 'lesson', lesson });
     await null; // Preact draws again after it has measured
     if (all('h1')[0].textContent !== lesson.step.title) throw new Error('the step is not shown');
     const found = await (${findHiddenParts})(name);
-    if (all('main, pre code:not(.hint *, .examples *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
-    problems.push(...found.map((text) => lesson.id + '/' + lesson.step.id + ' (' + init.language + ', ' + name + '): ' + text));
+    if (checksPinning) found.push(...(await (${findPinningFaults})()));
+    for (const button of all('body > footer button')) {
+      const { top, left, right } = button.getBoundingClientRect();
+      const isMain = ['lead', 'next'].includes(button.dataset.focus) && !lesson.exercise && !lesson.exam;
+      const key = [!lesson.exercise, !lesson.exam, all('.beside').length > 0, isMain || button.dataset.focus].join();
+      // At a lesson's end, the main button grows to the left for the next lesson's title.
+      const place = [top, right, button.matches('.at-end .primary') ? places.get(key)?.[2] : left];
+      if (place[2] !== undefined && !places.has(key)) places.set(key, place);
+      if (places.get(key)?.some((px, at) => Math.abs(px - place[at]) > 1)) found.push('the button ' + button.dataset.focus + ' has moved');
+    }
+    if (innerWidth >= ${laptopPage.width} && all('main, pre code:not(.hint *, .examples *)').some((part) => part.scrollWidth > part.clientWidth)) found.push('code or a table is too wide');
+    problems.push(...found.map((text) => lesson.id + '/' + lesson.step.id + ' (' + init.language + ', ' + name + ', ' + innerWidth + ' × ' + innerHeight + '): ' + text));
   }
   return problems;
 }`;

@@ -6,7 +6,7 @@ import { root } from '../../scripts/root.ts';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
 import { openPage } from './graph-page.ts';
 import { laptopPage } from './lesson-fit.ts';
-import { findHiddenParts } from './lesson-parts.ts';
+import { findPinningFaults } from './lesson-parts.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const manifest = read('lessons/first-app/files/hello-app.yaml').split('\n').slice(1, 26).join('\n');
@@ -87,7 +87,7 @@ async function checkAnswers(page: Page): Promise<void> {
     page.evaluate(`new Set([...document.querySelectorAll('${selector}')].map((node) => ${value})).size`);
   assert.equal(await countDistinct('.option:has(:checked), .advice', 'getComputedStyle(node).borderLeftColor'), 3);
   assert.equal(
-    await countDistinct(':is(main, .advice) .status-icon', 'node.innerHTML'),
+    await countDistinct(':is(fieldset, .advice) .status-icon', 'node.innerHTML'),
     3,
     'colour is not the only sign',
   );
@@ -97,7 +97,7 @@ async function checkAnswers(page: Page): Promise<void> {
 
 async function checkHeldUp(page: Page): Promise<void> {
   const advice = ['The labels differ.'];
-  const tinted = `[...document.querySelectorAll('.advice, .checklist, .gaps > *')]
+  const tinted = `[...document.querySelectorAll('.advice, .caption, .gaps > *')]
     .filter((box) => getComputedStyle(box).boxShadow !== 'none' || getComputedStyle(box).borderLeftWidth !== '0px').length`;
   for (const changes of [
     { id: 'gaps', checks: [] },
@@ -107,11 +107,11 @@ async function checkHeldUp(page: Page): Promise<void> {
     await show(page, changes);
     await page.locator('.note').scrollIntoViewIfNeeded();
     await page.locator('[data-focus=next]').press('Enter');
-    await page.locator('.gaps ul').waitFor();
+    await page.locator('.gaps .status-icon').waitFor();
     assert.equal(await page.evaluate(tinted), 1, changes.id);
   }
   assert.deepEqual(await page.locator('.gaps li:not(.sr-only)').allInnerTexts(), step.missing);
-  assert.deepEqual(await page.evaluate(`(${findHiddenParts})('warning')`), []);
+  assert.deepEqual(await page.evaluate(`(${findPinningFaults})()`), []);
 }
 
 async function checkWrappedCommands(page: Page): Promise<void> {
@@ -157,7 +157,7 @@ async function checkEnd(page: Page): Promise<void> {
     const chapter = { title: 'Basics', lessons, nextTitle: isLast ? 'Storage' : undefined };
     return show(page, { id: 'end', isDone: true }, { summary, chapter, nextLesson: { id: 'b', title: 'Volumes' } });
   };
-  const resultAndButtons = () => page.locator('.outcome :is(h2, p), .button').allTextContents();
+  const resultAndButtons = () => page.locator('.outcome :is(h2, p), .button:not([data-focus=back])').allTextContents();
   await finish(false);
   await page.getByRole('button', { name: 'Show summary' }).click();
   assert.deepEqual(await resultAndButtons(), [

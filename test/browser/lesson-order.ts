@@ -6,7 +6,7 @@ import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { root } from '../../scripts/root.ts';
 import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { openLessonPage, viewsOfLessons } from './lesson-fit.ts';
-import { visibleShare } from './lesson-parts.ts';
+import { isTextInView } from './lesson-parts.ts';
 
 type ShowStep = (changes: Partial<LessonStepView>) => Promise<unknown>;
 
@@ -31,7 +31,7 @@ export async function checkLessonOrder(browser: Browser): Promise<void> {
 }
 
 const isInView = (page: Page, selector: string): Promise<boolean> =>
-  page.evaluate(`(${visibleShare})(document.querySelector('${selector}')) >= 1`);
+  page.evaluate(`(${isTextInView})(document.querySelector('${selector}'))`);
 
 const linesOf = async (page: Page, selector: string): Promise<readonly string[]> =>
   (await page.locator(selector).innerText()).split(/\n+/);

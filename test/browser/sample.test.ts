@@ -143,7 +143,7 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await page.keyboard.type('kubectl run kubia --image=luksa/kubia --port=8080\n');
     await lesson.locator('.result', { hasText: 'You only requested a pod.' }).waitFor();
     await picture('09-lesson-step-done');
-    await lesson.locator('.result').scrollIntoViewIfNeeded(); // otherwise, the first press leads to it
+    await lesson.locator('.note').scrollIntoViewIfNeeded(); // otherwise, the first press leads to the result
     await lesson.locator('[data-focus=next]').click();
     await lesson.locator('.said', { hasText: 'It responds' }).waitFor();
   });

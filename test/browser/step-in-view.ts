@@ -5,7 +5,7 @@ import type { LabSession } from '../../src/editor/extension/cluster/connection/s
 import { stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.ts';
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
-import { findHiddenParts, visibleShare } from './lesson-parts.ts';
+import { findHiddenParts, findPinningFaults, visibleShare } from './lesson-parts.ts';
 import { partsOf, setTheme } from '../support/window/walk.ts';
 
 /** The panes move and the graph draws a little after the page. What is still hidden after this time is a finding. */
@@ -81,6 +81,7 @@ async function findHidden(panel: Frame, cluster: LabSession, state: LessonState,
     return [isReading ? 'the reading does not take the window' : 'the lesson covers the window'];
 
   const hidden = await panel.evaluate<string[]>(`(${findHiddenParts})('${moment}')`);
+  hidden.push(...(await panel.evaluate<string[]>(`(${findPinningFaults})()`)));
   if (isReading || state.step.about === undefined) return hidden;
   const mayCoverGraph = moment === 'opening' || !isAboutGraph(state.lesson, state.step);
   const showsFile =

@@ -1,4 +1,4 @@
-import type { JSX } from 'preact';
+import type { ComponentChildren, JSX } from 'preact';
 import type { LessonCheckView, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { InlineMarkdown } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
@@ -9,21 +9,29 @@ interface ChecklistProps {
   readonly checks: readonly LessonCheckView[];
   /** The learner has pressed Next too early, so the open checks stand out. */
   readonly isHeldUp: boolean;
+  /** An exercise has no disabled Next: it can be skipped. */
+  readonly blocksNext: boolean;
+  /** The end of the caption. */
+  readonly children: ComponentChildren;
 }
 
-/** The step's checks. They are pinned above the buttons, at the height of the terminal. */
-export function Checklist({ checks, isHeldUp }: ChecklistProps): JSX.Element {
+/** The step's checks. The caption is always pinned, so its count shows a tick that is out of view. */
+export function Checklist({ checks, isHeldUp, blocksNext, children }: ChecklistProps): JSX.Element {
   const passed = checks.filter(({ isPassed }) => isPassed).length;
   const isComplete = passed === checks.length;
   const state = isComplete ? 'complete' : isHeldUp ? 'held-up' : '';
   return (
     <section class={`checklist ${state}`} aria-label={translate('Done when')}>
-      <p class="caption" aria-hidden="true">
-        <span>
+      <p class="caption" data-pin="caption">
+        <span aria-hidden="true">
           {state === 'held-up' && <StatusIcon status="warning" />}
-          {state === 'held-up' ? translate('Before you go on:') : translate('Done when')}
+          {translate('Done when')}
         </span>
-        <span>{`${passed} / ${checks.length}`}</span>
+        <span key={passed} class={passed > 0 ? 'count ticked' : 'count'} aria-hidden="true">
+          {`${passed} / ${checks.length}`}
+        </span>
+        <span class="reason">{blocksNext && translate('“Next” needs every tick')}</span>
+        {children}
       </p>
       <ul class="checks">
         {checks.map((check, index) => (
@@ -46,7 +54,7 @@ const Check = ({
   answer,
   repeatsReason,
 }: LessonCheckView & { readonly repeatsReason: boolean }) => (
-  <li class={isPassed ? 'passed' : 'waiting'}>
+  <li class={isPassed ? 'passed' : 'waiting'} data-pin={isPassed ? 'rest' : 'open'}>
     <span class="tick" aria-hidden="true">
       {isPassed && '✓'}
     </span>

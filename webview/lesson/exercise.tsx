@@ -9,11 +9,7 @@ import { PostButton, usePost } from './post.tsx';
 const lastMinutes = 5;
 
 /** An exercise's code, or an exam's clock and tasks. */
-export function ExerciseHeader({
-  lesson: { id, exercise, exam, hasOwnLab },
-}: {
-  readonly lesson: LessonView;
-}): JSX.Element {
+export function ExerciseHeader({ lesson: { id, exercise, exam } }: { readonly lesson: LessonView }): JSX.Element {
   return (
     <header>
       <div class="facts">
@@ -37,11 +33,6 @@ export function ExerciseHeader({
         </PostButton>
       </div>
       {exam && <ExamTasks exam={exam} lessonId={id} />}
-      {hasOwnLab && (
-        <p class="own-lab">
-          {translate('This is a throw-away lab. Yours is untouched, and is back when you close the exercise.')}
-        </p>
-      )}
     </header>
   );
 }
@@ -64,7 +55,8 @@ function ExamTasks({ exam, lessonId: shown }: ExamProps): JSX.Element {
             aria-current={lessonId === shown ? 'step' : undefined}
             onClick={() => post({ type: 'openExamTask', lessonId })}
           >
-            {isSolved ? `${index + 1} ✓` : index + 1}
+            {index + 1}
+            {isSolved && <span class="solved">✓</span>}
           </button>
         </li>
       ))}
@@ -86,18 +78,12 @@ export const ExerciseLessons = ({ lessons }: Pick<ExerciseView, 'lessons'>): JSX
 );
 
 /** Hint and Next. An exercise can be left at any time, also one whose scene can't be set. */
-export function ExerciseButtons({
-  lesson,
-  offersHint,
-  readOn,
-  goOn,
-}: Omit<ButtonsProps, 'notes' | 'showsSummary'>): JSX.Element {
+export function ExerciseButtons({ lesson, offersHint, readOn, goOn }: Omit<ButtonsProps, 'showsSummary'>): JSX.Element {
   const { step, exercise, obstacle } = lesson;
   const post = usePost();
   const next = exercise?.kind === 'task' ? translate('Next task') : translate('Next puzzle');
   return (
-    <div class="row">
-      <span class="space" />
+    <div class="slots for-exercise">
       <LeadButton readOn={readOn} />
       {obstacle === undefined && <HintButton step={step} isOffered={offersHint} />}
       <button
@@ -130,11 +116,10 @@ export function ExamButtons({
   const next = [...tasks.slice(at + 1), ...tasks.slice(0, at)].find(({ isSolved }) => !isSolved);
   const isSolved = tasks[at]?.isSolved === true;
   return (
-    <div class="row">
+    <div class="slots for-exam">
       <PostButton name="end" look={isSolved && !next ? 'button primary' : 'button'} message={{ type: 'endExam' }}>
         {translate('End the exam')}
       </PostButton>
-      <span class="space" />
       <LeadButton readOn={readOn} />
       {next && (
         <PostButton

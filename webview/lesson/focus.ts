@@ -15,7 +15,7 @@ export function useFocusRecovery(main: RefObject<HTMLElement | null>): void {
     target.focus({ preventScroll: true });
   };
   useLayoutEffect(() => {
-    const replies = [...(main.current?.querySelectorAll<HTMLElement>('.hint, .result') ?? [])];
+    const replies = [...(main.current?.firstElementChild?.querySelectorAll<HTMLElement>('.hint, .result') ?? [])];
     recover(replies.find((reply) => knownReplies.current?.includes(reply) === false));
     knownReplies.current = replies;
   });

@@ -1,26 +1,34 @@
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
 import { toPlainText } from '../shared/markdown.tsx';
 import { translate } from '../shared/translate.ts';
+import type { Overflow } from './pinning.ts';
 import { PostButton } from './post.tsx';
 import type { ReadOn } from './scrolling.ts';
 import { Skip } from './skip.tsx';
 import { StatusIcon } from './status-icon.tsx';
 
-/** What has to happen before the next step. What the checklist or the advice shows already is only read aloud. */
+/**
+ * What has to happen before the next step. Without a checklist it is always shown. Once the learner is held up, it is
+ * read aloud, and shows what neither the checklist nor the advice does.
+ */
 export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readonly isHeldUp: boolean }): JSX.Element {
   const isListed = (gap: string) =>
     step.advice.includes(gap) || step.checks.some(({ text, missing }) => gap === (missing ?? text));
+  const isShown = (isHeldUp || step.checks.length === 0) && !step.missing.every(isListed);
   return (
     <div class="gaps" role="status">
-      {isHeldUp && step.missing.length > 0 && (
-        <div class={step.missing.every(isListed) ? 'sr-only' : undefined}>
-          <h2 class="sr-only">{translate('Before you go on:')}</h2>
+      {(isShown || (isHeldUp && step.missing.length > 0)) && (
+        <div
+          key={isHeldUp}
+          class={!isShown ? 'sr-only' : isHeldUp ? 'pressed' : undefined}
+          data-pin={isShown ? 'caption' : undefined}
+        >
+          {isHeldUp && <StatusIcon status="warning" />}
+          <span>{translate('Before you go on:')}</span>
           <ul>
             {step.missing.map((gap, index) => (
               <li key={index} class={isListed(gap) ? 'sr-only' : undefined}>
-                <StatusIcon status="warning" />
                 {toPlainText(gap)}
               </li>
             ))}
@@ -30,6 +38,14 @@ export function Gaps({ step, isHeldUp }: { readonly step: LessonStepView; readon
     </div>
   );
 }
+
+/** Leads to the warnings and goals that are not pinned. */
+export const MoreButton = ({ state, show }: Overflow): JSX.Element | null =>
+  state === 'none' ? null : (
+    <button type="button" class={state === 'shown' ? 'link idle' : 'link'} data-focus="more" onClick={show}>
+      {translate('Show all ↓')}
+    </button>
+  );
 
 /** A part of the page that a button opens and closes. */
 export interface Toggle {
@@ -41,7 +57,6 @@ export interface ButtonsProps {
   readonly lesson: LessonView;
   readonly offersHint: boolean;
   readonly readOn: ReadOn;
-  readonly notes: Toggle;
   readonly showsSummary: boolean;
   goOn(click: MouseEvent): void;
 }
@@ -53,9 +68,9 @@ export const leadLabels: Readonly<Record<NonNullable<ReadOn['below']>, () => str
   rest: () => translate('Read on ↓'),
 };
 
-/** Back, the notes, Hint and Next. */
-export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn }: ButtonsProps): JSX.Element {
-  const { steps, step, isCleanedUp, nextLesson, nextCoreLesson } = lesson;
+/** Back, Skip, Hint and Next. Each has a slot of its own, which stays empty while the button is not needed. */
+export function Buttons({ lesson, offersHint, readOn, showsSummary, goOn }: ButtonsProps): JSX.Element {
+  const { steps, step, nextLesson, nextCoreLesson } = lesson;
   const current = steps.findIndex(({ id }) => id === step.id);
   const before = showsSummary
     ? step
@@ -64,33 +79,21 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
   const isFinished = isLast && step.isDone;
   const isSummaryNext = lesson.summary !== undefined && !showsSummary;
   const offersCore = isFinished && !isSummaryNext && nextCoreLesson !== undefined;
-  const onward =
-    isFinished && nextLesson ? onwardLabel(nextLesson.title, lesson.chapter?.nextTitle) : translate('Next');
+  const onward = (isFinished && onwardLabel(lesson)) || translate('Next');
   const suggested = offersCore ? translate('Next on the core path · {0}', nextCoreLesson.title) : onward;
   const label = isSummaryNext ? translate('Show summary') : suggested;
-  const needsLab = isLabWorkOpen(step);
   const hasAllHints = step.hints.length >= step.hintCount;
-  const offersDemo = needsLab && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
+  const offersDemo = isLabWorkOpen(step) && hasAllHints && lesson.wayOut === 'replay' && !lesson.replay?.target.isShown;
   const leadsToWork = !step.isDone && readOn.below !== undefined;
-  const row = useRef<HTMLDivElement>(null);
-  // The row must not lose a line by a shorter text. More would come into sight, and the longer text would return.
-  useLayoutEffect(() => row.current?.style.setProperty('min-height', `${row.current.offsetHeight}px`));
+  const isDisabled = !step.isDone && !leadsToWork;
+  const isAtEnd = isFinished && !isSummaryNext;
   return (
-    <div class={isFinished && !isSummaryNext ? 'row at-end' : 'row'} ref={row}>
+    <div class={isAtEnd ? 'slots at-end' : 'slots'}>
       {before && (
-        <PostButton
-          name="back"
-          look={isFinished ? 'quiet-action' : 'button'}
-          message={{ type: 'openStep', stepId: before.id }}
-        >
+        <PostButton name="back" message={{ type: 'openStep', stepId: before.id }}>
           {translate('Back')}
         </PostButton>
       )}
-      <button type="button" class="notes" aria-expanded={notes.isOpen} onClick={notes.toggle}>
-        {translate('My notes')}
-      </button>
-      {needsLab && <RetryButton lesson={lesson} />}
-      <span class="space" />
       <Skip lesson={lesson} />
       <HintButton step={step} isOffered={offersHint} />
       {offersDemo && (
@@ -98,13 +101,7 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
           {translate('Show me')}
         </PostButton>
       )}
-      {isFinished && !lesson.hasOwnLab && <CleanUp isCleanedUp={isCleanedUp} />}
-      {offersCore && nextLesson && (
-        <PostButton name="off-core" look="button off-core" message={{ type: 'openLesson', lessonId: nextLesson.id }}>
-          {onward}
-        </PostButton>
-      )}
-      {isFinished && !nextLesson && !isSummaryNext ? (
+      {isAtEnd && !nextLesson ? (
         <PostButton name="next" look="button primary" message={{ type: 'openRecord' }}>
           {translate('What I have done')}
         </PostButton>
@@ -113,13 +110,47 @@ export function Buttons({ lesson, offersHint, readOn, notes, showsSummary, goOn 
           type="button"
           class="button primary"
           data-focus={leadsToWork ? 'lead' : 'next'}
-          aria-disabled={step.isDone || leadsToWork ? undefined : true}
+          aria-disabled={isDisabled || undefined}
+          aria-describedby={isDisabled ? 'why-disabled' : undefined}
+          title={isAtEnd ? label : undefined}
           onClick={goOn}
         >
           {readOn.below === undefined ? label : leadLabels[readOn.below]()}
         </button>
       )}
+      <span id="why-disabled" hidden>
+        {isDisabled && [translate('Before you go on:'), ...step.missing.map(toPlainText)].join(' ')}
+      </span>
     </div>
+  );
+}
+
+/** At a lesson's end, Next follows the core path. This button opens the lesson that would come next otherwise. */
+export const OffCoreButton = ({ lesson }: { readonly lesson: LessonView }): JSX.Element | null =>
+  lesson.nextCoreLesson === undefined || lesson.nextLesson === undefined ? null : (
+    <div class="branch" data-pin="open">
+      <PostButton
+        name="off-core"
+        look="button off-core"
+        message={{ type: 'openLesson', lessonId: lesson.nextLesson.id }}
+      >
+        {onwardLabel(lesson)}
+      </PostButton>
+    </div>
+  );
+
+/** The actions that are rarely needed. They end the page, and are not pinned. */
+export function QuietActions({ lesson, notes }: { readonly lesson: LessonView; readonly notes: Toggle }): JSX.Element {
+  const { step, steps } = lesson;
+  const isFinished = step.id === steps.at(-1)?.id && step.isDone;
+  return (
+    <>
+      <button type="button" class="notes" aria-expanded={notes.isOpen} onClick={notes.toggle}>
+        {translate('My notes')}
+      </button>
+      {isLabWorkOpen(step) && <RetryButton lesson={lesson} />}
+      {isFinished && !lesson.hasOwnLab && <CleanUp isCleanedUp={lesson.isCleanedUp} />}
+    </>
   );
 }
 
@@ -145,14 +176,23 @@ export function HintButton({
 }): JSX.Element | null {
   if (step.isDone || step.hints.length >= step.hintCount) return null;
   return (
-    <PostButton name="hint" look={isOffered ? 'button offered' : 'button'} message={{ type: 'revealHint' }}>
-      {isOffered ? translate('Do you want a hint?') : translate('Hint')}
+    <PostButton
+      name="hint"
+      look={isOffered ? 'button offered' : 'button'}
+      label={isOffered ? translate('Do you want a hint?') : translate('Hint')}
+      message={{ type: 'revealHint' }}
+    >
+      {isOffered ? `${translate('Hint')}?` : translate('Hint')}
     </PostButton>
   );
 }
 
-const onwardLabel = (lesson: string, chapter: string | undefined): string =>
-  chapter === undefined ? translate('Next lesson · {0}', lesson) : translate('Next chapter · {0}', chapter);
+function onwardLabel({ nextLesson, chapter }: LessonView): string | undefined {
+  if (nextLesson === undefined) return undefined;
+  return chapter?.nextTitle === undefined
+    ? translate('Next lesson · {0}', nextLesson.title)
+    : translate('Next chapter · {0}', chapter.nextTitle);
+}
 
 const CleanUp = ({ isCleanedUp }: Pick<LessonView, 'isCleanedUp'>) =>
   isCleanedUp ? (

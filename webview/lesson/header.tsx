@@ -7,7 +7,7 @@ import { Readings } from './readings.tsx';
 
 /** The lesson's title, and a bar with a part for each step. */
 export function Header({
-  lesson: { id: lessonId, title, steps, step, newStep, wayOut, replay, readings = [] },
+  lesson: { id: lessonId, title, steps, step, wayOut, replay, readings = [] },
 }: {
   readonly lesson: LessonView;
 }): JSX.Element {
@@ -68,11 +68,6 @@ export function Header({
           );
         })}
       </ol>
-      {newStep && (
-        <PostButton look="link" message={{ type: 'openStep', stepId: newStep.id }}>
-          {translate('New since you finished: {0}', newStep.title)}
-        </PostButton>
-      )}
       {showsReadings && <Readings lessonId={lessonId} readings={readings} onClose={() => setShowsReadings(false)} />}
     </header>
   );

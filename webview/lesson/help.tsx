@@ -14,7 +14,7 @@ interface HelpProps {
 export const Damage = ({ damage = [] }: Pick<LessonView, 'damage'>): JSX.Element => (
   <div role="status">
     {damage.map(({ text, button, action }) => (
-      <div class={`hint damage ${action.type === 'openBackup' ? '' : 'advice'}`} key={text}>
+      <div class={`hint damage ${action.type === 'openBackup' ? '' : 'advice'}`} data-pin="warning" key={text}>
         {action.type !== 'openBackup' && <StatusIcon status="warning" />}
         <p>{text}</p>
         <PostButton
@@ -33,7 +33,7 @@ export const Damage = ({ damage = [] }: Pick<LessonView, 'damage'>): JSX.Element
 export const Advice = ({ step, canRetry }: HelpProps): JSX.Element => (
   <div role="status">
     {step.advice.map((text, index) => (
-      <div class="hint advice" key={text}>
+      <div class="hint advice" data-pin="warning" key={text}>
         <StatusIcon status="warning" />
         <Markdown text={text} />
         {canRetry && step.hasBrokenInvariant && index === step.advice.length - 1 && <RetryTip />}

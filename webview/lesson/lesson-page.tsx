@@ -9,12 +9,22 @@ import { Checklist, hasPassedAllChecks } from './checklist.tsx';
 import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
-import { Buttons, Gaps, isLabWorkOpen, RetryButton, type Toggle } from './footer.tsx';
+import {
+  Buttons,
+  Gaps,
+  isLabWorkOpen,
+  MoreButton,
+  OffCoreButton,
+  QuietActions,
+  RetryButton,
+  type Toggle,
+} from './footer.tsx';
 import { Header } from './header.tsx';
 import { Advice, Damage } from './help.tsx';
 import { Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
-import { type Post, PostContext } from './post.tsx';
+import { usePinning } from './pinning.ts';
+import { type Post, PostButton, PostContext } from './post.tsx';
 import { useQuestionDisclosure } from './question.tsx';
 import { ReplayNote, ReplayPage } from './replay.tsx';
 import { useReadOn, useRepliesInSight } from './scrolling.ts';
@@ -72,11 +82,12 @@ const Loading = () => (
   </main>
 );
 
-/** Only `main` scrolls, so the warnings, the checklist and the buttons are always in sight. */
+/** Only `main` scrolls, and its first child is the text. The warnings and the checklist are pinned as far as they fit. */
 function StepPage({ lesson, state, send }: PageProps & { readonly lesson: LessonView }): JSX.Element {
-  const { step, steps, obstacle, nextLesson, exercise, exam } = lesson;
+  const { step, steps, obstacle, nextLesson, newStep, exercise, exam } = lesson;
   const kind = exam === undefined ? exercise?.kind : 'task';
   const main = useRef<HTMLElement>(null);
+  const overflow = usePinning(main);
   const { summary, setSummaryOpen } = useSummary(main, lesson);
   const post = useRepliesInSight(main, (message) => {
     if (message.type === 'openStep' && summary !== undefined) setSummaryOpen(false);
@@ -105,6 +116,10 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const isHeldUp = tries > 0 && !step.isDone;
   const offersHint = (isStuck || tries >= triesMax) && step.type !== 'predict';
   const canRetry = lesson.wayOut === 'replay' && isLabWorkOpen(step);
+  const showsStep = obstacle === undefined && !showsSummary;
+  const showsChecks = showsStep && step.checks.length > 0;
+  const isLesson = obstacle === undefined && kind === undefined;
+  const isComplete = isLesson && isLastPage && step.isDone;
   const readable = kind === undefined ? lesson.id : undefined;
   const notice = <Notice {...state} obstacle={obstacle} labWarning={lesson.labWarning} readable={readable} />;
   return (
@@ -113,9 +128,19 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
         {kind === undefined ? <Header lesson={lesson} /> : <ExerciseHeader lesson={lesson} />}
         <main ref={main} class={kind && 'exercise'}>
           <div class={step.type === 'read' ? 'reading' : step.type}>
+            {kind !== undefined && lesson.hasOwnLab && (
+              <p class="own-lab">
+                {translate('This is a throw-away lab. Yours is untouched, and is back when you close the exercise.')}
+              </p>
+            )}
+            {kind === undefined && newStep && (
+              <PostButton look="link" message={{ type: 'openStep', stepId: newStep.id }}>
+                {translate('New since you finished: {0}', newStep.title)}
+              </PostButton>
+            )}
             {obstacle !== undefined && notice}
             <VariantChoice lesson={lesson} />
-            {obstacle === undefined && !showsSummary && <ReplayNote lesson={lesson} />}
+            {showsStep && <ReplayNote lesson={lesson} />}
             {obstacle === undefined &&
               (showsSummary ? <Summary {...summary} /> : <Step {...{ step, kind, canRetry, disclosure }} />)}
             {obstacle === undefined && exercise && <ExerciseLessons lessons={exercise.lessons} />}
@@ -126,27 +151,40 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
                 )}
               </p>
             )}
+          </div>
+          <div class="warnings">
+            <Damage {...lesson} />
+            {obstacle === undefined && notice}
+            {showsStep && <Advice step={step} canRetry={canRetry} />}
+          </div>
+          {showsChecks && (
+            <Checklist checks={step.checks} isHeldUp={isHeldUp} blocksNext={isLesson && !step.isDone}>
+              <MoreButton {...overflow} />
+            </Checklist>
+          )}
+          {isComplete && <Outcome lesson={lesson} />}
+          {isComplete && <OffCoreButton lesson={lesson} />}
+          {!showsChecks && overflow.state !== 'none' && (
+            <p class="caption alone" data-pin="caption">
+              <MoreButton {...overflow} />
+            </p>
+          )}
+          {isLesson && <Gaps step={step} isHeldUp={isHeldUp} />}
+          <div class="page-end">
+            {isLesson && <QuietActions lesson={lesson} notes={notes} />}
+            {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
             {obstacle === undefined && <Note note={lesson.note} isOpen={notes.isOpen} />}
           </div>
         </main>
-        <div class="warnings">
-          <Damage {...lesson} />
-          {obstacle === undefined && notice}
-          {obstacle === undefined && !showsSummary && <Advice step={step} canRetry={canRetry} />}
-        </div>
-        {obstacle === undefined && !showsSummary && step.checks.length > 0 && (
-          <Checklist checks={step.checks} isHeldUp={isHeldUp} />
-        )}
-        {obstacle === undefined && kind === undefined && isLastPage && step.isDone && <Outcome lesson={lesson} />}
         <footer>
-          <Gaps step={step} isHeldUp={isHeldUp} />
-          {obstacle !== undefined && <Skip lesson={lesson} />}
-          {obstacle?.button !== undefined && <RetryButton lesson={lesson} />}
+          {obstacle !== undefined && kind === undefined && (
+            <div class="slots">
+              <Skip lesson={lesson} />
+            </div>
+          )}
           {exam && <ExamButtons exam={exam} lessonId={lesson.id} readOn={readOn} />}
           {exercise && <ExerciseButtons {...{ lesson, offersHint, readOn, goOn }} />}
-          {obstacle === undefined && kind === undefined && (
-            <Buttons {...{ lesson, offersHint, readOn, notes, showsSummary, goOn }} />
-          )}
+          {isLesson && <Buttons {...{ lesson, offersHint, readOn, showsSummary, goOn }} />}
         </footer>
       </LinksContext.Provider>
     </PostContext.Provider>

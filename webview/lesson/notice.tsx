@@ -24,7 +24,7 @@ export function Notice(props: NoticeProps): JSX.Element {
   // Each lesson starts a lab, and its first step must not move when that is done.
   const isWaiting = cluster !== 'running' && cluster !== 'starting';
   return (
-    <div class="notice" role="status">
+    <div class="notice" data-pin={obstacle ? undefined : 'warning'} role="status">
       {problem !== undefined && <p class="error">{problem}</p>}
       {obstacle && <Offer {...obstacle} type="setScene" />}
       {labWarning && <Offer {...labWarning} />}

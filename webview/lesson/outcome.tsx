@@ -11,7 +11,11 @@ export function Outcome({ lesson: { title, chapter, corePath } }: { readonly les
   const part = corePath ? translate('Core path') : chapter?.title;
   const partDone = corePath ? translate('Core path complete') : translate('Chapter complete');
   return (
-    <section class={isChapterDone && !corePath ? 'outcome right chapter' : 'outcome right'} role="status">
+    <section
+      class={isChapterDone && !corePath ? 'outcome right chapter' : 'outcome right'}
+      data-pin="outcome"
+      role="status"
+    >
       <StatusIcon status="right" />
       <div>
         <h2>{isChapterDone ? partDone : translate('Lesson complete')}</h2>

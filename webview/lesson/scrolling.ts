@@ -18,12 +18,15 @@ const roundingPx = 2;
 /** What stays in sight when the text is paged: about two lines. */
 const overlapPx = 44;
 
+/** The scroller's attribute that says how much of its bottom the pinned rows cover. */
+export const pinnedPxAttribute = 'data-pinned-px';
+
 /** Returns `send`, changed so that the reply to a learner's action is scrolled into sight. */
 export function useRepliesInSight(scroller: Scroller, send: Post): Post {
   const askedAtMs = useRef(-replyMsMax);
   const known = useRef<readonly Element[]>([]);
   useLayoutEffect(() => {
-    const replies = [...(scroller.current?.querySelectorAll('.reply, .hint, .result') ?? [])];
+    const replies = [...(scroller.current?.firstElementChild?.querySelectorAll('.reply, .hint, .result') ?? [])];
     if (performance.now() - askedAtMs.current < replyMsMax)
       reveal(
         scroller.current,
@@ -96,7 +99,7 @@ interface PartBelow {
 
 function findBelow(page: Element, step: LessonStepView, ledTo: WeakSet<Element>): PartBelow | undefined {
   const { type, isDone } = step;
-  const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
+  const all = (selector: string) => [...(page.firstElementChild?.querySelectorAll<HTMLElement>(selector) ?? [])];
   if (isDone) {
     const rest = all(type === 'read' ? ':is(p, li, pre, table, figure):not(details *)' : '.result, figure, .today');
     const node = rest.find((one) => isBelow(one, page, seenPx) && !ledTo.has(one));
@@ -115,15 +118,16 @@ function findBelow(page: Element, step: LessonStepView, ledTo: WeakSet<Element>)
 
 /** Scrolls by at most one page, so that no text is skipped. The part gets the focus once its end is in view. */
 function pageDownTo(page: Element, node: HTMLElement): void {
-  const toEnd = node.getBoundingClientRect().bottom - page.getBoundingClientRect().bottom + overlapPx;
-  page.scrollBy(0, Math.min(toEnd, Math.max(page.clientHeight - overlapPx, overlapPx)));
+  const visible = textAreaOf(page);
+  const toEnd = node.getBoundingClientRect().bottom - visible.bottom + overlapPx;
+  page.scrollBy(0, Math.min(toEnd, Math.max(visible.height - overlapPx, overlapPx)));
   if (!isBelow(node, page)) node.focus({ preventScroll: true });
 }
 
 /** Scrolls only the step. `scrollIntoView` would also shift VS Code's frame around the page by a few pixels. */
 export function reveal(page: Element | null, node: Element | null | undefined, block: 'start' | 'nearest'): void {
   if (!page || !node) return;
-  const visible = page.getBoundingClientRect();
+  const visible = textAreaOf(page);
   const box = node.getBoundingClientRect();
   const toTop = box.top - visible.top - scrollMarginPx;
   const toBottom = box.bottom - visible.bottom + scrollMarginPx;
@@ -137,5 +141,11 @@ export function revealOpened({ currentTarget: fold }: { readonly currentTarget: 
 
 function isBelow(node: Element, page: Element, enoughPx = Infinity): boolean {
   const { top, height } = node.getBoundingClientRect();
-  return top + Math.min(height - roundingPx, enoughPx) > page.getBoundingClientRect().bottom;
+  return top + Math.min(height - roundingPx, enoughPx) > textAreaOf(page).bottom;
+}
+
+/** The part of the scroller that no pinned row covers. */
+function textAreaOf(page: Element): DOMRect {
+  const { x, y, width, height } = page.getBoundingClientRect();
+  return new DOMRect(x, y, width, height - Number(page.getAttribute(pinnedPxAttribute)));
 }

@@ -33,7 +33,7 @@ interface StepProps {
   readonly disclosure: QuestionDisclosure;
 }
 
-/** A step in reading order: explanation, task, question, result. Its warnings and checks are apart, and don't scroll. */
+/** A step in reading order: explanation, task, question, result. Its warnings and checks follow it. */
 export function Step({ step, kind, canRetry, disclosure }: StepProps): JSX.Element {
   const { type, guess, picture, sentence, today, examples = [] } = step;
   const leadsWithPicture = type === 'predict' || (type === 'read' && step.result === undefined);

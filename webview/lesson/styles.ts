@@ -13,7 +13,8 @@ p, ul, ol, blockquote, pre, .row { margin-bottom: var(--gap); }
 .vscode-high-contrast { --tint-share: 0%; }
 .status-icon { flex: none; width: 1.15em; height: 1.15em; margin-right: 6px; vertical-align: -0.2em; fill: var(--status); }
 .status-icon .sign { fill: none; stroke: var(--vscode-editor-background); stroke-width: 1.8; stroke-linecap: round; stroke-linejoin: round; }
-header { flex: none; padding: 4px var(--side) 0; }
+@media (max-width: 440px) { body { --side: 12px; } }
+header { flex: none; padding: 0 var(--side); }
 .facts { display: flex; gap: 14px; color: var(--vscode-descriptionForeground); font-size: 12px; line-height: 24px; }
 .facts span:first-child { flex: 1; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
 .facts span, .facts button { white-space: nowrap; }
@@ -29,6 +30,13 @@ header { flex: none; padding: 4px var(--side) 0; }
 .bar [data-optional]:not(.done, [aria-current])::after { box-sizing: border-box; height: 6px; border: 1px dashed var(--vscode-descriptionForeground); background: none; }
 .bar :disabled { cursor: default; }
 main { position: relative; flex: 1; min-height: 35vh; overflow: auto; padding: 4px var(--side) 0; }
+main:has(.page-end) { display: flex; flex-direction: column; }
+main > :first-child { flex: 1 0 auto; }
+/* A row sticks only within its parent's box, so the groups of rows have no box. */
+.warnings, .warnings > div:not(.notice), .checklist, .checks, .gaps { display: contents; }
+main [data-pin] { flex: none; margin: 0 calc(-1 * var(--side)); padding-inline: var(--side); outline-offset: -2px; }
+.page-end { flex: none; }
+.page-end > :not(.note) { margin: 2px 12px 2px -4px; }
 .variant-choice { display: flex; flex-wrap: wrap; align-items: center; gap: 4px; margin: 2px 0 12px; font-size: 13px; }
 .variant-choice span { margin-right: 6px; }
 .variant-choice button { min-height: 28px; padding: 0 12px; border: 1px solid var(--line); border-radius: 3px; }
@@ -86,11 +94,19 @@ textarea { height: 60px; resize: vertical; }
 .commands .row .button { min-height: 24px; }
 .commands .muted { margin: 0; }
 .field .row, .field .hint { margin: 6px 0 0; }
-.checklist { flex: none; max-height: 45vh; overflow: auto; position: relative; padding: 4px var(--side); line-height: 1.4; border-top: 1px solid var(--line); background: var(--vscode-editorWidget-background); }
+.checklist { line-height: 1.4; }
+.caption, .checks li, .gaps [data-pin], .branch { background: var(--vscode-editorWidget-background); }
 /* Only one box is amber: the advice, or else the checklist, or else the gaps. */
-.checklist.complete, .warnings:not(:has(.advice)) ~ .held-up { box-shadow: inset 3px 0 var(--status); background: var(--tint); }
-.caption { display: flex; justify-content: space-between; margin: 0; color: var(--vscode-descriptionForeground); font-size: 12px; }
-.held-up .caption { color: var(--vscode-foreground); font-weight: 600; }
+.complete [data-pin], main:not(:has(.advice)) .held-up [data-pin], main:not(:has(.advice, .held-up)) .pressed { box-shadow: inset 3px 0 var(--status); background: var(--tint); }
+.caption { display: flex; align-items: center; gap: 6px; height: 24px; border-top: 1px solid var(--line); color: var(--vscode-descriptionForeground); font-size: 12px; white-space: nowrap; }
+.caption.alone { justify-content: end; }
+.caption .link { flex: none; line-height: 24px; }
+.caption .idle:not(:focus) { visibility: hidden; }
+.caption .reason { flex: 1; overflow: hidden; text-overflow: ellipsis; }
+.count { padding: 0 5px; border-radius: 8px; color: var(--vscode-foreground); }
+.count.ticked { box-shadow: 0 0 0 1px var(--vscode-charts-green); animation: ticked 2s; }
+@keyframes ticked { from, 50% { box-shadow: 0 0 0 4px var(--vscode-charts-green); } }
+.held-up .caption { color: var(--vscode-foreground); }
 .project .row { align-items: center; }
 .project .supplied { color: var(--vscode-descriptionForeground); font-size: 12px; margin: 4px 0; }
 .trial { --tone: var(--vscode-charts-blue); margin: 6px 0; padding: 6px 10px; border-left: 3px solid var(--tone); background: color-mix(in srgb, var(--tone) 12%, transparent); overflow-wrap: anywhere; }
@@ -98,7 +114,9 @@ textarea { height: 60px; resize: vertical; }
 .trial.passed { --tone: var(--vscode-charts-green); }
 .trial.failed { --tone: var(--vscode-charts-red); }
 .checks { list-style: none; padding: 0; margin: 0; }
-.checks li { display: flex; gap: 9px; padding: 1px 0; }
+.checks li { position: relative; display: flex; gap: 9px; padding-block: 1px; }
+.checks .passed + .waiting { border-top: 1px solid var(--line); }
+.checks li:last-child { padding-bottom: 3px; }
 .checks li > div { flex: 1; min-width: 0; }
 .checks .tick { flex: none; width: 15px; height: 15px; margin-top: 2px; border: 1.5px solid var(--vscode-descriptionForeground); border-radius: 50%; font-size: 11px; font-weight: 700; line-height: 13px; text-align: center; }
 .checks .passed .tick { border-color: var(--vscode-charts-green); color: var(--vscode-editor-background); background: var(--vscode-charts-green); }
@@ -108,17 +126,16 @@ textarea { height: 60px; resize: vertical; }
 .hint { margin: 0 0 12px; padding: 8px 12px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); font-size: 13px; }
 .hint :is(p, pre):last-child { margin: 0; }
 :is(.hint, .exercise) .code-line { width: 100%; white-space: pre-wrap; }
-.warnings { flex: none; max-height: 30vh; overflow: auto; }
-.warnings :is(.advice, .damage, .notice) { --gap: 2px; margin: 0; padding: 5px var(--side) 5px calc(var(--side) - 3px); font-size: 13px; line-height: 1.4; }
-.warnings > :not(:empty) { border-top: 1px solid var(--line); }
+.warnings :is(.advice, .damage, .notice) { --gap: 0px; border-top: 1px solid var(--line); padding: 3px var(--side) 3px calc(var(--side) - 3px); font-size: 13px; line-height: 1.4; }
+.warnings .hint:not(.advice), .warnings .notice { background: linear-gradient(var(--vscode-textBlockQuote-background) 0 0), var(--vscode-editor-background); }
+.warnings .notice p { margin-bottom: 2px; }
 .retry-tip { font-size: 12px; }
 .ask-for-help { display: flex; flex-wrap: wrap; gap: 4px 10px; align-items: center; }
 .ask-for-help span { flex: 1 1 160px; font-size: 12px; }
 .advice { border-color: var(--status); background: var(--tint); }
-.damage { display: flex; align-items: center; }
+.damage { display: flex; align-items: flex-start; }
 .damage > p { flex: 1; margin: 0 8px 0 0; overflow-wrap: anywhere; }
 .damage > :not(p) { flex: none; }
-.warnings .advice:has(+ .advice) { padding-bottom: 0; }
 .advice > .status-icon { float: left; margin-top: 2px; }
 .today { margin: 14px 0; padding: 10px 14px 0; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-editorWidget-background); font-size: 13px; }
 .side-notes { margin: 10px 0; font-size: 13px; }
@@ -169,7 +186,7 @@ main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .readings h2 { margin-bottom: 8px; padding-top: 14px; font-size: 19px; outline: none; }
 .result { border-top: 1px solid var(--line); margin-top: 12px; padding-top: 10px; }
 .vscode-high-contrast .bar button:not(.done, [aria-current])::after { height: 1px; }
-.outcome { flex: none; display: flex; align-items: center; gap: 6px; padding: 8px var(--side); border-top: 2px solid var(--status); background: var(--tint); }
+.outcome { flex: none; display: flex; align-items: center; gap: 6px; padding: 4px var(--side); border-top: 2px solid var(--status); background: var(--tint); }
 .outcome .status-icon { font-size: 26px; }
 .outcome div { flex: 1; }
 .outcome h2 { margin: 0; font-size: 17px; line-height: 1.3; }
@@ -177,24 +194,37 @@ main :is(ul, ol), .reading :is(ul, ol) { padding-left: 22px; }
 .outcome ol { display: flex; flex-wrap: wrap; gap: 3px; max-width: 35%; margin: 0; padding: 0; list-style: none; }
 .outcome li { width: 10px; height: 10px; border: 1px solid var(--vscode-descriptionForeground); border-radius: 50%; }
 .outcome .done { border: 5px solid var(--status); }
-.outcome.chapter { padding-block: 16px; }
+.outcome.chapter { padding-block: 8px; }
 .outcome.chapter h2 { font-size: 21px; }
-footer { flex: none; border-top: 1px solid var(--line); padding: 7px var(--side); }
+.branch { padding-block: 3px; }
+.off-core { width: 100%; text-align: center; }
+footer { flex: none; border-top: 1px solid var(--line); padding: 4px var(--side); }
 footer .row { margin: 0; align-items: center; column-gap: 5px; }
 footer .button { padding-inline: 11px; }
 footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
-footer .at-end { row-gap: 4px; }
-.at-end :is(.primary, .off-core) { flex-basis: 100%; min-height: 34px; text-align: center; }
-.gaps > :not(.sr-only) { position: relative; max-height: 30vh; overflow: auto; margin: 0 0 8px; }
-body:not(:has(.advice, .held-up)) .gaps > :not(.sr-only) { padding: 3px 10px; border: 1px solid var(--status); border-radius: 3px; background: var(--tint); }
-.gaps ul { margin: 0; padding: 0; list-style: none; }
+.slots { display: grid; grid-template: "back . skip hint next" minmax(30px, auto) / minmax(0, 4em) 1fr minmax(0, 5.2em) minmax(0, 5.6em) minmax(0, 10.4em); gap: 5px; font-size: 13px; }
+.slots.for-exercise { grid-template: ". lead hint next" minmax(30px, auto) / 1fr minmax(0, 10.4em) minmax(0, 5.6em) minmax(0, 7.4em); }
+.slots.for-exam { grid-template: "back . lead next" minmax(30px, auto) / minmax(0, 8.2em) 1fr minmax(0, 10.4em) minmax(0, 7em); }
+.slots .button { grid-area: next; margin: 0; padding-inline: 3px; text-align: center; }
+.slots :is([data-focus=back], [data-focus=end]) { grid-area: back; }
+.slots [data-focus=skip] { grid-area: skip; }
+.slots :is([data-focus=hint], [data-focus=show]) { grid-area: hint; }
+:is(.for-exercise, .for-exam) [data-focus=lead] { grid-area: lead; }
+.slots .offered { box-shadow: 0 0 0 2px var(--vscode-focusBorder); font-weight: 600; }
+.slots.at-end .primary { grid-column: 2 / -1; padding-inline: 8px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.gaps [data-pin] { padding-block: 2px; border-top: 1px solid var(--line); font-size: 12px; }
+.gaps span { margin-right: 6px; color: var(--vscode-descriptionForeground); }
+.gaps :is(ul, li) { display: inline; margin: 0; padding: 0; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
 header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor-font-family); user-select: all; }
 .facts .clock { color: var(--vscode-foreground); font-weight: 600; }
 .own-lab { margin: 2px 0 4px; padding-left: 6px; border-left: 3px solid var(--vscode-focusBorder); font-size: 12px; }
-.exam-tasks { display: flex; flex-wrap: wrap; gap: 3px; margin: 2px 0 4px; padding: 0; list-style: none; }
-.exam-tasks button { min-width: 40px; height: 24px; border: 1px solid var(--line); border-radius: 3px; font-size: 12px; text-align: center; }
+.exam-tasks { display: flex; gap: 1px; margin: 0 0 2px; padding: 0; list-style: none; }
+.exam-tasks li { flex: 0 1 40px; min-width: 0; }
+.exam-tasks .solved { position: absolute; top: -6px; right: -1px; background: var(--vscode-editor-background); font-size: 11px; line-height: 1; }
+.exam-tasks button:has(.solved) { border-color: var(--vscode-charts-green); }
+.exam-tasks button { position: relative; display: block; width: 100%; white-space: nowrap; height: 24px; border: 1px solid var(--line); border-radius: 3px; font-size: clamp(10px, 2.5vw, 12px); text-align: center; }
 .exam-tasks button:hover { background: var(--vscode-list-hoverBackground); }
 .exam-tasks [aria-current] { border: 2px solid var(--vscode-focusBorder); font-weight: 700; }
 .exercise pre code { font-size: 12px; white-space: pre-wrap; }
@@ -203,8 +233,8 @@ header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor
 /* A wide page has its pictures beside the text. */
 @media (min-width: 1000px) and (min-height: 480px) {
   body:has(.beside) { --side: max(32px, (100vw - 1500px) / 2); --text-width: min(540px, 47vw); --rest: calc(100vw - 2 * var(--side) - var(--text-width)); }
-  body:has(.beside) :is(footer, .checklist, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
-  main > div:has(.beside) { position: relative; display: flow-root; width: var(--text-width); min-height: 100%; }
+  body:has(.beside) :is(footer, [data-pin], .page-end, .readings > div) { padding-right: calc(var(--side) + var(--rest)); }
+  main > div:has(.beside) { position: relative; display: flow-root; width: var(--text-width); }
   .reading { --gap: 10px; }
   .passage { position: relative; min-height: calc(var(--page-height) - 80px); }
   .beside { position: absolute; inset: 0 auto 0 calc(100% + 40px); width: calc(var(--rest) - 40px); }

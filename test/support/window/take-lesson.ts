@@ -70,7 +70,7 @@ export async function goOnTo(panel: Frame, next: Lesson, language: 'en' | 'ko'):
   await panel.locator('.at-end').waitFor();
   await panel.locator('.note').scrollIntoViewIfNeeded();
   await panel.locator('[data-focus=next]', { hasNotText: readOn }).waitFor();
-  const button = panel.locator('.at-end button', { hasText: next.title }).first();
+  const button = panel.locator('.at-end button, .off-core', { hasText: next.title }).first();
   if (!(await button.isVisible())) return undefined;
   await button.click();
   await panel.locator('.facts', { hasText: next.title }).waitFor();
