@@ -150,6 +150,9 @@ async function checkLesson(panel: GraphPage, items: readonly ObjectItem[]): Prom
 
 /** The file has what is scrolled away too, and looks the same without the page's style sheet. */
 async function checkSavedFile(browser: Browser, { page, sent }: GraphPage): Promise<void> {
+  // Both pods that are compared below have to be near the screen.
+  await page.locator('.ob-scroller').evaluate((pane) => pane.scrollBy(0, -250));
+  await settle(page);
   await page.locator('.ob-foot button', { hasText: 'Save as SVG' }).click();
   const { svg = '' } = (await sent()).at(-1) as { svg?: string };
   const viewer = await browser.newPage({ viewport: { width: 800, height: 1700 } });

@@ -21,8 +21,15 @@ export async function openObjectsPage(browser: Browser, options: GraphPageOption
   return panel;
 }
 
-/** Sends all objects anew, and waits until they are drawn. */
-export async function showItems(
+/** Sends all objects anew, and waits until each is drawn, also where the tab would open as an overview. */
+export async function showItems(panel: GraphPage, items: readonly ObjectItem[], limits = noLimits): Promise<void> {
+  await sendItems(panel, items, limits);
+  await panel.page.evaluate("if (document.querySelector('.ov-node')) document.querySelector('.ob-other').click()");
+  await settle(panel.page);
+}
+
+/** The same, but it leaves the choice of the picture to the tab. */
+export async function sendItems(
   { page, post }: GraphPage,
   items: readonly ObjectItem[],
   limits = noLimits,
@@ -50,14 +57,14 @@ export function findFlaws(page: Pick<Page, 'evaluate'>): Promise<readonly string
     const all = (selector, root = document) => [...root.querySelectorAll(selector)];
     const rect = (element) => element.getBoundingClientRect();
     const meet = (a, b, x, y) => a.left < b.right - x && b.left < a.right - x && a.top < b.bottom - y && b.top < a.bottom - y;
-    const boxes = all('.ob-box').map((box) => ({ box, key: box.dataset.key, card: rect(box.querySelector('.ob-front')) }));
+    const boxes = all('.ob-box').map((box) => ({ box, key: box.dataset.key ?? box.dataset.node, card: rect(box.querySelector('.ob-front')) }));
     for (const [index, { box, key, card }] of boxes.entries()) {
       if (card.left < 0 || card.right > innerWidth) flaws.push(key + ' is outside of the page');
       for (const other of boxes.slice(0, index)) if (meet(card, other.card, 0, 0)) flaws.push(key + ' covers ' + other.key);
       for (const why of all('.ob-why rect', box))
         if (rect(why).bottom > card.bottom) flaws.push(key + ': its Why? reaches into the next box');
       const kind = all('.ob-kind', box).map((text) => text.textContent).join('');
-      if (!box.matches('.ob-compact') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
+      if (!box.matches('.ob-compact, .ov-node') && (kind === '' || kind.includes('…'))) flaws.push(key + ' lacks its kind');
       const parts = all('text, .ob-sign, .ob-glyph', box).filter((part) => !part.closest('.ob-why, .ob-number, .ob-flag') && rect(part).width > 0);
       for (const [at, part] of parts.entries()) {
         const { left, right, top, bottom } = rect(part);

@@ -15,6 +15,7 @@ import { checkLessonOrder } from './lesson-order.ts';
 import { checkLessonReading } from './lesson-reading.ts';
 import { checkEntryPoints, checkObjectsBehaviour } from './objects-behaviour.ts';
 import { checkLabels } from './objects-labels.ts';
+import { checkOverview } from './objects-overview.ts';
 import { it } from '../support/window/fixture.ts';
 import { screens } from '../support/window/walk.ts';
 
@@ -31,6 +32,7 @@ it('the panels can be used', async ({ walk }) => {
   await step('the view Objects explains its lines, follows a lesson, and is saved', () =>
     checkObjectsBehaviour(browser),
   );
+  await step('twelve apps fit one overview, which unfolds, also for a file', () => checkOverview(browser));
   await step('a Service shows its type, and an Ingress that it has no address', () => checkEntryPoints(browser));
   await step('a lesson on labels marks pairs and the last -l, unless a step hides labels', () => checkLabels(browser));
   await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));

@@ -103,6 +103,18 @@ export interface LineClaim {
   readonly state: 'fine' | 'idle' | 'broken';
 }
 
+/** What the overview of *Objects* claims. */
+export interface OverviewClaims {
+  /** members: its workloads, pods and Services. count: `2/3`, or a single pod's `1/1 Running`. */
+  readonly apps: readonly {
+    readonly members: readonly Id[];
+    readonly count: string;
+    readonly ports: readonly number[];
+  }[];
+  /** Each leads to any member of its app. */
+  readonly routes: readonly LineClaim[];
+}
+
 type Facts<Claim> = readonly Exclude<keyof Claim, 'id' | 'name' | 'containers'>[];
 
 /** What a tab must claim. Any other fact that it claims must be true too. */

@@ -6,7 +6,8 @@ import { LiveGraph } from '../live-graph.ts';
 import { until } from '../until.ts';
 import { type Claims, type Tab, tabs } from './claims.ts';
 import { compareClaims, describeFinding, type Finding } from './compare-claims.ts';
-import { readClaims, type Viewpoint } from './graph-claims.ts';
+import { compareOverview } from './compare-overview.ts';
+import { readClaims, readOverviewClaims, type Viewpoint } from './graph-claims.ts';
 import { Oracle } from './oracle.ts';
 
 /** Short, because a lesson's cluster moves on while the play waits. */
@@ -36,10 +37,13 @@ export class GraphCheck implements Disposable {
     return readClaims(this.graph, tab, viewpoint);
   }
 
-  /** Compares both tabs with the cluster, once. */
+  /** Compares both tabs and the overview with the cluster, once. */
   async compare(viewpoint: Viewpoint = withoutLesson): Promise<readonly Finding[]> {
     const real = await this.oracle.read();
-    return tabs.flatMap((tab) => compareClaims(tab, this.claimsOf(tab, viewpoint), real[tab]));
+    return [
+      ...tabs.flatMap((tab) => compareClaims(tab, this.claimsOf(tab, viewpoint), real[tab])),
+      ...compareOverview(readOverviewClaims(this.graph, viewpoint), real.objects),
+    ];
   }
 
   /** Waits until both tabs are true. Watches lag, so only what lasts until the deadline rejects. */

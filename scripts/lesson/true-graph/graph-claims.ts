@@ -4,6 +4,7 @@ import {
   type App,
   appOfSubject,
   type Box,
+  buildOverview,
   type Census,
   type ContainerItem,
   isAppShown,
@@ -12,6 +13,7 @@ import {
   type Line,
   lineToPod,
   narrowApp,
+  type OverviewNode,
   type Pod,
   type ServiceItem,
   type Workload,
@@ -25,6 +27,7 @@ import {
   type ContainerClaim,
   idOf,
   type LineClaim,
+  type OverviewClaims,
   type PodClaim,
   type ServiceClaim,
   type Tab,
@@ -48,6 +51,7 @@ interface PanelFunctions {
   ): Record<'type' | 'clusterIp' | 'external' | 'ports' | 'nodePorts', string>;
   targetPortTexts(address: ServiceItem['address']): readonly string[];
   stateOfBox(box: Box, wording: object): { text: string; ready?: string; short?: string };
+  describeNode(node: OverviewNode, wording: object): { count: string; detail: string };
   faceOf(box: Box, width: number, frame: string, wording: object): { rows: readonly FaceRow[] };
 }
 
@@ -62,6 +66,7 @@ const { countText } = await importFromPanel('state-words');
 const { describeAddress, targetPortTexts } = await importFromPanel('service-words');
 const { stateOfBox } = await importFromPanel('objects/words');
 const { faceOf } = await importFromPanel('objects/box-face');
+const { describeNode } = await importFromPanel('overview/overview-words');
 const boxWidth = 200;
 
 /** What a tab draws now, with no cause hidden. Leaves out the system's namespaces and the Service `kubernetes`. */
@@ -75,6 +80,30 @@ export function readClaims(graph: LiveGraph, tab: Tab, viewpoint: Viewpoint): Cl
   return tab === 'apps'
     ? readApps(graph.census, viewpoint.point, reasons)
     : readObjects(graph, viewpoint.point, reasons);
+}
+
+/** What the overview would draw now, however few apps there are. */
+export function readOverviewClaims(graph: LiveGraph, { point }: Viewpoint): OverviewClaims {
+  const frames = graph.framesAt(point).filter(({ namespace }) => !isSystemNamespace(namespace));
+  const { nodes, edges } = buildOverview(frames, graph.objects, { isListed: () => true, isPreview: false });
+  const membersOf = ({ boxes }: OverviewNode): readonly string[] =>
+    boxes.filter(({ form, isSelector }) => form !== 'planned' && !isSelector).flatMap(idsIn);
+  return {
+    apps: nodes
+      .filter(({ type }) => type === 'app')
+      .map((node) => {
+        const { count, detail } = describeNode(node, { isPreview: false, reasonOf: () => undefined });
+        return { members: membersOf(node), count, ports: (detail.match(/(?<=:)\d+/g) ?? []).map(Number) };
+      }),
+    routes: edges
+      .filter(({ kind, to }) => kind === 'routes' && to.type === 'app')
+      .map(({ from, to, state }) => ({
+        from: membersOf(from)[0] ?? '',
+        kind: 'routes',
+        to: membersOf(to)[0] ?? '',
+        state,
+      })),
+  };
 }
 
 type ReasonsByKey = ReadonlyMap<string, object>;

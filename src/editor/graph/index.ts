@@ -65,3 +65,7 @@ export type { Hiding } from './relations/hidden-relations.ts';
 export type * from './relations/links.ts';
 export { isHeadless } from './relations/read-links.ts';
 export type { Relation } from './relations/relation.ts';
+export * from './overview/build-overview.ts';
+export type { PlacedEdge } from './overview/draw-ways.ts';
+export * from './overview/lay-out-overview.ts';
+export type * from './overview/overview.ts';

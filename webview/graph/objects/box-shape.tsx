@@ -125,7 +125,7 @@ export function BoxShape({
 }
 
 /** Each tone has a shape of its own. */
-function StateSign({ tone, x }: { readonly tone: Tone; readonly x: number }): JSX.Element | null {
+export function StateSign({ tone, x }: { readonly tone: Tone; readonly x: number }): JSX.Element | null {
   if (tone === 'none') return null;
   return (
     <g class="ob-sign" transform={`translate(${x} 12)`}>
@@ -135,7 +135,8 @@ function StateSign({ tone, x }: { readonly tone: Tone; readonly x: number }): JS
   );
 }
 
-function Why({ text, right, top }: { text: string; right: number; top: number }): JSX.Element {
+/** The pill that offers a cause. */
+export function Why({ text, right, top }: { text: string; right: number; top: number }): JSX.Element {
   const width = textWidth(text, 'note') + 12;
   return (
     <g class="ob-why" transform={`translate(${right - width} ${top})`}>

@@ -1,7 +1,8 @@
-import { render } from 'preact';
+import { type JSX, render } from 'preact';
 import {
   type Box,
   buildFrames,
+  type Frame,
   frameHeadHeight,
   type Layout,
   layOut,
@@ -10,11 +11,13 @@ import {
 } from '../../../src/editor/graph/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { textWidth } from '../../shared/text-width.ts';
+import { type Drawing, OverviewChoice } from '../overview/overview-choice.ts';
+import { OverviewPage } from '../overview/overview-page.tsx';
 import { heightOf } from './box-face.ts';
-import { type LegendEntry, legendOf } from './legend.tsx';
+import type { LegendEntry } from './legend.tsx';
 import { nextBox } from './next-box.ts';
 import { PanePage, type Tip } from './pane-page.tsx';
-import { diagramToSvg } from './save-diagram.tsx';
+import { legendOfDrawing, PaneFrame } from './pane-frame.tsx';
 import { type DiagramSource, withShownLabels } from './source.ts';
 import { diagramStyles } from './styles.ts';
 
@@ -24,12 +27,13 @@ const overscan = 300;
 const cheapLayoutMs = 8;
 /** For the scroll bar. It is always kept free, so that the columns don't move when it comes. */
 const scrollBarWidth = 10;
+const footerHeight = 26;
 
 /** Draws a diagram into an element, at most once a frame, and keeps what the user has chosen, folded and scrolled to. */
 export class DiagramPane {
   private readonly root: HTMLElement;
   private source: DiagramSource | undefined;
-  private layout: Layout | undefined;
+  private drawing: Drawing | undefined;
   private legend: readonly LegendEntry[] = [];
   private isStale = true;
   /** A large layout is made less often, so that scrolling keeps most of the frames. */
@@ -62,11 +66,12 @@ export class DiagramPane {
     root.addEventListener('pointerleave', (event) => this.onPointer(event));
     root.addEventListener('scroll', () => this.onScroll(), true);
     for (const type of ['wheel', 'pointerdown'])
-      root.addEventListener(type, () => (this.followed = undefined), { passive: true });
+      root.addEventListener(type, () => this.leaveToUser(), { passive: true });
     new ResizeObserver(([entry]) => {
       const { width = 0, height = 0 } = entry?.contentRect ?? {};
       if (width === 0) return;
-      this.isStale ||= width !== this.view.width;
+      this.isStale ||=
+        width !== this.view.width || (this.drawing?.offersOverview === true && height !== this.view.height);
       this.view = { ...this.view, width, height };
       this.requestFrame();
     }).observe(root);
@@ -90,8 +95,10 @@ export class DiagramPane {
   /** Scrolls to an object, now or when it comes, and opens its details. */
   choose(key: string | undefined): void {
     this.choices.chosen = key === undefined ? undefined : { key };
-    if (key !== undefined) this.follow(key);
-    this.requestFrame();
+    if (key === undefined) return this.requestFrame();
+    this.follow(key);
+    this.choices.overview.unfold(key);
+    this.change();
   }
 
   /** Forgets what the user has chosen, folded and unfolded. */
@@ -100,12 +107,50 @@ export class DiagramPane {
     this.change();
   }
 
-  /** Closes the details. False if there were none. */
+  /** Closes the details, or else goes back to the overview. False if there was nothing to close. */
   close(): boolean {
     const opened = this.find(this.choices.chosen);
     if (opened !== undefined && this.root.contains(document.activeElement)) this.elementOf(opened)?.focus();
     this.choose(undefined);
-    return opened !== undefined;
+    const goesBack = opened === undefined && this.drawing?.unfoldedName !== undefined;
+    if (goesBack) this.switchPicture(() => this.choices.overview.fold());
+    return opened !== undefined || goesBack;
+  }
+
+  /** The detailed picture. Undefined while the overview is drawn. */
+  private get layout(): Layout | undefined {
+    return this.drawing?.details;
+  }
+
+  /** The user scrolls or clicks, so the pane stops moving by itself. */
+  private leaveToUser(): void {
+    this.followed = undefined;
+    if (this.drawing?.details?.boxes.length) this.choices.overview.keepDetails();
+  }
+
+  /** Draws another picture at once, from its top. */
+  private switchPicture(change: () => void): void {
+    change();
+    this.choices.chosen = undefined;
+    this.view = { ...this.view, step: 0 };
+    this.root.querySelector('.ob-scroller')?.scrollTo(0, 0);
+    if (this.source !== undefined) this.makeLayout(this.source);
+    this.draw();
+  }
+
+  /** The focus goes to the app's own box. If the app has a problem, its cause opens. */
+  private unfold(key: string): void {
+    this.switchPicture(() => this.choices.overview.unfold(key));
+    const placed = this.find({ key });
+    if (placed === undefined) return;
+    const troubled = this.layout?.boxes.find(
+      ({ box }) => this.source?.reasonOf(box)?.isFollowUp === undefined && this.source?.whyOf(box),
+    );
+    this.focused = { key: (troubled ?? placed).box.key };
+    if (troubled !== undefined) this.choices.chosen = this.focused;
+    this.follow(this.focused.key);
+    this.draw();
+    this.elementOf(troubled ?? placed)?.focus({ preventScroll: true });
   }
 
   private follow(key: string | undefined, followsStep = false): void {
@@ -137,6 +182,16 @@ export class DiagramPane {
     const { namespace: first, namespaces: wanted, pinned } = source.point;
     const whole = buildFrames(source.set, { ...source, pinned, unfolded: this.choices.unfolded }, { first, wanted });
     const frames = whole.map((frame) => withShownLabels(frame, source));
+    const room = { width: this.view.width - scrollBarWidth, height: this.view.height - footerHeight };
+    this.drawing = this.choices.overview.draw(frames, source, room, (some) => this.layOutDetails(some, source));
+    this.legend = legendOfDrawing(this.drawing);
+    this.isStale = false;
+    const endMs = performance.now();
+    this.nextLayoutMs = endMs + Math.min(1000, 15 * Math.max(0, endMs - startMs - cheapLayoutMs));
+  }
+
+  private layOutDetails(frames: readonly Frame[], source: DiagramSource): Layout {
+    const { namespace: first, namespaces: wanted } = source.point;
     const isFolded = (name: string): boolean =>
       this.choices.folds.get(name) ?? (first !== undefined && name !== first && name !== '' && !wanted.includes(name));
     const measures = {
@@ -145,33 +200,55 @@ export class DiagramPane {
     };
     const layout = layOut(frames, this.view.width - scrollBarWidth, measures, isFolded);
     // The calls of the past are not recorded. Those of now only keep the tiers in their places.
-    this.layout = {
-      ...layout,
-      lines: layout.lines.filter(({ line }) => source.canChange || line.relation !== 'calls'),
-    };
-    this.legend = legendOf(this.layout);
-    this.isStale = false;
-    const endMs = performance.now();
-    this.nextLayoutMs = endMs + Math.min(1000, 15 * Math.max(0, endMs - startMs - cheapLayoutMs));
+    return { ...layout, lines: layout.lines.filter(({ line }) => source.canChange || line.relation !== 'calls') };
   }
 
   private draw(): void {
-    const { layout, source, view } = this;
-    if (layout === undefined || source === undefined) return;
-    const opened = this.find(this.choices.chosen);
-    const tabStop = Math.max(0, layout.boxes.indexOf(this.find(this.focused) as PlacedBox));
+    const { drawing, layout, source, view, isText } = this;
+    if (drawing === undefined || source === undefined) return;
     const range = [(view.step - 1) * overscan, (view.step + 2) * overscan + view.height] as const;
     render(
+      <PaneFrame
+        drawing={drawing}
+        source={source}
+        legend={this.legend}
+        isText={isText}
+        toggleText={() => {
+          this.isText = !isText;
+          this.requestFrame();
+        }}
+        choose={(change) => this.switchPicture(() => this.choices.overview[change]())}
+      >
+        {drawing.details ? (
+          this.drawDetails(drawing.details, source, range)
+        ) : (
+          <OverviewPage
+            layout={drawing.overview}
+            wording={drawing.wording}
+            range={range}
+            isText={isText}
+            returnsTo={this.choices.overview.returnsTo}
+            unfold={(key) => this.unfold(key)}
+          />
+        )}
+      </PaneFrame>,
+      this.root,
+    );
+    if (this.followed === undefined || layout === undefined) return;
+    const followed = this.find({ key: this.followed });
+    if (followed !== undefined && this.followsStep) this.showSubject(layout, followed, [...source.point.marks.keys()]);
+    else this.keepInSight(followed ?? this.frameHead(this.followed));
+  }
+
+  private drawDetails(layout: Layout, source: DiagramSource, range: readonly [number, number]): JSX.Element {
+    const opened = this.find(this.choices.chosen);
+    const tabStop = Math.max(0, layout.boxes.indexOf(this.find(this.focused) as PlacedBox));
+    return (
       <PanePage
         picture={{ layout, source, range, chosen: opened?.box.key, pointed: this.pointed, tabStop }}
-        legend={this.legend}
         isText={this.isText}
         opened={opened}
         tip={this.tip}
-        toggleText={() => {
-          this.isText = !this.isText;
-          this.requestFrame();
-        }}
         toggleStack={(key) => {
           const { unfolded } = this.choices;
           this.choices.unfolded = new Set(
@@ -181,14 +258,8 @@ export class DiagramPane {
           this.change();
         }}
         close={() => this.close()}
-        save={() => source.save(diagramToSvg(layout, source))}
-      />,
-      this.root,
+      />
     );
-    if (this.followed === undefined) return;
-    const followed = this.find({ key: this.followed });
-    if (followed !== undefined && this.followsStep) this.showSubject(layout, followed, [...source.point.marks.keys()]);
-    else this.keepInSight(followed ?? this.frameHead(this.followed));
   }
 
   private showSubject(layout: Layout, subject: PlacedBox, numberedKeys: readonly string[]): void {
@@ -262,7 +333,8 @@ export class DiagramPane {
 
   private onKey(event: KeyboardEvent): void {
     const target = event.target as Element;
-    if (!(target instanceof SVGElement)) return;
+    if (!(target instanceof SVGElement) || event.defaultPrevented) return;
+    this.choices.overview.keepDetails();
     const from = this.boxAt(target);
     const next = from && nextBox(this.layout?.boxes ?? [], from, event.key);
     if (next === undefined && event.key !== 'Enter' && event.key !== ' ') return;
@@ -304,9 +376,15 @@ interface Choices {
   readonly folds: Map<string, boolean>;
   /** The box whose details are open. */
   chosen: Spot | undefined;
+  readonly overview: OverviewChoice;
 }
 
-const newChoices = (): Choices => ({ unfolded: new Set(), folds: new Map(), chosen: undefined });
+const newChoices = (): Choices => ({
+  unfolded: new Set(),
+  folds: new Map(),
+  chosen: undefined,
+  overview: new OverviewChoice(),
+});
 
 /** Names a box, perhaps in one frame, because it can be in two. */
 interface Spot {

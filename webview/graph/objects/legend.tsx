@@ -45,7 +45,12 @@ export function legendOf({ lines, boxes }: Layout): readonly LegendEntry[] {
   ] as const;
   return all
     .filter(([style, state]) => used.has(style === 'calls' ? `calls ${state}` : state === 'fine' ? style : state))
-    .map(([style, state, text]) => ({ style, state, text, width: Math.ceil(textWidth(text, 'note')) + 40 }));
+    .map(toLegendEntry);
+}
+
+/** Measures an entry. */
+export function toLegendEntry([style, state, text]: readonly [LineStyle, LegendEntry['state'], string]): LegendEntry {
+  return { style, state, text, width: Math.ceil(textWidth(text, 'note')) + 40 };
 }
 
 /** A short line and its meaning, for an `svg` element. It is 16 px high. */

@@ -99,10 +99,12 @@ export function pathOf(points: readonly Point[]): string {
   return steps.join('');
 }
 
-function headOf(tip: Point, before: Point): string {
+/** The path of an arrowhead. */
+export function headOf(tip: Point, before: Point): string {
   const [x, y] = towards(tip, before, 7);
   const [across, down] = tip[1] === before[1] ? [0, 3.5] : [3.5, 0];
   return `M${tip}L${x - across},${y - down}L${x + across},${y + down}z`;
 }
 
-const crossOf = ([x, y]: Point): string => `M${x - 4},${y - 4}l8,8m0,-8l-8,8`;
+/** The path of the cross at the end of a broken line. */
+export const crossOf = ([x, y]: Point): string => `M${x - 4},${y - 4}l8,8m0,-8l-8,8`;

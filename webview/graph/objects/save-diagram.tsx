@@ -1,17 +1,19 @@
-import { render } from 'preact';
+import { type JSX, render } from 'preact';
 import type { Layout } from '../../../src/editor/graph/index.ts';
 import { toSvgFile } from '../../shared/save-svg.ts';
-import { LegendShape, legendOf } from './legend.tsx';
-import { Picture } from './picture.tsx';
-import type { DiagramSource } from './source.ts';
+import { type LegendEntry, LegendShape } from './legend.tsx';
 
 const legendRowHeight = 20;
 
 /** The whole picture with its legend as an SVG file, also the parts that are scrolled away. */
-export function diagramToSvg(layout: Layout, source: DiagramSource): string {
+export function diagramToSvg(
+  layout: Pick<Layout, 'width' | 'height'>,
+  picture: JSX.Element,
+  entries: readonly LegendEntry[],
+): string {
   const { width } = layout;
   let [x, y] = [16, layout.height];
-  const legend = legendOf(layout).map((entry) => {
+  const legend = entries.map((entry) => {
     if (x + entry.width > width) [x, y] = [16, y + legendRowHeight];
     x += entry.width;
     return (
@@ -32,7 +34,7 @@ export function diagramToSvg(layout: Layout, source: DiagramSource): string {
       role="img"
       aria-label="Kubernetes"
     >
-      <Picture layout={layout} source={source} range={[0, height]} />
+      {picture}
       {legend}
     </svg>,
     holder,

@@ -107,6 +107,13 @@ export const diagramStyles = `
 .ob-word rect { fill: var(--page); }
 .ob-word text { fill: color-mix(in srgb, var(--wire) 60%, var(--ink)); }
 
+.ov-pointing .ob-line:not(.ov-lit) { opacity: .2; }
+.ov-edges .ob-uses .ob-stroke { stroke-width: 1.1; }
+.ov-edges .ob-uses.ov-lit { --wire: var(--ink); }
+.ov-node[data-node=outside] { cursor: default; }
+.ov-back { flex: none; display: flex; gap: 12px; padding: 4px 16px 0; font-size: 12px; }
+.ov-back b { overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+
 .ob-tip { position: fixed; z-index: 8; padding: 6px 10px; border: 1px solid var(--line); border-radius: 4px; font-size: 12px; background: var(--vscode-editorWidget-background); box-shadow: 0 2px 8px var(--vscode-widget-shadow, transparent); pointer-events: none; }
 .ob-tip p { margin: 0; }
 .ob-tip small { display: block; margin-top: 3px; font-size: 11px; color: var(--muted); }

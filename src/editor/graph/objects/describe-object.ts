@@ -7,7 +7,7 @@ import type { ObjectName } from '../relations/links.ts';
 import type { ObjectItem, Permission } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, scalarText, stringAt, valueAt } from '../relations/read-fields.ts';
 
-type State = Pick<ObjectItem, 'health' | 'state' | 'ratio'>;
+type State = Pick<ObjectItem, 'health' | 'state' | 'ratio' | 'ready'>;
 
 /** Kubernetes' own words, which stay in English. */
 const verbatim = (text: string): Message | undefined => (text === '' ? undefined : { text: '{0}', values: [text] });
@@ -25,7 +25,7 @@ export function liveState(object: KubernetesObject, kind: string, wanted: number
   if (object.metadata.deletionTimestamp !== undefined) return { health, state: message('Terminating') };
   if (wanted !== undefined) {
     const ready = readyReplicasOf(object);
-    return { health, ratio: `${ready}/${wanted}`, state: message('{0}/{1} ready', ready, wanted) };
+    return { health, ready, ratio: `${ready}/${wanted}`, state: message('{0}/{1} ready', ready, wanted) };
   }
   switch (kind) {
     case 'Job': {

@@ -45,7 +45,7 @@ export interface DrawnLabel {
 }
 
 /** What a line says. A Service has one line to a box of pods, whether it selects them, sends to them, or both. */
-export type LineKind = Exclude<RelationKind, 'sends'> | 'calls';
+export type LineKind = Exclude<RelationKind, 'sends' | 'mentions'> | 'calls';
 
 /** An arrow between two boxes. */
 export interface Line {

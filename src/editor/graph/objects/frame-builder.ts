@@ -71,7 +71,7 @@ export class FrameBuilder {
     const pods = new PodBoxes(this.boxes, this.set);
     for (const box of this.boxes) {
       if (!this.isAtHome(box)) continue;
-      for (const relation of this.relationsOf(box, ['owns'])) this.own(box, relation);
+      for (const relation of this.relationsOf(box, ['owns'])) this.own(box, relation, pods);
       this.select(box, pods);
     }
     if (this.options.quiet?.includes(this.namespace) !== true) this.addCalls(this.options.calls ?? []);
@@ -118,12 +118,15 @@ export class FrameBuilder {
   }
 
   /** A planned box has a planned owner, which is in no list. */
-  private own(box: Box, relation: Relation): void {
+  private own(box: Box, relation: Relation, pods: PodBoxes): void {
     const owner = box.items[0]?.owner;
     if (owner === undefined) return;
     const entry = this.set.ofUid(owner.uid);
     const { key, kind, name } = entry?.item ?? owner;
-    const from = this.byKey.get(key) ?? this.add(entry ? boxOfEntry(entry) : absentBox(relation, box.order));
+    // A pod owns its ephemeral claims, and may be in a stack.
+    const stack =
+      entry?.item.run && pods.ofPod({ to: owner, pods: this.set.index.pods.groupOf(owner.namespace, name) });
+    const from = this.byKey.get(key) ?? stack ?? this.add(entry ? boxOfEntry(entry) : absentBox(relation, box.order));
     this.connect(from.items.length > 0 ? { ...relation, state: 'fine' } : relation, [from, box], `${kind} ${name}`);
   }
 
@@ -180,7 +183,7 @@ export class FrameBuilder {
 
   private connect(relation: Relation, [from, to]: readonly [Box, Box], value: string): void {
     const { kind, field, rules, gap, isReversed } = relation;
-    if (from === to || kind === 'sends') return;
+    if (from === to || kind === 'sends' || kind === 'mentions') return;
     const key = `${from.key} ${kind} ${to.key}${gap === 'port' ? ' port' : ''}`;
     const state = from.isGone || to.isGone ? 'idle' : relation.state;
     this.lines.set(key, {

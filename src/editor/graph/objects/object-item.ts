@@ -31,6 +31,8 @@ export interface ObjectItem extends ObjectName, Links {
   readonly run?: PodRun | undefined;
   /** How many pods a workload should have. */
   readonly wanted?: number | undefined;
+  /** How many of them its controller has reported as ready. */
+  readonly ready?: number | undefined;
   /** For the ReplicaSets of a Deployment: the newest has the highest. */
   readonly revision?: number | undefined;
   /** The cluster has made it. It is drawn only if something refers to it. */

@@ -80,10 +80,10 @@ export class ObjectSet {
    * wait for the whole list, because a part would show references as broken.
    */
   updateStates(items: readonly ObjectItem[]): void {
-    for (const { key, uid, health, state, ratio, run } of items) {
+    for (const { key, uid, health, state, ratio, ready, run } of items) {
       const before = this.byKey.get(key)?.item;
       // An owner keeps its uid, because what it owns in this picture refers to it.
-      if (before !== undefined) this.upsert({ ...before, health, state, ratio, ...(run && { uid, run }) });
+      if (before !== undefined) this.upsert({ ...before, health, state, ratio, ready, ...(run && { uid, run }) });
     }
   }
 

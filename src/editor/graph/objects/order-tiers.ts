@@ -40,7 +40,7 @@ export function orderTiers(
 }
 
 /** Each node once, after all that it leads to. It does not recurse, because a chain can be long. */
-function postOrder(starts: readonly string[], edges: ReadonlyMap<string, readonly string[]>): readonly string[] {
+export function postOrder(starts: readonly string[], edges: ReadonlyMap<string, readonly string[]>): readonly string[] {
   const order: string[] = [];
   const seen = new Set<string>();
   const stack = starts.map((node) => ({ node, isDone: false })).reverse();

@@ -25,7 +25,7 @@ export class PodBoxes {
   }
 
   /** For a relation to one pod. */
-  ofPod({ to, pods }: Relation): Box | undefined {
+  ofPod({ to, pods }: Pick<Relation, 'to' | 'pods'>): Box | undefined {
     return this.singles.get(to.key) ?? this.ofGroup(pods?.key ?? '').find(({ form }) => form === 'stack');
   }
 }

@@ -12,6 +12,7 @@ import { configValuesOf, declaredState, detailOf, liveState, permissionsOf } fro
 import { familyOf, isDrawnKind, isLookupKind, isRole, nameObject } from '../relations/kinds.ts';
 import type { ContainerItem, ObjectItem, PodParts } from './object-item.ts';
 import { findAll, labelsAt, listAt, numberAt, stringAt, valueAt } from '../relations/read-fields.ts';
+import { hostsInConfigMap, settingsOf } from '../relations/read-settings.ts';
 import { allReferencesOfPod, ownSelectorOf } from '../relations/references.ts';
 
 /** Takes from an object of a cluster what is drawn. Returns undefined for the lab's own helper pods. */
@@ -70,17 +71,27 @@ function declaredParts(
     ownSelector: familyOf(named) === 'workload' ? ownSelectorOf(object, kind) : undefined,
     permissions: isRole(named) ? permissionsOf(object) : undefined,
     values: kind === 'ConfigMap' ? configValuesOf(object) : undefined,
+    hosts: kind === 'ConfigMap' ? hostsInConfigMap(object) : undefined,
+    settings: pod && !hasWorkloadAbove(object) ? settingsOf(podIn(object, named)) : undefined,
     pod,
     wanted: withReplicas.has(kind) ? (numberAt(object, 'spec.replicas') ?? 1) : undefined,
     ...chooseDetail(detailOf(object, kind), links.selector?.text, [...new Set(images)].join(', ')),
   };
 }
 
+/** A pod, or the template of a workload. */
+const podIn = (object: unknown, { kind }: ObjectName): unknown =>
+  kind === 'Pod' ? object : valueAt(object, kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template');
+
+const hasWorkloadAbove = (object: unknown): boolean =>
+  listAt(object, 'metadata.ownerReferences').some(
+    (owner) => familyOf({ apiVersion: stringAt(owner, 'apiVersion'), kind: stringAt(owner, 'kind') }) === 'workload',
+  );
+
 function podPartsOf(object: unknown, named: ObjectName, live: Pod | undefined): PodParts | undefined {
   const family = familyOf(named);
   if (family !== 'pod' && family !== 'workload') return undefined;
-  const path = named.kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template';
-  const pod = family === 'pod' ? object : valueAt(object, path);
+  const pod = podIn(object, named);
   const containersAt = (list: string, isInit = false): readonly ContainerItem[] =>
     listAt(pod, list).map((each) => {
       const name = stringAt(each, 'name');

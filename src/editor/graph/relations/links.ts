@@ -18,12 +18,27 @@ export interface Links {
   readonly address?: ServiceAddress | undefined;
   /** For an EndpointSlice. */
   readonly slice?: Slice | undefined;
+  /** For a workload, and for a pod that has no workload. */
+  readonly settings?: Settings | undefined;
+  /** For a ConfigMap: the hosts that its values name. */
+  readonly hosts?: readonly (readonly [key: string, host: string])[] | undefined;
   /** For an Ingress of a cluster that no controller has given an address. It is served only if this class exists. */
   readonly unclaimed?: { readonly neededClass?: string | undefined } | undefined;
 }
 
-/** What a relation says about its two ends. A Service *selects* pods by their labels, and *sends* to its endpoints. */
-export type RelationKind = 'owns' | 'selects' | 'sends' | 'covers' | 'routes' | 'uses' | 'binds' | 'grants' | 'scales';
+/**
+ * What a relation says about its two ends. A Service *selects* pods by their labels, and *sends* to its endpoints. A
+ * workload *mentions* a Service that its settings name.
+ */
+export type RelationKind =
+  'owns' | 'selects' | 'sends' | 'covers' | 'routes' | 'uses' | 'binds' | 'grants' | 'scales' | 'mentions';
+
+/** Where the settings of some pods may name a Service. It has no value, only the hosts in it. */
+export interface Settings {
+  readonly hosts: readonly string[];
+  /** Without keys, the pods get all of a ConfigMap. */
+  readonly configMaps: readonly { readonly name: string; readonly keys: readonly string[] }[];
+}
 
 /** A field that names another object. */
 export interface Reference {

@@ -1,7 +1,7 @@
 import { closestName } from '../../../base/index.ts';
 import { hasServicePort } from '../../../kubernetes/health/index.ts';
 import { isUserOrGroup, nameObject } from './kinds.ts';
-import type { Reference, RelationKind, RouteRule } from './links.ts';
+import type { ObjectName, Reference, RelationKind, RouteRule } from './links.ts';
 import { findNearLabel } from './pod-groups.ts';
 import type { RelationIndex } from './relation-index.ts';
 import type { Knowledge, Linked, Relation } from './relation.ts';
@@ -19,6 +19,7 @@ const relationTable: Readonly<Record<RelationKind, Row>> = {
   binds: toNamedObjects,
   grants: toNamedObjects,
   scales: toNamedObjects,
+  mentions: toMentionedServices,
 };
 
 /** All kinds of relations. */
@@ -129,4 +130,34 @@ function lacksClass({ unclaimed }: Linked, index: RelationIndex): boolean {
   return (
     name !== undefined && index.get({ apiVersion: 'networking.k8s.io/v1', kind: 'IngressClass', name }) === undefined
   );
+}
+
+/** A host that is no known Service makes no relation: it may be anywhere outside. */
+function toMentionedServices(from: Linked, kind: RelationKind, index: RelationIndex): readonly Relation[] {
+  const { settings, namespace } = from;
+  if (settings === undefined) return [];
+  const inConfigMaps = settings.configMaps.flatMap(({ name, keys }) =>
+    (index.get(nameObject('ConfigMap', namespace, name))?.hosts ?? []).flatMap(([key, host]) =>
+      keys.length === 0 || keys.includes(key) ? host : [],
+    ),
+  );
+  const services = [...settings.hosts, ...inConfigMaps].flatMap(
+    (host) => servicesAt(host, namespace).find((service) => index.get(service) !== undefined) ?? [],
+  );
+  return [...new Map(services.map((to) => [to.key, to])).values()].map((to) => ({
+    from,
+    kind,
+    to,
+    state: 'fine',
+    field: '',
+  }));
+}
+
+/** The Services that a DNS name may mean: `db`, `db.shop` and `db-0.db`, also with `.svc.cluster.local`. */
+function servicesAt(host: string, ownNamespace: string | undefined): readonly ObjectName[] {
+  const labels = host.split('.');
+  const [first = '', second, third, fourth] = labels.includes('svc') ? labels.slice(0, labels.indexOf('svc')) : labels;
+  if (second === undefined) return [nameObject('Service', ownNamespace, first)];
+  if (third === undefined) return [nameObject('Service', second, first), nameObject('Service', ownNamespace, second)];
+  return fourth === undefined ? [nameObject('Service', third, second)] : [];
 }

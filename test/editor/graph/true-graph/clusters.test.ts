@@ -1,7 +1,7 @@
 // @module-tag rest
 // @module-tag isolated
 // @module-tag also-long
-// SEED=17 runs one generated cluster, and SEEDS=60 the first sixty.
+// SEED=17,20 runs these generated clusters, and SEEDS=60 the first sixty.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { it, vi } from 'vitest';
@@ -21,7 +21,7 @@ const program = await buildProgram();
 const testdata = path.join(import.meta.dirname, 'testdata');
 const seedCount = Number(process.env['SEEDS'] ?? countOf(30, 500));
 const seeds = process.env['SEED']
-  ? [Number(process.env['SEED'])]
+  ? process.env['SEED'].split(',').map(Number)
   : Array.from({ length: seedCount }, (_, index) => index + 1);
 
 it.each(readdirSync(testdata))('draws the case %s truly', (file) =>
