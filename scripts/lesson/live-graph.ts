@@ -12,6 +12,7 @@ import {
   type DockerPicture,
   findDockerCard,
   type Frame,
+  type Hiding,
   isAppShown,
   keyOfObject,
   type ObjectName,
@@ -28,6 +29,20 @@ interface PanelFunctions {
 const importFromPanel = (name: string): Promise<PanelFunctions> => import(`../../webview/graph/objects/${name}.ts`);
 const { pointingOf } = await importFromPanel('pointing');
 
+/** Starts the product's feeds of *Apps* and *Objects*. */
+export function feedGraph(
+  session: LabSession,
+  post: (message: GraphHostMessage) => void,
+  { hiddenCauses = [], quiet }: Hiding = {},
+): Disposable {
+  const { clock } = session;
+  const tools = { clock, post, hiddenCauses: () => hiddenCauses, quiet: () => quiet, onError: () => undefined };
+  const feeds = new DisposableStore();
+  feeds.add(feedFromWatches(session, feeds.add(new GraphFeed(clock, post))));
+  feeds.add(new ObjectsFeed(session, undefined, tools));
+  return feeds;
+}
+
 /** The graph beside a lesson in its own lab: the product's feeds and models, without a DOM. */
 export class LiveGraph implements Disposable {
   readonly census: Census = new Census();
@@ -42,9 +57,7 @@ export class LiveGraph implements Disposable {
       if (message.type === 'diagramItems') this.objects.update(message.upserted, message.deleted, clock.nowMs());
       if (message.type === 'docker' && typeof message.picture === 'object') this.docker = message.picture;
     };
-    const tools = { clock, post, hiddenCauses: () => [], quiet: () => undefined, onError: () => undefined };
-    this.feeds.add(feedFromWatches(session, this.feeds.add(new GraphFeed(clock, post))));
-    this.feeds.add(new ObjectsFeed(session, undefined, tools));
+    this.feeds.add(feedGraph(session, post));
     this.feeds.add(sendDocker(session, clock, post));
   }
 

@@ -45,11 +45,11 @@ export function outsideTexts({ external, nodePorts }: AddressWords): readonly st
 }
 
 /** Each port of a Service with that of its pods: `80 → 8080`. */
-export function targetPortTexts(address: ServiceAddress | undefined): readonly string[] {
+export function targetPortTexts(address: ServiceAddress | undefined, hidesTarget = false): readonly string[] {
   if (address === undefined || address.type === 'ExternalName') return [];
   return address.ports.map(({ port, targetPort, protocol }) => {
     // The clients of a headless Service dial the pod, so nothing translates their port.
-    const target = isHeadless(address) ? '' : ` → ${targetPort || port}`;
+    const target = isHeadless(address) ? '' : ` → ${hidesTarget ? '?' : targetPort || port}`;
     return `${port}${target}${protocol === 'TCP' ? '' : `/${protocol}`}`;
   });
 }

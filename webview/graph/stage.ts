@@ -290,7 +290,7 @@ export class Stage implements DrawnGrid {
       isEmpty: plan.rows.length === 0,
       isWide,
       isList: !this.list.root.hidden,
-      hasRequests: isNow && hasRequests(census, plan.rows),
+      hasRequests: isNow && hasRequests(census, plan.rows, lab.reasons),
     });
     this.list.update(scene);
     return this.picture.draw(scene, view.top, view.top + view.height);

@@ -163,7 +163,8 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod .name-line { display: flex; align-items: center; gap: 4px; }
 .pod .name-line > .name { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
 .pod.card .ready-count { flex: none; margin-left: auto; }
-.pod.chip .name-line > .status { flex-shrink: 100; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.pod.chip .name-line > .name { flex: none; max-width: 100%; }
+.pod.chip .name-line > .status { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
 .pod.chip .if-room { justify-content: end; }
 .pod small .note { margin-left: 6px; }
 /* A child that does not fit wraps out of sight as a whole. */

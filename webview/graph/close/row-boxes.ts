@@ -12,6 +12,7 @@ import {
 import { type Child, element, setPixels } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { failuresOf, failureText } from '../rows/failure-text.ts';
+import { showsRequests } from '../rows/request-dots.ts';
 import { footnotesOf, nowhereText, numberOf, routeLook } from '../rows/row-text.ts';
 import type { Scene } from '../scene.ts';
 import { describeAddress, describeRoutes, routeText } from '../service-words.ts';
@@ -84,7 +85,7 @@ function serviceBox(
   const failure = failureText(failuresOf(app, scene).filter((call) => call.service === service.name));
   const isDead = shape.lines.some((line) => line.service === service && line.state === 'dead');
   const nowhere = isDead ? nowhereText(app, reasons) : '';
-  const rate = Math.round(census.traffic.rateOf(service));
+  const rate = showsRequests(app, reasons) ? Math.round(census.traffic.rateOf(service)) : 0;
   const details = serviceDetailsText(service, scene);
   const routes = describeRoutes(service, app);
   const look = `service service-box${height > 30 ? ' tall' : ''}${failure ? ' failing' : nowhere ? ' unserved' : ''}`;

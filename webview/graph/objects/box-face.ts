@@ -1,11 +1,11 @@
 import type { Box, ContainerItem } from '../../../src/editor/graph/index.ts';
 import { say, translate } from '../../shared/translate.ts';
-import { targetPortTexts } from '../service-words.ts';
 import { numberText, withShortHash } from '../state-words.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { cutEnd, cutMiddle, wrap } from '../../shared/fit-text.ts';
 import { type ChipLines, chipLinesOf, type PlacedChip } from './chips.ts';
 import {
+  shownPortsOf,
   contentsOf,
   elsewhereText,
   nearText,
@@ -64,11 +64,11 @@ const containersOf = (box: Box, wording: Wording): readonly ContainerItem[] =>
   box.labels === undefined ? shownContainersOf(box, wording) : [];
 
 /** The ports of a Service that need a row. An only port stands beside a short name. */
-function portRowsOf({ name, items }: Box, width: number): readonly string[] {
-  const ports = targetPortTexts(items[0]?.address);
+function portRowsOf(box: Box, width: number, wording: Wording): readonly string[] {
+  const ports = shownPortsOf(box, wording);
   if (ports.length > portsMax) return [...ports.slice(0, portsMax - 1), `+ ${ports.length - portsMax + 1}`];
   const fitsBeside = (port: string): boolean =>
-    textWidth(name, 'title') + textWidth(port, 'note') + 10 <= width - 2 * padding;
+    textWidth(box.name, 'title') + textWidth(port, 'note') + 10 <= width - 2 * padding;
   return ports.length === 1 && ports.every(fitsBeside) ? [] : ports;
 }
 
@@ -112,7 +112,7 @@ export function heightOf(box: Box, width: number, frame: string, wording: Wordin
   const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
   const chips =
     (containerRows +
-      portRowsOf(box, width).length +
+      portRowsOf(box, width, wording).length +
       (chipLines?.length ?? 0) -
       Number(takesDetailRow(box, chipLines))) *
     chipHeight;
@@ -153,11 +153,11 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const addText = (text: string | undefined, isState = false, height = lineHeight): void => {
     if (text) add({ type: 'text', y, text: cutEnd(text, 'note', room), isState }, height);
   };
-  const ports = portRowsOf(box, width);
+  const ports = portRowsOf(box, width, wording);
   for (const port of ports)
     add({ type: 'port', y, text: cutEnd(port, 'note', room - 2), isBesideName: false }, chipHeight);
   if (ports.length === 0)
-    for (const text of targetPortTexts(item?.address))
+    for (const text of shownPortsOf(box, wording))
       add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shownDetailOf(box, wording));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);

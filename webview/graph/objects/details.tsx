@@ -3,10 +3,10 @@ import { useEffect } from 'preact/hooks';
 import { type Box, isFactHidden, type Line } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
-import { targetPortTexts } from '../service-words.ts';
 import { lookWord } from '../state-words.ts';
 import type { DiagramSource } from './source.ts';
 import {
+  shownPortsOf,
   containerTextsOf,
   contentsOf,
   nearText,
@@ -113,7 +113,7 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
     proofs: [
       ...code(
         translate('Ports'),
-        [...targetPortTexts(item?.address), ...(item?.address ? contentsOf(box, source) : [])].join(', '),
+        [...shownPortsOf(box, source), ...(item?.address ? contentsOf(box, source) : [])].join(', '),
       ),
       ...code(translate('Labels'), labels.map((label) => label.join('=')).join('  ')),
       ...code(translate('Containers'), containerTextsOf(box, source).join('  ')),

@@ -255,6 +255,10 @@ export function shownDetailOf({ namespace, labels, items: [item] }: Box, { hidde
   return isHidden || labels !== undefined ? '' : (item?.detail ?? '');
 }
 
+/** A Service's ports. Those of its pods are `?` while ports are hidden. */
+export const shownPortsOf = (box: Box, wording: Wording): readonly string[] =>
+  targetPortTexts(box.items[0]?.address, hides('port', box, wording));
+
 /** The rules of a role, unless they could show the mistake of an exercise. */
 export const shownPermissionsOf = (
   { namespace = '', items: [item] }: Box,
@@ -283,12 +287,11 @@ function labelTextsOf({ kind, labels, isSelected }: Box): readonly string[] {
 
 /** A box in one line, for those who don't see it. */
 export function summaryOf(box: Box, wording: Wording): string {
-  const [item] = box.items;
   const containers = containerTextsOf(box, wording);
   const facts = [
     stateText(stateOfBox(box, wording)),
     containers.length === 0 && shownDetailOf(box, wording),
-    ...targetPortTexts(item?.address).map((port) => translate('port {0}', port)),
+    ...shownPortsOf(box, wording).map((port) => translate('port {0}', port)),
     nearText(box),
     ...labelTextsOf(box),
     ...ruleTextsOf(box, wording),

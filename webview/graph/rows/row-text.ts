@@ -29,6 +29,7 @@ import {
 import { countText, kindText, taskOf, withShortHash } from '../state-words.ts';
 import { failuresOf, failureText } from './failure-text.ts';
 import { policyText } from './policy-text.ts';
+import { showsRequests } from './request-dots.ts';
 import { reachText, workloadsName } from './shared-row-text.ts';
 
 /** The texts of a row: its Services, its name, what it uses, and during an update what is new and what is old. */
@@ -91,8 +92,8 @@ function reachMark(service: ServiceItem, app: App, scene: Scene): HTMLElement {
 /** `new · nginx:1.27 · revision 2`, or in a row of several workloads `shop-green 3/3 · nginx:1.27`. */
 function bandLabelOf({ workloads, band }: BandLabel, { app, shape }: PlannedRow, scene: Scene): readonly Child[] {
   const sets = band?.sets ?? [];
-  const image = workloads.length === 1 ? imageOf(sets) : '';
-  const version = band?.isOld ? translate('old · {0}', image) : translate('new · {0}', image);
+  const image = workloads.length === 1 && !isHidden('image', app.namespace, scene) ? imageOf(sets) : '';
+  const version = [band?.isOld ? translate('old') : translate('new'), image].filter(Boolean).join(' · ');
   if (app.workloads.length === 1)
     return [element('span', {}, [version, revisionText(sets, scene)].filter(Boolean).join(' · '))];
 
@@ -162,7 +163,9 @@ export function unusedClaimsText(app: App): string {
   return names.length === 0 ? '' : translate('Claims left by earlier pods: {0}', names.join(', '));
 }
 
-function nameOf({ app, count, shape }: PlannedRow, { census, plan: { grid }, marks, reasons }: Scene): readonly Node[] {
+function nameOf({ app, count, shape }: PlannedRow, scene: Scene): readonly Node[] {
+  const { census, marks, reasons } = scene;
+  const { grid } = scene.plan;
   const task = taskOf(app);
   const isShort =
     task === undefined ? count.broken > 0 && count.ready < (wantedOf(app) ?? count.pods) : task.state === 'failed';
@@ -170,7 +173,7 @@ function nameOf({ app, count, shape }: PlannedRow, { census, plan: { grid }, mar
   const own = reasons.ofOwnRow(app);
   // A wide row has little room for text, and the empty places of its pods say “refused”.
   const words = [own?.short ?? countText(app, census.isLost, false), grid.isWide ? '' : (refused?.short ?? '')];
-  if (!grid.isWide) words.push(updateText(shape.bands));
+  if (!grid.isWide) words.push(updateText(shape.bands, isHidden('image', app.namespace, scene)));
   const kind = kindText(app);
   const state = words.filter((word) => word !== '').join(' · ');
   return [
@@ -187,13 +190,13 @@ function nameOf({ app, count, shape }: PlannedRow, { census, plan: { grid }, mar
   ];
 }
 
-/** `updating to nginx:1.27`, or only `updating` if the image stays. '' if the row has no old pods. */
-function updateText(bands: PlannedRow['shape']['bands']): string {
+/** `updating to nginx:1.27`, or only `updating` if the image stays or is hidden. '' if the row has no old pods. */
+function updateText(bands: PlannedRow['shape']['bands'], hidesImage: boolean): string {
   const old = bands.find(({ isOld }) => isOld);
   const newest = bands.find(({ sets }) => sets[0]?.workload === old?.sets[0]?.workload);
   if (old === undefined || newest === undefined) return '';
   const image = imageOf(newest.sets);
-  return image === imageOf(old.sets) ? translate('updating') : translate('updating to {0}', image);
+  return hidesImage || image === imageOf(old.sets) ? translate('updating') : translate('updating to {0}', image);
 }
 
 /** The number that an object has in a lesson's text. */
@@ -207,7 +210,7 @@ function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, othe
   const { census, marks, plan, reasons, failing } = scene;
   const routes = describeRoutes(service, app);
   const [route] = routes;
-  const rate = failing.has(app.id) ? 0 : Math.round(census.traffic.rateOf(service));
+  const rate = failing.has(app.id) || !showsRequests(app, reasons) ? 0 : Math.round(census.traffic.rateOf(service));
   const address = describeAddress(service.address, (fact) => isHidden(fact, app.namespace, scene));
   const title = [...routes.map(routeText), `${address.type} ${addressOf(service)}`, ...outsideTexts(address)];
   const outside = address.type === 'headless' ? address.type : (outsideTexts(address)[0] ?? '');

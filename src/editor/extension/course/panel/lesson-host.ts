@@ -26,6 +26,7 @@ import { trustQuestionNotice } from '../../views/terminal/trust-question.ts';
 import { asExercise } from '../library/exercise-view.ts';
 import type { LessonRun } from '../run/lesson-run.ts';
 import type { LessonRuns } from '../run/lesson-runs.ts';
+import { hidesFaults } from '../workplace/hidden-facts.ts';
 import { pointGraph } from '../workplace/lesson-graph.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
@@ -260,8 +261,9 @@ export class LessonHost {
     opening.stepId = step.id;
     // The open step's answer stays out of all views and the editor.
     const scope = isLookingBack(lesson, progress) ? undefined : scopeOf(lesson, step);
+    const cause = hiddenCauseOf(lesson, view.step, step);
     if (scene === 'setting' || view.obstacle?.button === undefined)
-      tools.reasons.hide(hiddenCauseOf(lesson, view.step, step), keptDownBy(step), scope);
+      tools.reasons.hide(cause && { ...cause, hidesFaults: hidesFaults(lesson, step, cause) }, keptDownBy(step), scope);
     else tools.reasons.hide(undefined, []);
   }
 

@@ -1,5 +1,5 @@
 import { message } from '../../../../base/index.ts';
-import { isFixedOnNode, type Reason } from '../../../../kubernetes/health/index.ts';
+import { isFixedOnNode, isProblem, type Reason } from '../../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../../language/index.ts';
 import { type Lesson, lessonNameOf, lessonReferenceOf, type LessonStep } from '../../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson } from '../../../practice/index.ts';
@@ -29,6 +29,8 @@ export interface HiddenCause extends OwnObjects {
   readonly quiet?: readonly string[];
   /** The exercise has the lab to itself, so nodes and components are kept quiet too. */
   readonly isWholeLab?: true;
+  /** The cause may be a broken component, so none shows its state. */
+  readonly hidesFaults?: boolean;
 }
 
 /**
@@ -144,6 +146,22 @@ export function isSpoiler(
   if (reason.advice === undefined) return false;
   const hidden = [hiddenCause, reason.advice === 'forecast' ? scope : undefined];
   return hidden.some((objects) => objects !== undefined && isAbout(reason, objects));
+}
+
+/** The reasons that are no spoilers. What follows from one that is left out becomes the problem that the learner sees. */
+export function withoutSpoilers(
+  all: readonly Reason[],
+  hiddenCause: HiddenCause | undefined,
+  scope: LessonScope | undefined,
+): readonly Reason[] {
+  const hidden = new Set(all.filter((reason) => isSpoiler(asPartOfLesson(reason, scope), hiddenCause, scope)));
+  const hiddenUids = new Set([...hidden].filter(isProblem).map(({ object }) => object.uid));
+  return all
+    .filter((reason) => !hidden.has(reason))
+    .map((reason) => {
+      const { cause, ...alone } = reason;
+      return cause && hiddenUids.has(cause.uid) ? alone : reason;
+    });
 }
 
 /** The reason without its cause and its way out, if that would reveal the hidden cause. */

@@ -77,6 +77,7 @@ export function createClusterTree(
       resources: session.discovery.resources,
       reasons: reasons.current,
       reasonOf: (ref) => reasons.of(ref),
+      hidesFaults: reasons.hiddenCause?.hidesFaults,
       lessonNamespaces,
       text: t,
       nowMs: () => session.transport.nowMs(),

@@ -16,12 +16,16 @@ import { labGroup } from '../../cluster/connection/discovery.ts';
 import { sayAll } from '../../ui/translate-health.ts';
 import { leaf, objectsOf, type TreeEntry, type TreeSource } from './tree-entry.ts';
 
+const componentNames: readonly string[] = ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'];
+
 /**
  * The components of the control plane. The connection shows that the API server runs. The leases show if the scheduler
  * and the controller manager run. Kubernetes: leader election.
  */
 export function controlPlaneLines(source: TreeSource): readonly TreeEntry[] {
   const { text } = source;
+  if (source.hidesFaults)
+    return componentNames.map((name) => leaf(`component/${name}`, name, text('state hidden'), 'none', 'component'));
   const leases = [...objectsOf(source, 'coordination.k8s.io', 'Lease')] as Lease[];
   const component = (name: string, description: string, health: Health, tooltip: string): TreeEntry => ({
     ...leaf(`component/${name}`, name, description, health, 'component'),

@@ -43,8 +43,9 @@ function topLevel(source: TreeSource): readonly TreeEntry[] {
   const { text } = source;
   const nodeList = [...objectsOf(source, '', 'Node')];
   const readyCount = nodeList.filter((node) => stateOf(node, 'Node').text.startsWith('Ready')).length;
-  const trouble =
-    source.reasons.find(({ down }) => down?.some((part) => part !== 'kubelet')) ?? quorumReason(membersOf(source));
+  const trouble = source.hidesFaults
+    ? undefined
+    : (source.reasons.find(({ down }) => down?.some((part) => part !== 'kubelet')) ?? quorumReason(membersOf(source)));
   const isDown = hasApiOutage(source);
   const about = isDown ? text('API server down') : trouble === undefined ? source.version : say(trouble.short, text);
   return [

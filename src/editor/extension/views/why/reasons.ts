@@ -14,12 +14,12 @@ import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { ControlPlanes } from '../../cluster/lab/control-planes.ts';
 import {
   asPartOfLesson,
-  isSpoiler,
   type LessonScope,
   type HiddenCause,
   withoutAnswer,
   withoutRepair,
   withoutShortCut,
+  withoutSpoilers,
 } from '../../editing/documents/hidden-cause.ts';
 import type { RefusedManifests } from '../../editing/manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
@@ -90,15 +90,7 @@ export function createReasons(
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    const hidden = new Set(all.filter((reason) => isSpoiler(asPartOfLesson(reason, scope), hiddenCause, scope)));
-    // What follows from a hidden cause is the problem that the learner sees.
-    const hiddenUids = new Set([...hidden].filter(isProblem).map(({ object }) => object.uid));
-    return all
-      .filter((reason) => !hidden.has(reason))
-      .map((reason) => {
-        const { cause, ...alone } = reason;
-        return asShown(cause && hiddenUids.has(cause.uid) ? alone : reason);
-      });
+    return withoutSpoilers(all, hiddenCause, scope).map(asShown);
   };
   const tell = () => {
     const reasons = current();

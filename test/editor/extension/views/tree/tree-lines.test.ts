@@ -175,6 +175,21 @@ describe('the Cluster tree', () => {
       'error coredns (stopped)',
     ]);
   });
+  it('gives no component a state while faults are hidden', () => {
+    const Fault = ['kube-scheduler', 'coredns'].map((component) => ({
+      spec: { component },
+      status: { phase: 'Active' },
+    }));
+    const stopped = { ...source({ Fault }), resources: [resource('lab.drydock.dev', 'faults', 'Fault', false)] };
+    for (const broken of [stopped, cluster])
+      check(
+        { kind: 'controlPlane' },
+        { ...broken, hidesFaults: true },
+        ['kube-apiserver', 'etcd', 'kube-scheduler', 'kube-controller-manager'].map(
+          (name) => `none ${name} (state hidden)`,
+        ),
+      );
+  });
   it('lists nodes with their pods, and pods that wait for one', () =>
     check({ kind: 'nodes' }, cluster, [
       'node node-1 (Ready · 2 pods) ▸',

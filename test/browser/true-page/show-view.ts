@@ -1,0 +1,50 @@
+import type { Page } from 'playwright-core';
+import { type Level, levels } from '../../../src/editor/graph/index.ts';
+import type { GraphHostMessage } from '../../../src/editor/protocol/index.ts';
+import type { GraphPage } from '../graph-page.ts';
+import { settle } from '../objects-page.ts';
+
+/** So large that nothing scrolls, and that each level can be chosen. */
+export const roomySize = { width: 2000, height: 2600 } as const;
+
+const isForObjects = ({ type }: GraphHostMessage): boolean => type === 'diagramItems' || type === 'diagramLimits';
+
+/** Shows a recording in *Apps*. Nothing of an earlier one stays. */
+export async function showApps(
+  panel: GraphPage,
+  messages: readonly GraphHostMessage[],
+  language: 'en' | 'ko',
+): Promise<void> {
+  await panel.post({ type: 'forgetLab' });
+  await panel.change({ ...roomySize, language });
+  for (const message of messages) if (!isForObjects(message)) await panel.post(message);
+  await panel.post({ type: 'showView', view: 'apps' });
+  // The column for pods without a node comes a moment later.
+  const items = messages.flatMap((message) => (message.type === 'objects' ? message.upserted : []));
+  const pods = new Map(items.flatMap((item) => (item.kind === 'Pod' ? [[item.uid, item] as const] : [])));
+  if ([...pods.values()].some(({ node }) => !node)) await panel.page.locator('.head.no-node').waitFor();
+  await settle(panel.page);
+}
+
+/** Opens *Objects* after `showApps`. */
+export async function showObjects({ page, post }: GraphPage, messages: readonly GraphHostMessage[]): Promise<void> {
+  await post({ type: 'showView', view: 'objects' });
+  await page.locator('.ob-pane').waitFor();
+  for (const message of messages) if (isForObjects(message)) await post(message);
+  await settle(page);
+}
+
+/** Steps through the menu *View* to a level, whichever one the panel has chosen. */
+export async function chooseLevel(page: Page, wanted: Level): Promise<void> {
+  await page.evaluate(`(async () => {
+    const levels = ${JSON.stringify(levels)};
+    for (const _ of levels) {
+      const now = levels.findIndex((level) => document.querySelector('.row.' + level + ':not(.own, .folded)'));
+      if (levels[now] === '${wanted}') return;
+      document.querySelector('.view-menu').click();
+      [...document.querySelectorAll('[role=menuitem]')].at(now > levels.indexOf('${wanted}') ? 0 : -1).click();
+      for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    }
+    throw new Error('the level ${wanted} is not offered');
+  })()`);
+}
