@@ -9,7 +9,7 @@ import { packageVsix } from './package.ts';
 import { applySettings, recordApply } from './pictures/apply.ts';
 import { captureDocker } from './pictures/docker.ts';
 import { captureLesson } from './pictures/lesson.ts';
-import { captureTabs } from './pictures/tabs.ts';
+import { captureOverview, captureTabs } from './pictures/tabs.ts';
 import { captureWhy } from './pictures/why.ts';
 import { root } from './root.ts';
 
@@ -30,6 +30,7 @@ const pictures: readonly Picture[] = [
   ...readmePictures('en', ''),
   ...readmePictures('ko', '.ko'),
   { name: 'tabs', folder: path.join('media', 'graph'), settings: applySettings, take: captureTabs },
+  { name: 'overview', folder: path.join('media', 'graph'), settings: applySettings, take: captureOverview },
 ];
 
 const wanted = process.argv.length > 2 ? [...new Set(process.argv.slice(2))].map(pictureNamed) : pictures;

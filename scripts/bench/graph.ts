@@ -2,6 +2,7 @@ import { buildAll } from '../build.ts';
 import { launchChromium } from '../browser.ts';
 import { measureGraphFrames } from '../../test/browser/graph-frames.ts';
 import { type FirstPicture, measureFirstPicture } from '../../test/browser/graph-first-picture.ts';
+import { measureObjectsPicture } from '../../test/browser/objects-first-picture.ts';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { costRow, middleOf, type Row } from './row.ts';
@@ -29,8 +30,11 @@ export async function measureGraph(): Promise<readonly Row[]> {
         costRow(id, middleOf(all.map(({ processor }) => processor)), 'ms', middleOf(all.map(({ floor }) => floor))),
       );
     }
+    const ofObjects: number[] = [];
+    for (let round = 0; round < rounds; round++) ofObjects.push(await measureObjectsPicture(browser, 200));
     return [
       ...first,
+      costRow('Objects with 200 apps: processor time until the first picture', middleOf(ofObjects), 'ms'),
       row('from one frame to the next, p95', times.intervalP95, 'ms'),
       row('from one frame to the next, median', times.intervalMedian, 'ms'),
       row('processor time for a second of changes', times.processorPerSecond, 'ms'),

@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { partsOf } from '../../test/support/window/walk.ts';
 import { runCommand, webviewWith } from '../browser.ts';
+import { root } from '../root.ts';
 import { manifest, openBesideGraph } from './apply.ts';
 
 const app = `${manifest.replace('replicas: 2', 'replicas: 3')}---
@@ -43,4 +46,19 @@ export async function captureTabs(page: Page, workspace: string): Promise<Record
   await graph.getByRole('button', { name: 'Switch to three control planes' }).click();
   const etcd = await capture('.raft .story:has-text("2 of 3 members")');
   return { apps, objects, inside, request, etcd };
+}
+
+/** Takes a screenshot of the overview of twelve apps. */
+export async function captureOverview(page: Page, workspace: string): Promise<Record<string, Buffer>> {
+  const apps = readFileSync(path.join(root, 'test/editor/graph/true-graph/testdata/twelve-apps.yaml'), 'utf8');
+  await openBesideGraph(page, workspace, apps);
+  await page.setViewportSize({ width: 1900, height: 510 });
+  const graph = await webviewWith(page, '.summary');
+  await graph.locator('.tabs .tab', { hasText: 'Objects' }).click();
+  await partsOf(page).lens('Apply all').click();
+  await graph.locator('.summary', { hasText: '12 of 12' }).waitFor();
+  await runCommand(page, 'Notifications: Clear All Notifications');
+  await page.mouse.move(0, 0); // no hover in the picture
+  await page.waitForTimeout(1500); // boxes move to their places
+  return { overview: await graph.locator('html').screenshot() };
 }

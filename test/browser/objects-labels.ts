@@ -22,7 +22,7 @@ export async function checkLabels(browser: Browser): Promise<void> {
     for (const message of messages) await panel.post(message);
     await settle(page);
     const texts = await page.locator('.ob-notices p, .ob-box > title').allTextContents();
-    return texts.map((text) => text.split('\n')[0]);
+    return texts.map((text) => text.split('\n')[0] ?? '');
   };
   await panel.post(point);
   await panel.post({ type: 'showView', view: 'objects' });

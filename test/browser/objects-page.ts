@@ -24,8 +24,13 @@ export async function openObjectsPage(browser: Browser, options: GraphPageOption
 /** Sends all objects anew, and waits until each is drawn, also where the tab would open as an overview. */
 export async function showItems(panel: GraphPage, items: readonly ObjectItem[], limits = noLimits): Promise<void> {
   await sendItems(panel, items, limits);
-  await panel.page.evaluate("if (document.querySelector('.ov-node')) document.querySelector('.ob-other').click()");
-  await settle(panel.page);
+  await leaveOverview(panel.page);
+}
+
+/** Presses *All objects* if the tab has opened as an overview. */
+export async function leaveOverview(page: Page): Promise<void> {
+  await page.evaluate("if (document.querySelector('.ov-node')) document.querySelector('.ob-other').click()");
+  await settle(page);
 }
 
 /** The same, but it leaves the choice of the picture to the tab. */

@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { type Level, levels } from '../../../src/editor/graph/index.ts';
 import type { GraphHostMessage } from '../../../src/editor/protocol/index.ts';
 import type { GraphPage } from '../graph-page.ts';
-import { settle } from '../objects-page.ts';
+import { leaveOverview, settle } from '../objects-page.ts';
 
 /** So large that nothing scrolls, and that each level can be chosen. */
 export const roomySize = { width: 2000, height: 2600 } as const;
@@ -32,6 +32,7 @@ export async function showObjects({ page, post }: GraphPage, messages: readonly 
   await page.locator('.ob-pane').waitFor();
   for (const message of messages) if (isForObjects(message)) await post(message);
   await settle(page);
+  await leaveOverview(page);
 }
 
 /** Steps through the menu *View* to a level, whichever one the panel has chosen. */

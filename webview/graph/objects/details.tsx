@@ -34,7 +34,7 @@ export function Details({ box, lines, source, toggleStack, close }: DetailsProps
   const why = box.isGone ? undefined : source.whyOf(broken?.holder ?? box);
   const actions = source.actionsOf(broken?.holder ?? box);
   const content = why ?? {
-    ...(broken === undefined ? about(box, lines, source) : aboutBroken(box, broken)),
+    ...(broken === undefined ? about(box, lines, source) : aboutBroken(box, broken, source)),
     ...actions,
   };
   const { stackKey } = box;
@@ -124,8 +124,8 @@ function about(box: Box, lines: readonly Line[], source: DiagramSource): Words {
   };
 }
 
-function aboutBroken(box: Box, line: Line): Words {
-  const proof = proofOf(line);
+function aboutBroken(box: Box, line: Line, source: DiagramSource): Words {
+  const proof = proofOf(line, source);
   const near = nearText(box);
   return {
     tone: 'error',

@@ -195,9 +195,13 @@ function relationSentence({ relation, state, rules, value, to: { form } }: Line,
   }
 }
 
-/** The field that makes a line, and whose it is. Undefined for a call and for an endpoint. */
-export function proofOf({ holder, field, value }: Line): { readonly label: string; readonly code: string } | undefined {
-  if (field === '') return undefined;
+/** The field that makes a line, and whose it is. Undefined for a call, an endpoint, and a selector while labels are hidden. */
+export function proofOf(
+  { holder, field, value, relation }: Line,
+  wording: Wording,
+): { readonly label: string; readonly code: string } | undefined {
+  const isSelector = relation === 'selects' || relation === 'covers';
+  if (field === '' || (isSelector && hides('labels', holder, wording))) return undefined;
   return { label: titleOf(holder), code: `${field}: ${value === '' ? '{}' : value}` };
 }
 
