@@ -84,7 +84,7 @@ function serviceBox(
   const { census, reasons, marks } = scene;
   const failure = failureText(failuresOf(app, scene).filter((call) => call.service === service.name));
   const isDead = shape.lines.some((line) => line.service === service && line.state === 'dead');
-  const nowhere = isDead ? nowhereText(app, reasons) : '';
+  const nowhere = isDead ? nowhereText(app) : '';
   const rate = showsRequests(app, reasons) ? Math.round(census.traffic.rateOf(service)) : 0;
   const details = serviceDetailsText(service, scene);
   const routes = describeRoutes(service, app);

@@ -75,7 +75,7 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       shape.nameY,
       'line',
       ...nameOf(row, scene),
-      dead && element('span', { class: 'k' }, nowhereText(app, scene.reasons)),
+      dead && element('span', { class: 'k' }, nowhereText(app)),
       shape.lines.length === 0 && failed(isTight && grid.isWide ? '✕' : failure),
     );
   }
@@ -85,7 +85,7 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
 
 /** `→ only to shop-green`. It stands for the line of a Service that does not share the row's. */
 function reachMark(service: ServiceItem, app: App, scene: Scene): HTMLElement {
-  const text = reachText(service, app, scene) || nowhereText(app, scene.reasons);
+  const text = reachText(service, app, scene) || nowhereText(app);
   return element('span', { class: 'reach' }, text === '' ? '' : `→ ${text}`);
 }
 
@@ -228,7 +228,7 @@ function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, othe
     name,
     ...numberOf(service, marks),
     ...(outside === '' ? [] : [element('span', { class: 'k outside' }, outside)]),
-    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app, reasons))] : []),
+    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app))] : []),
     ...(others > 0 ? [more] : []),
     ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
   ];
@@ -238,9 +238,9 @@ function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, othe
 export const routeLook = ({ state }: RouteWords): string =>
   `k route${state === 'fine' ? '' : state === 'idle' ? ' warn' : ' bad'}`;
 
-/** Says why a Service leads nowhere. In an exercise, the learner has to find that out. */
-export function nowhereText({ sets, namespace }: App, { quiet }: Scene['reasons']): string {
-  if (quiet.includes(namespace)) return '';
+/** Says why a Service leads nowhere. '' while the learner has to find that out. */
+export function nowhereText({ sets, hiddenKinds }: App): string {
+  if (hiddenKinds.includes('selects')) return '';
   return sets.some(({ pods }) => pods.count > 0) ? translate('no pod is ready') : translate('no pods');
 }
 

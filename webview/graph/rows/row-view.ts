@@ -182,7 +182,7 @@ function spokenName({ app, shape }: PlannedRow, scene: Scene): string {
     ]),
     ...shape.lines
       .filter(({ state }) => state === 'apart')
-      .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app, scene.reasons)])
+      .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app)])
       .map(([name, reach]) => (reach === '' ? '' : `Service ${name}: ${reach}`)),
     failureText(failuresOf(app, scene)),
     shape.close && app.workloads.length === 1 ? revisionText(app.sets, scene) : '',
@@ -242,7 +242,7 @@ function placeSpot(cell: HTMLElement, index: number, row: PlannedRow, scene: Sce
 function drawWires(
   root: SVGElement,
   { shape, app }: PlannedRow,
-  { plan, census, reasons, failing }: Scene,
+  { plan, census, failing }: Scene,
   placed: readonly PlacedPod[],
 ): void {
   const parts: SVGElement[] = [];
@@ -268,12 +268,12 @@ function drawWires(
         svg('path', { class: 'rail', d: `M${start} ${at}V${shape.railY}` }),
         svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }),
       );
-    if (line.state !== 'dead' || reasons.quiet.includes(app.namespace)) continue;
+    if (line.state !== 'dead' || nowhereText(app) === '') continue;
     parts.push(svg('path', { class: 'dead', d: `M${start} ${at}h52` }));
     parts.push(svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }));
     parts.push(svg('path', { class: 'cross', d: `M${start + 58} ${at - 4}l8 8m0 -8l-8 8` }));
     if (!grid.isWide) continue; // there it stands in the text above the line
-    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app, reasons)));
+    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app)));
   }
   root.replaceChildren(...parts);
 }
