@@ -61,16 +61,29 @@ export interface Found {
 }
 
 /** Finds all scalars that fit a pattern such as `spec.volumes[].secret.secretName`. */
-export function findAll(root: unknown, pattern: string, prefix = ''): readonly Found[] {
-  const list = pattern.indexOf('[].');
-  if (list >= 0) {
-    const head = pattern.slice(0, list);
-    return listAt(root, head).flatMap((entry, index) =>
-      findAll(entry, pattern.slice(list + 3), `${prefix}${head}[${index}].`),
-    );
-  }
-  const text = stringAt(root, pattern);
-  if (text === '') return [];
-  const dot = pattern.lastIndexOf('.');
-  return [{ field: prefix + pattern, text, parent: dot < 0 ? root : valueAt(root, pattern.slice(0, dot)) }];
+export function findAll(root: unknown, pattern: string): readonly Found[] {
+  const found: Found[] = [];
+  const keys = keysOf(pattern);
+  const indexes: number[] = [];
+  const visit = (parent: unknown, depth: number): void => {
+    if (!isJsonObject(parent)) return;
+    const key = keys[depth] ?? '';
+    const isList = key.endsWith('[]');
+    const value = ownValue(parent, isList ? key.slice(0, -2) : key);
+    if (isList) {
+      const count = Array.isArray(value) ? Math.min(value.length, entriesMax) : 0;
+      for (let index = 0; index < count; index++) {
+        indexes.push(index);
+        visit((value as readonly unknown[])[index], depth + 1);
+        indexes.pop();
+      }
+    } else if (depth < keys.length - 1) visit(value, depth + 1);
+    else if (scalarText(value) !== '')
+      found.push({ field: withIndexes(pattern, indexes), text: scalarText(value), parent });
+  };
+  visit(root, 0);
+  return found;
 }
+
+const withIndexes = (pattern: string, indexes: readonly number[]): string =>
+  indexes.reduce((field, index) => field.replace('[]', `[${index}]`), pattern);

@@ -2,8 +2,9 @@ import { isJsonObject } from '../../../kubernetes/api/index.ts';
 import type { Settings } from './links.ts';
 import { findAll, listAt, scalarText, stringAt, valueAt } from './read-fields.ts';
 
-/** Of one value. A ConfigMap can hold a megabyte, and it is read at each change. */
+/** Of one value, and of one ConfigMap. That can hold a megabyte, and it is read at each change. */
 const valueLengthMax = 20_000;
+const dataLengthMax = 60_000;
 /** Of one pod, and of one ConfigMap. */
 const hostsMax = 100;
 const keysMax = 100;
@@ -44,9 +45,11 @@ export function settingsOf(pod: unknown): Settings | undefined {
 /** The hosts that the values of a ConfigMap name, each with its key. */
 export function hostsInConfigMap(configMap: unknown): readonly (readonly [key: string, host: string])[] | undefined {
   const data = valueAt(configMap, 'data');
-  const hosts = (isJsonObject(data) ? Object.entries(data).slice(0, keysMax) : []).flatMap(([key, value]) =>
-    findHosts(key, value).map((host) => [scalarText(key), host] as const),
-  );
+  let length = 0;
+  const hosts = (isJsonObject(data) ? Object.entries(data).slice(0, keysMax) : []).flatMap(([key, value]) => {
+    length += isText(value) ? Math.min(value.length, valueLengthMax) : 0;
+    return length > dataLengthMax ? [] : findHosts(key, value).map((host) => [scalarText(key), host] as const);
+  });
   return hosts.length === 0 ? undefined : hosts.slice(0, hostsMax);
 }
 
