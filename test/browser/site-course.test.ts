@@ -31,6 +31,7 @@ it('a learner takes the core path on the site', async ({ browser, scratch, steps
   const permissions = ['clipboard-read', 'clipboard-write'];
   const { context, problems } = await createVisitor(browser, site, {
     locale: 'ko-KR',
+    viewport: { width: 1366, height: 650 }, // what a browser leaves of a laptop's 768
     permissions,
     reducedMotion: 'reduce',
   }); // what moves costs much CPU time

@@ -324,6 +324,11 @@ export class Census {
       this.joined = undefined;
   }
 
+  /** A pod that comes, goes or gets other labels while an EndpointSlice lists it may join or split apps. */
+  private noteEndpoint(pod: PodItem): void {
+    if (this.joined !== undefined && this.endpoints.isListed(pod)) this.joined = undefined;
+  }
+
   private putPod(item: PodItem, nowMs: number): void {
     const before = this.pods.get(item.uid);
     const pod: Pod = { item };
@@ -333,7 +338,9 @@ export class Census {
       this.sets.get(setIdOf(item))?.pods.replace(before, pod, nowMs);
       this.count(before, -1);
       this.count(pod, 1);
+      const group = this.groupOf(item);
       this.index.pods.putPod(item);
+      if (this.groupOf(item) !== group) this.noteEndpoint(item);
       // A pod that stands alone is its own workload, with its labels.
       const set = item.owner === undefined ? this.sets.get(item.uid) : undefined;
       if (set === undefined || jsonEqual(before.item.labels, item.labels)) return;
@@ -356,6 +363,7 @@ export class Census {
     this.pods.set(pod.item.uid, pod);
     this.podsByKey.set(keyOf(pod.item), pod);
     this.index.pods.putPod(pod.item);
+    this.noteEndpoint(pod.item);
     this.count(pod, 1);
   }
 
@@ -367,6 +375,7 @@ export class Census {
     if (this.podsByKey.get(keyOf(pod.item)) === pod) {
       this.podsByKey.delete(keyOf(pod.item));
       this.index.pods.deletePod(pod.item);
+      if (this.joined?.joinedByEndpoints.size) this.noteEndpoint(pod.item);
     }
     this.count(pod, -1);
   }
@@ -378,7 +387,7 @@ export class Census {
       const key = keyOf(pod.item);
       this.gone.set(key, pod.item);
       if (this.gone.size > goneMax) this.gone.delete(this.gone.keys().next().value as string);
-      if (this.held.has(key)) this.addPod({ item: pod.item, isDeleted: true }, nowMs);
+      if (this.held.has(key) && !this.podsByKey.has(key)) this.addPod({ item: pod.item, isDeleted: true }, nowMs);
       return;
     }
     const item = this.items.get(uid);

@@ -18,7 +18,7 @@ export interface Parts {
   hiddenIn(namespace: string | undefined): readonly RelationKind[];
 }
 
-/** Joins workloads and Services to apps, in the order in which they were made. The time is linear in their number. */
+/** Joins workloads and Services to apps, in the order in which they were made. */
 export function groupApps({ workloads, services, sets, relations, endOf, hiddenIn }: Parts): readonly App[] {
   const groups = new UnionFind();
   for (const relation of relations) {
@@ -117,17 +117,22 @@ function inOrder(apps: App[]): readonly App[] {
   return full;
 }
 
+/** Among more apps, a Service without pods is not compared with each. */
+const comparedMax = 200;
+
 /** The position of the app whose label or name is most like what a Service looks for; else the last of its namespace. */
 function nearest({ namespace, name, services }: App, apps: readonly App[]): number {
   const names = new Map<string, number>();
   let last = -1;
   apps.forEach((app, index) => {
     if (compare(app.namespace, namespace) <= 0) last = index;
-    if (app.namespace !== namespace) return;
+    if (app.namespace !== namespace || apps.length > comparedMax) return;
     for (const { labels } of app.workloads) for (const value of Object.values(labels)) names.set(value, index);
     names.set(app.name, index);
   });
-  for (const wanted of [...(services[0]?.selector?.requirements ?? []).flatMap(({ values }) => values), name]) {
+  for (const wanted of apps.length > comparedMax
+    ? []
+    : [...(services[0]?.selector?.requirements ?? []).flatMap(({ values }) => values), name]) {
     const found = closest(wanted, names.keys());
     if (found !== undefined) return names.get(found) ?? last;
   }

@@ -30,7 +30,7 @@ export interface SampledSet {
 }
 
 /** The kinds of relations that *Apps* draws, apart from endpoints. */
-const drawnKinds: readonly RelationKind[] = ['selects', 'covers', 'routes'];
+const relationsInApps: readonly RelationKind[] = ['selects', 'covers', 'routes'];
 const knowledge: Knowledge = { isListed: () => true, isPreview: false };
 
 /** Finds out what belongs together: workloads by their owners, and Services by their pods. items has everything but pods. */
@@ -70,7 +70,7 @@ export function joinApps(
   });
 
   const linked = [...items.values()].filter((item) => 'references' in item);
-  const relations = linked.flatMap((item) => relationsOf(item, drawnKinds, index, knowledge));
+  const relations = linked.flatMap((item) => relationsOf(item, relationsInApps, index, knowledge));
   const strays = findStrayEndpoints(services, relations, index);
   const broken = relations.filter(({ state }) => state === 'broken');
   const hiddenIn = (namespace = ''): readonly RelationKind[] =>

@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Census, type GraphItem, lineToPod, type PodItem, reportedReadyOf } from '../../../src/editor/graph/index.ts';
 import { ingress, itemOf, ownedBy, pod, service, slice, workload } from './items.ts';
@@ -95,4 +96,44 @@ it('joins no apps again when a pod or its workload only changes its state', () =
   census.update([{ ...dbPod('db-0'), state: 'broken' }, { ...db, ready: 1 }, slice('front', [['db-0', false]])], [], 0);
   expect(census.apps).toBe(apps);
   expect(apps.map((app) => reportedReadyOf(app, census.isLost))).toEqual([1]);
+});
+
+it('keeps a new pod that takes the name of a deleted one, which a lesson holds', () => {
+  const census = censusOf(db, dbPod('db-0'));
+  census.hold(new Set(['default/db-0']), 0);
+  census.update([{ ...dbPod('db-0'), uid: 'second' }], ['db-0'], 0);
+  census.hold(new Set(), 0);
+  expect(census.uidOf({ namespace: 'default', name: 'db-0' })).toBe('second');
+});
+
+it('has the same apps after any changes as for a new list of the same objects', () => {
+  const web = workload('ReplicaSet', 'web');
+  const podNames = fc.constantFrom('a', 'b', 'c');
+  const serviceNames = fc.constantFrom('x', 'y');
+  const labels = fc.constantFrom({ app: 'db' }, { app: 'web' }, { app: 'db', role: 'leader' });
+  const items: fc.Arbitrary<GraphItem> = fc.oneof(
+    fc
+      .tuple(podNames, fc.constantFrom(db, web), labels)
+      .map(([name, owner, own]) => pod(name, { ...ownedBy(owner), labels: own })),
+    fc
+      .tuple(serviceNames, fc.option(labels, { nil: undefined, freq: 2 }))
+      .map(([name, selector]) => service(name, selector)),
+    fc.tuple(serviceNames, fc.uniqueArray(podNames)).map(([name, pods]) =>
+      slice(
+        name,
+        pods.map((each) => [each, true]),
+      ),
+    ),
+  );
+  const check = fc.property(fc.array(fc.tuple(items, fc.nat(3)), { maxLength: 30, size: 'max' }), (changes) => {
+    const census = censusOf(db, web);
+    const there = new Map<string, GraphItem>();
+    for (const [item, dice] of changes) {
+      if (dice === 0) there.delete(item.uid);
+      else there.set(item.uid, item);
+      census.update(dice === 0 ? [] : [item], dice === 0 ? [item.uid] : [], 0);
+      expect(rowsOf(census).sort()).toEqual(rowsOf(censusOf(db, web, ...there.values())).sort());
+    }
+  });
+  fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 300 });
 });

@@ -34,7 +34,7 @@ export class OverviewChoice {
   /** The key of the box that was unfolded last. */
   returnsTo: string | undefined;
 
-  /** Unfolds the app that has this object. The detailed picture stays as it is. */
+  /** Unfolds the app that has this object, if the next picture would be the overview. */
   unfold(key: string): void {
     this.unfolded = key;
   }
@@ -65,7 +65,10 @@ export class OverviewChoice {
     const isBesideLesson = source.point.step !== undefined || source.point.namespace !== undefined;
     const overview = isBesideLesson ? undefined : buildOverview(withShownCalls(frames, source), source.set, source);
     const appCount = overview?.nodes.filter(({ type }) => type === 'app').length ?? 0;
-    if (overview === undefined || appCount < appsMin) return { details: layOutDetails(frames), offersOverview: false };
+    if (overview === undefined || appCount < appsMin) {
+      this.unfolded = undefined;
+      return { details: layOutDetails(frames), offersOverview: false };
+    }
 
     if (this.mode === 'all' || (this.mode === 'undecided' && appCount <= fittingAppsMax)) {
       const details = layOutDetails(frames);
@@ -87,8 +90,10 @@ export class OverviewChoice {
       boxes.some(({ key, items }) => key === unfolded || items.some((item) => item.key === unfolded)),
     );
     // An object of no app, such as a ConfigMap that the user has chosen in the tree.
-    if (node === undefined) return source.set.get(unfolded) && { details: layOutDetails(frames), offersOverview: true };
-    this.unfolded = this.returnsTo = node.key;
+    if (node === undefined && source.set.get(unfolded)) return { details: layOutDetails(frames), offersOverview: true };
+    this.unfolded = node?.key;
+    if (node === undefined) return undefined;
+    this.returnsTo = node.key;
     return {
       details: layOutDetails(unfoldNode(frames, overview, node)),
       unfoldedName: node.main?.name,

@@ -102,7 +102,7 @@ export function sentenceOfEdge({ from, kind, lines, services }: OverviewEdge): s
 
 const nameOf = ({ main }: OverviewNode): string => main?.name ?? translate('outside');
 
-function countOf({ workloads, services }: OverviewNode, wording: Wording): string {
+function countOf({ workloads, services, boxes }: OverviewNode, wording: Wording): string {
   const [first, second] = workloads;
   if (first === undefined)
     return services.length > 0 && services[0]?.items.length === 0 ? stateOfBox(services[0], wording).text : '';
@@ -115,9 +115,10 @@ function countOf({ workloads, services }: OverviewNode, wording: Wording): strin
   if (second === undefined && item?.ratio !== undefined) return item.ratio;
   if (second === undefined && first.form === 'object' && item?.run)
     return `${item.run.ready.join('/')} ${item.run.status}`;
-  return sumOf(workloads, wantedIn) === 0 && second === undefined
-    ? ''
-    : `${sumOf(workloads, readyIn)}/${sumOf(workloads, wantedIn)}`;
+  // A Job or an operator's object does not say how many pods it wants, so then the pods are counted.
+  const hasNumbers = workloads.every(({ kind, items }) => kind === 'Pod' || items[0]?.wanted !== undefined);
+  const counted = hasNumbers ? workloads : boxes.filter(({ kind, form }) => kind === 'Pod' && form !== 'planned');
+  return counted.length === 0 ? '' : `${sumOf(counted, readyIn)}/${sumOf(counted, wantedIn)}`;
 }
 
 const sumOf = (boxes: readonly Box[], count: (box: Box) => number): number =>

@@ -30,8 +30,9 @@ export function unfoldNode(frames: readonly Frame[], { nodes }: Overview, node: 
     nodes.flatMap((other) => (other !== node && other.type === 'app' ? other.boxes : [])).map(({ key }) => key),
   );
   const neighbours = new Map<string, string[]>();
-  for (const { from, to } of frames.flatMap(({ lines }) => lines)) {
-    addTo(neighbours, from.key, to.key);
+  for (const { from, to, relation } of frames.flatMap(({ lines }) => lines)) {
+    // The other routes of an app's Ingress or Gateway would seem to lead nowhere.
+    if (relation !== 'routes' || from.key === node.key) addTo(neighbours, from.key, to.key);
     addTo(neighbours, to.key, from.key);
   }
   const kept = new Set(node.boxes.map(({ key }) => key));
@@ -81,14 +82,13 @@ function findNodes(frames: readonly Frame[], lines: readonly Line[]): readonly O
 
   const routed = new Set(lines.flatMap(({ from, to, relation }) => (relation === 'routes' ? [from.key, to.key] : [])));
   const members = new Map<string, Box[]>();
-  for (const { namespace, boxes } of frames)
-    for (const box of boxes) {
-      if ((box.namespace ?? namespace) !== namespace) continue;
-      const isThere = box.items.length > 0 || box.isSelector || routed.has(box.key);
-      const isPart = makesPods(box) || familyOf(box) === 'network';
-      if ((isPart && (isThere || groups.find(box.key) !== box.key)) || customOwners.has(box.key))
-        addTo(members, groups.find(box.key), box);
-    }
+  // A box of another namespace can be in two frames.
+  for (const box of new Map(frames.flatMap(({ boxes }) => boxes.map((each) => [each.key, each]))).values()) {
+    const isThere = box.items.length > 0 || box.isSelector || routed.has(box.key);
+    const isPart = makesPods(box) || familyOf(box) === 'network';
+    if ((isPart && (isThere || groups.find(box.key) !== box.key)) || customOwners.has(box.key))
+      addTo(members, groups.find(box.key), box);
+  }
 
   return [...members.values()].flatMap((boxes) => {
     const workloads = boxes.filter(
@@ -131,8 +131,9 @@ function toEdge(line: Line, nodes: NodesByBoxKey): readonly Draft[] {
 
 /** While a cause is hidden there are none, because the line that a misspelt name lacks would point at it. */
 function findMentions(from: OverviewNode, nodes: NodesByBoxKey, set: ObjectSet, options: Options): readonly Draft[] {
-  return from.boxes.flatMap(({ items: [item], isGone }) => {
-    if (item?.settings === undefined || isGone || options.hiddenCauses?.includes(item.namespace ?? '')) return [];
+  const items = from.boxes.flatMap((box) => (box.isGone ? [] : box.items));
+  return items.flatMap((item) => {
+    if (item.settings === undefined || options.hiddenCauses?.includes(item.namespace ?? '')) return [];
     return relationsOf(toLinked(item), ['mentions'], set.index, options).flatMap(
       ({ to: { key, name } }): readonly Draft[] => {
         const to = nodes.get(key);

@@ -17,6 +17,8 @@ const keyOf = ({ namespace = '', name }: Name): string => `${namespace}/${name}`
 /** Knows where each Service sends requests. A change of a slice costs as many steps as it has endpoints. */
 export class Endpoints {
   private readonly byService = new Map<string, Behind>();
+  /** For each pod: how many slices of any Service list it. */
+  private readonly byPod = new Map<string, number>();
   private changes = 0;
 
   /** Adds the endpoints of an EndpointSlice, or takes them away. */
@@ -27,6 +29,7 @@ export class Endpoints {
     behind.version = ++this.changes;
     for (const [pod, isReady] of slice.endpoints) {
       addCount(behind.listed, pod, by);
+      addCount(this.byPod, `${namespace ?? ''}/${pod}`, by);
       if (isReady) addCount(behind.ready, pod, by);
     }
     if (behind.listed.size === 0) this.byService.delete(key);
@@ -36,6 +39,11 @@ export class Endpoints {
   /** The names of the pods that a Service's slices list, ready or not. */
   podsOf(service: Name): readonly string[] {
     return [...(this.byService.get(keyOf(service))?.listed.keys() ?? [])].filter((pod) => pod !== '');
+  }
+
+  /** True if the slices of any Service list the pod. */
+  isListed(pod: Name): boolean {
+    return this.byPod.has(keyOf(pod));
   }
 
   /** True if the Service's slices list the pod, ready or not. */

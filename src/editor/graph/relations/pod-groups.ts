@@ -55,6 +55,10 @@ export class PodGroups {
     return this.byPod.get(namespace ?? '')?.get(pod);
   }
 
+  countIn(namespace: string | undefined): number {
+    return this.byLabel.get(namespace ?? '')?.size ?? 0;
+  }
+
   /** True if the object with this uid owns a pod directly. */
   ownsPods(uid: string): boolean {
     return this.owned.has(uid);

@@ -2,7 +2,7 @@ import type { RouteRule } from './links.ts';
 import { listAt, scalarText, stringAt } from './read-fields.ts';
 
 /** Of the rules that lead from one object to one Service. */
-export const routeRulesMax = 20;
+export const routeRulesMax = 100;
 
 /** The requests that an Ingress or a route sends to a backend. field: the path of the backend's name. */
 export function routeRulesAt(object: unknown, field: string, backend: unknown): readonly RouteRule[] {

@@ -14,6 +14,8 @@ const hostPattern = /^[a-z][a-z0-9-]{0,62}(?:\.[a-z0-9-]{1,63}){0,6}\.?$/;
 /** A setting with such a name holds a host: `DB_HOST`, `--redis-addr`, `server`, `-h`. `DB_USER=postgres` holds none. */
 const hostKeyPattern =
   /(?:hosts?|hostname|addrs?|address(?:es)?|ur[li]s?|servers?|service|svc|endpoints?|brokers?|upstream|backend|^-h)$/i;
+/** What follows these is a file or a bucket. */
+const schemesWithoutHost: ReadonlySet<string> = new Set(['file', 'unix', 's3', 'gs']);
 /** Quotes, brackets and separators around the words of a script or a configuration file. */
 const wordSeparators = /[\s"'`,;=()[\]{}<>|&]+/;
 
@@ -69,11 +71,13 @@ function findHosts(key: string, value: unknown): readonly string[] {
 
 function hostIn(word: string, isExpected: boolean): string | undefined {
   const scheme = word.indexOf('://');
+  if (scheme >= 0 && schemesWithoutHost.has(word.slice(0, scheme))) return undefined;
   // gRPC writes `dns:///db:5000`.
-  const [authority = ''] = (scheme < 0 ? word : word.slice(scheme + 3).replace(/^\//, '')).split(/[/?#]/);
+  const [authority = ''] = (scheme < 0 ? word : word.slice(scheme + (word.startsWith('dns:///') ? 4 : 3))).split(
+    /[/?#]/,
+  );
   const [host = '', port = ''] = authority.slice(authority.lastIndexOf('@') + 1).split(':');
-  const isHost =
-    isExpected || (scheme >= 0 && !word.startsWith('file:')) || /^\d{2,5}$/.test(port) || host.includes('.svc');
+  const isHost = isExpected || scheme >= 0 || /^\d{2,5}$/.test(port) || host.includes('.svc');
   return isHost && hostPattern.test(host) ? host : undefined;
 }
 

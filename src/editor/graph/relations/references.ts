@@ -154,9 +154,13 @@ export const ownSelectorOf = (workload: unknown, kind: string): readonly LabelRe
   (kind === 'ReplicationController' ? equalTo : requirementsAt)(workload, 'spec.selector');
 
 function requirementsAt(object: unknown, field: string): readonly LabelRequirement[] {
-  const expressions = listAt(object, `${field}.matchExpressions`).flatMap((each): readonly LabelRequirement[] => {
+  const expressions = listAt(object, `${field}.matchExpressions`).map((each): LabelRequirement => {
+    const key = stringAt(each, 'key');
     const operator = ownValue(operators, stringAt(each, 'operator'));
-    return operator ? [{ key: stringAt(each, 'key'), operator, values: listAt(each, 'values').map(scalarText) }] : [];
+    // An unknown operator finds no pod. Without its requirement, the selector would find too many.
+    return operator
+      ? { key, operator, values: listAt(each, 'values').map(scalarText) }
+      : { key, operator: 'in', values: [] };
   });
   return [...equalTo(object, `${field}.matchLabels`), ...expressions];
 }

@@ -59,9 +59,10 @@ export class RelationIndex {
     return this.objects.get(shelfOf(object))?.get(object.name);
   }
 
-  /** The names of the objects of one kind and namespace. */
-  namesLike(object: Omit<Name, 'name'>): readonly string[] {
-    return [...(this.objects.get(shelfOf(object))?.keys() ?? [])];
+  /** The names of the objects of one kind and namespace. None if there are more than `countMax`. */
+  namesLike(object: Omit<Name, 'name'>, countMax: number): readonly string[] {
+    const shelf = this.objects.get(shelfOf(object));
+    return shelf === undefined || shelf.size > countMax ? [] : [...shelf.keys()];
   }
 
   /** The pods that meet some requirements. A workload's template stands for its pods while it has none. */

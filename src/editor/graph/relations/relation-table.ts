@@ -3,6 +3,7 @@ import { hasServicePort } from '../../../kubernetes/health/index.ts';
 import { isUserOrGroup, nameObject } from './kinds.ts';
 import type { ObjectName, Reference, RelationKind, RouteRule } from './links.ts';
 import { findNearLabel } from './pod-groups.ts';
+import { isHeadless } from './read-links.ts';
 import type { RelationIndex } from './relation-index.ts';
 import type { Knowledge, Linked, Relation } from './relation.ts';
 
@@ -22,10 +23,13 @@ const relationTable: Readonly<Record<RelationKind, Row>> = {
   mentions: toMentionedServices,
 };
 
+/** Among more objects or groups of pods, a typo is not looked for. Each broken relation would compare itself with all. */
+const candidatesMax = 200;
+
 /** All kinds of relations. */
 export const relationKinds = Object.keys(relationTable) as readonly RelationKind[];
 
-/** The relations that an object's fields make. This is the only place that decides where a line leads, and its state. */
+/** The relations that an object's fields make. All views take their lines from here. */
 export function relationsOf(
   from: Linked,
   kinds: readonly RelationKind[],
@@ -62,7 +66,10 @@ function toSelectedPods(
   const found = index.select(namespace, requirements);
   if (found.length > 0 || text === '') return found.map((pods) => ({ ...base, state: 'fine', pods }));
 
-  const near = findNearLabel(requirements, (fewer) => index.select(namespace, fewer), !isPreview);
+  const near =
+    index.pods.countIn(namespace) > candidatesMax
+      ? undefined
+      : findNearLabel(requirements, (fewer) => index.select(namespace, fewer), !isPreview);
   const isMissing = isListed(base.to) || (isPreview && near !== undefined);
   return [{ ...base, near, state: isMissing ? 'broken' : 'fine', gap: isMissing ? 'object' : 'unlisted' }];
 }
@@ -101,7 +108,7 @@ function lookUp(
   if (index.get(to) !== undefined) return isRefused ? { state: 'idle', gap: 'refused' } : { state: 'fine' };
   if (need === 'optional') return isListed(to) ? { state: 'idle', gap: 'object' } : { state: 'fine', gap: 'unlisted' };
 
-  const text = closestName(to.name, index.namesLike(to));
+  const text = closestName(to.name, index.namesLike(to, candidatesMax));
   const near = text === undefined ? undefined : { text, key: nameObject(to.kind, to.namespace, text).key };
   const isMissing = isListed(to) || (isPreview && near !== undefined);
   return isMissing ? { state: 'broken', gap: 'object', near } : { state: 'fine', gap: 'unlisted', near };
@@ -141,9 +148,7 @@ function toMentionedServices(from: Linked, kind: RelationKind, index: RelationIn
       keys.length === 0 || keys.includes(key) ? host : [],
     ),
   );
-  const services = [...settings.hosts, ...inConfigMaps].flatMap(
-    (host) => servicesAt(host, namespace).find((service) => index.get(service) !== undefined) ?? [],
-  );
+  const services = [...settings.hosts, ...inConfigMaps].flatMap((host) => findServiceAt(host, namespace, index) ?? []);
   return [...new Map(services.map((to) => [to.key, to])).values()].map((to) => ({
     from,
     kind,
@@ -153,11 +158,17 @@ function toMentionedServices(from: Linked, kind: RelationKind, index: RelationIn
   }));
 }
 
-/** The Services that a DNS name may mean: `db`, `db.shop` and `db-0.db`, also with `.svc.cluster.local`. */
-function servicesAt(host: string, ownNamespace: string | undefined): readonly ObjectName[] {
-  const labels = host.split('.');
-  const [first = '', second, third, fourth] = labels.includes('svc') ? labels.slice(0, labels.indexOf('svc')) : labels;
-  if (second === undefined) return [nameObject('Service', ownNamespace, first)];
-  if (third === undefined) return [nameObject('Service', second, first), nameObject('Service', ownNamespace, second)];
-  return fourth === undefined ? [nameObject('Service', third, second)] : [];
+/** The Service that a DNS name means: `db`, `db.shop`, or a headless one's `db-0.db`. It may end in `.svc.cluster.local`. */
+function findServiceAt(host: string, ownNamespace: string | undefined, index: RelationIndex): ObjectName | undefined {
+  const all = host.split('.');
+  const labels = all.includes('svc') ? all.slice(0, all.indexOf('svc')) : all;
+  const find = (
+    [name = '', namespace = ownNamespace, rest]: readonly string[],
+    isOfPod: boolean,
+  ): ObjectName | undefined => {
+    const service = nameObject('Service', namespace, name);
+    const address = rest === undefined ? index.get(service)?.address : undefined;
+    return address !== undefined && (!isOfPod || isHeadless(address)) ? service : undefined;
+  };
+  return find(labels, false) ?? find(labels.slice(1), true);
 }

@@ -45,8 +45,9 @@ const edgesOf = ({ edges }: ReturnType<typeof overviewOf>) =>
 const sizeOf = () => ({ width: 130, height: 40 });
 
 describe('the settings of an app name a Service', () => {
+  const peers = item('Service', 'peers', { spec: { clusterIP: 'None' } });
   const namedBy = (container: object, pod: object = {}, ...more: ObjectItem[]) =>
-    overviewOf([...app('web', container, pod), ...app('db'), ...app('auth', {}, {}, 'shared'), ...more])
+    overviewOf([...app('web', container, pod), ...app('db'), ...app('auth', {}, {}, 'shared'), peers, ...more])
       .edges.map(({ services }) => services.join())
       .join();
 
@@ -58,7 +59,10 @@ describe('the settings of an app name a Service', () => {
     ['CACHE', 'db:6379', 'db'],
     ['DB_HOST', 'db', 'db'],
     ['DB_HOST', 'db\r\n', 'db'],
-    ['PEERS', 'db-0.db:2380,db-1.db:2380', 'db'],
+    ['PEERS', 'peers-0.peers:2380,peers-1.peers:2380', 'peers'],
+    ['URL', 'https://myshop.db/x', ''],
+    ['URL', 'sqlite:///db/app.sqlite', ''],
+    ['DUMP', 's3://db/dump', ''],
     ['LOGIN', 'auth.shared.svc.cluster.local', 'auth'],
     ['AUTH_ADDR', 'auth.shared', 'auth'],
     ['CONNECTION', 'Server=db;Database=auth', 'db'],
@@ -146,6 +150,31 @@ describe('the overview', () => {
         "StatefulSet",
       ]
     `);
+  });
+
+  it('has routes to another namespace, and unfolds an app without the other routes of its Gateway', () => {
+    const route = (name: string) =>
+      item('HTTPRoute', name, {
+        spec: { parentRefs: [{ name: 'door', namespace: 'infra' }], rules: [{ backendRefs: [{ name }] }] },
+      });
+    const overview = overviewOf(
+      ['a', 'b'].flatMap((name) => [...app(name), route(name)]),
+      { isPreview: true, isListed: () => false },
+    );
+    expect(edgesOf(overview).sort()).toEqual([
+      'a routes a fine',
+      'b routes b fine',
+      'door routes a fine',
+      'door routes b fine',
+    ]);
+    const first = overview.nodes.filter(({ key }) => key === 'Deployment/default/a');
+    const boxes = first.flatMap((node) => unfoldNode(overview.frames, overview, node)).flatMap((frame) => frame.boxes);
+    expect(
+      boxes
+        .filter(({ kind }) => kind === 'HTTPRoute' || kind === 'Gateway')
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(['a', 'door']);
   });
 
   it('draws a call that was seen in place of the setting', () => {
