@@ -64,6 +64,7 @@ async function checkHiddenFacts({ page, post }: GraphPage): Promise<void> {
 }
 
 async function checkRollout({ page, show }: GraphPage): Promise<void> {
+  await page.setViewportSize({ width: 820, height: 420 }); // the new pod needs a second line
   await show({ items: [...shopItems(3, [3, 1]), shopFlow(0, { count: 3 })] });
   await settle(page);
   assert.deepEqual((await page.locator('.version').allInnerTexts()).toSorted(), ['new', 'old', 'old', 'old']);

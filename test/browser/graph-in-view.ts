@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { lessonLayout, terminalPxOf } from '../../src/editor/extension/course/layout/layout-sizes.ts';
+import { type Area, lessonLayout, terminalPxOf } from '../../src/editor/extension/course/layout/layout-sizes.ts';
 import { TerminalHeight } from '../../src/editor/extension/course/layout/terminal-height.ts';
 import { layoutOf, type Lesson } from '../../src/editor/lessons/index.ts';
 import { screens } from '../support/window/walk.ts';
@@ -9,27 +9,31 @@ import { openGraphPage } from './graph-page.ts';
 import type { GraphSnapshot } from './graph-recorder.ts';
 import { visibleShare } from './lesson-parts.ts';
 import { findFlaws } from './objects-page.ts';
+import { findUnreadableTexts } from './unreadable-texts.ts';
 
-/** VS Code at 1366 × 768 on Linux, whose fonts are the largest. A terminal's row is 20 px high there. */
-const editorArea = { width: 1310, height: 700 };
-export const paneWidth = 804;
-const tabHeight = 32;
-const terminalFontPx = 17.24;
+/** The editor area that a browser's window leaves the site. Measured on Linux, whose fonts are the largest. */
+export const editorAreas = {
+  '1366×650': { width: 1308, height: 612 },
+  '1280×585': { width: 1222, height: 547 },
+} as const satisfies Record<string, Area>;
+export type WindowSize = keyof typeof editorAreas;
+
+const tabHeight = 29;
+/** It gives the site's rows of 19 px. */
+const terminalFontPx = 16.38;
 const fontFamily = 'system-ui, Ubuntu, "Droid Sans", sans-serif';
 
 /** What is still hidden after this time is a finding. */
-const settleMsMax = 2000;
-const shareMin = 0.9;
-/** A step that leaves the graph less has its work in the terminal. */
+const settleMsMax = 1000;
+/** A lower pane has room for only three pods of *Objects*. */
 const lowPaneHeight = 300;
-const noticeHeight = 36;
 
-/** Elements that have to be in view. */
+/** Elements that have to be whole. */
 interface Part {
   readonly name: string;
   readonly selector: string;
-  /** some: one of them is enough. all: each of them, and there has to be one. drawn: each of those that exist. */
-  readonly needs: 'some' | 'all' | 'drawn';
+  /** some: one of them is enough. all: each of them. With someDrawn and drawn, the same, but there may be none. */
+  readonly needs: 'some' | 'all' | 'someDrawn' | 'drawn';
 }
 
 /** Draws each snapshot in the pane that its step leaves the graph, and says what is out of view, with a picture. */
@@ -38,19 +42,20 @@ export async function findHiddenInGraph(
   lesson: Lesson,
   snapshots: readonly GraphSnapshot[],
   language: 'en' | 'ko',
+  windowSize: WindowSize,
 ): Promise<readonly string[]> {
   assert.ok(snapshots.length > 0, 'no step shows the graph');
-  const { page, problems } = await openGraphPage(browser, { ...editorArea, width: paneWidth, language });
+  const { page, problems } = await openGraphPage(browser, { ...editorAreas[windowSize], language });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.evaluate(`document.documentElement.style.setProperty('--vscode-font-family', '${fontFamily}')`);
-  const heights = paneHeightsOf(lesson);
+  const panes = panesOf(lesson, editorAreas[windowSize]);
   const findings: string[] = [];
 
-  for (const snapshot of snapshots) {
+  for (const [index, snapshot] of snapshots.entries()) {
     const { stepId, moment, point, messages, translated } = snapshot;
-    const height = heights.get(stepId);
-    assert.ok(height !== undefined, `the lesson has no step ${stepId}`);
-    await page.setViewportSize({ width: paneWidth, height });
+    const pane = panes.get(stepId);
+    assert.ok(pane !== undefined, `the lesson has no step ${stepId}`);
+    await page.setViewportSize(pane);
     // A fresh replay would take many seconds to reach the present.
     const settled = messages.map((message) => (message.type === 'replay' ? { ...message, isFresh: false } : message));
     const all = [{ type: 'guided', isGuided: true }, point, ...settled, ...translated[language]];
@@ -58,33 +63,43 @@ export async function findHiddenInGraph(
       `for (const data of ${JSON.stringify(all.map((message) => JSON.stringify(message)))}) postMessage(data, '*')`,
     );
 
-    const hasOutage = translated.en.some((message) => message.type === 'reasons' && message.outageNode !== undefined);
-    const parts = partsOf(snapshot, height - (hasOutage ? noticeHeight : 0) < lowPaneHeight);
-    const hidden = [...(await findHidden(page, parts)), ...(await findFlaws(page))];
+    const hidden = [
+      ...(await findHidden(page, partsOf(snapshot, snapshots[index - 1], pane))),
+      ...(await findFlaws(page)),
+      ...(await findUnreadableTexts(page)),
+    ];
     if (hidden.length > 0)
-      findings.push(`${lesson.id}/${stepId} (${language}, ${moment}, ${height} px): ${hidden.join(', ')}`);
+      findings.push(
+        `${lesson.id}/${stepId} (${language}, ${moment}, ${pane.width}×${pane.height}): ${hidden.join(', ')}`,
+      );
+    const picture = `${lesson.id}-${stepId}-${moment}-${pane.width}.png`;
     if (hidden.length > 0 || (process.env['SCREENSHOTS'] === '1' && moment === 'end'))
-      await page.screenshot({ path: path.join(screens, 'graph', language, `${lesson.id}-${stepId}-${moment}.png`) });
+      await page.screenshot({ path: path.join(screens, 'graph', language, picture) });
   }
   await page.context().close();
   return [...findings, ...problems];
 }
 
-/** By the id of each step. The terminal keeps some spare rows, so a height depends on the steps before. */
-export function paneHeightsOf(lesson: Lesson): ReadonlyMap<string, number> {
-  const terminal = new TerminalHeight({ get: () => undefined, update: async () => undefined }, () => terminalFontPx);
-  const heights = new Map<string, number>();
+/** The graph's pane, by the id of each step. The terminal keeps some spare rows, so a height depends on the steps before. */
+export function panesOf(lesson: Lesson, editorArea: Area): ReadonlyMap<string, Area> {
+  const terminal = new TerminalHeight(
+    { get: () => undefined, update: async () => undefined },
+    () => terminalFontPx,
+    () => true,
+  );
+  const panes = new Map<string, Area>();
   let layout = lessonLayout(editorArea, 0);
   for (const { id } of lesson.steps) {
     const need = { ...layoutOf(lesson, id), above: 'graph' } as const;
     if (need.pane !== 'reading') layout = terminal.fit(layout, need) ?? layout;
-    heights.set(id, editorArea.height - (terminalPxOf(layout) ?? 0) - tabHeight);
+    const height = editorArea.height - (terminalPxOf(layout) ?? 0) - tabHeight;
+    panes.set(id, { width: layout.groups[1]?.size ?? 0, height });
   }
-  return heights;
+  return panes;
 }
 
-/** isLow: *Apps*, *Objects* and *Inside* have room only for the subject. */
-function partsOf({ point, hasSubject }: GraphSnapshot, isLow: boolean): readonly Part[] {
+function partsOf(snapshot: GraphSnapshot, before: GraphSnapshot | undefined, pane: Area): readonly Part[] {
+  const { point, hasSubject } = snapshot;
   const parts: Part[] = [];
   const add = (name: string, selector: string, needs: Part['needs']): unknown => parts.push({ name, selector, needs });
   if (hasSubject) add('the subject', '[data-subject]', 'some');
@@ -100,23 +115,32 @@ function partsOf({ point, hasSubject }: GraphSnapshot, isLow: boolean): readonly
     add('the chosen stop', '.stop[aria-expanded=true]', 'drawn');
     add('a row of the scheduler’s table', '.decision tr', 'drawn');
   }
-  if (isLow) return parts;
-
   if (point.tab?.view === 'inside') add('the name of a component or node', '.diagram .title', 'all');
   // A subject in another namespace is far from the lesson's objects, and goes first.
   if ((point.about?.namespace ?? point.namespace) === point.namespace)
     add('an object that the text numbers', '.pod:has(.number), .ob-box:has(.ob-number)', 'drawn');
-  add('a pod that -l selects', '.ob-selected', 'drawn');
+  add('the pod whose cause is shown', '.pod.open', 'drawn');
+  const oldPods = podUidsOf(before?.stepId === snapshot.stepId ? before : snapshot);
+  const newPods = podUidsOf(snapshot).filter((uid) => !oldPods.includes(uid));
+  const ofSubject = newPods.map((uid) => `.row:has([data-subject]) [data-pod="${uid}"]`);
+  if (ofSubject.length > 0) add('a new pod', ofSubject.join(), 'someDrawn');
+  add('a pod that -l selects', '.ob-selected', pane.height < lowPaneHeight ? 'someDrawn' : 'drawn');
   if (point.showsLabels && point.tab?.view === 'objects') add('a matching label', '.ob-chip-matched', 'some');
   return parts;
 }
 
+function podUidsOf({ messages }: GraphSnapshot): readonly string[] {
+  const items = messages.flatMap((message) => (message.type === 'objects' ? message.upserted : []));
+  return items.filter(({ kind }) => kind === 'Pod').map(({ uid }) => uid);
+}
+
 function findHidden(page: Page, parts: readonly Part[]): Promise<readonly string[]> {
   return page.evaluate(`(async () => {
-    const isInView = (node) => (${visibleShare})(node) >= ${shareMin};
+    const isInView = (node) => (${visibleShare})(node) >= 1;
     const isHidden = ({ selector, needs }) => {
       const nodes = [...document.querySelectorAll(selector)].filter((node) => node.checkVisibility({ visibilityProperty: true }));
-      return needs === 'some' ? !nodes.some(isInView) : !nodes.every(isInView) || (needs === 'all' && nodes.length === 0);
+      if (nodes.length === 0) return needs === 'some' || needs === 'all';
+      return needs === 'some' || needs === 'someDrawn' ? !nodes.some(isInView) : !nodes.every(isInView);
     };
     const nextFrame = () => new Promise(requestAnimationFrame);
     // The tab etcd draws by a timer, and all others in the next frames.

@@ -8,7 +8,7 @@ import { it } from '../support/window/fixture.ts';
 import { openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
-import { paneHeightsOf, paneWidth } from './graph-in-view.ts';
+import { editorAreas, panesOf } from './graph-in-view.ts';
 
 it('the lesson on labels marks what the learner selects', async ({ walk }) => {
   const workspace = path.join(walk.scratch, 'work');
@@ -42,7 +42,8 @@ it('the lesson on labels marks what the learner selects', async ({ walk }) => {
   });
   await walk.step('the pane is no smaller than the walk graph-in-view assumes', async () => {
     const [width, height] = await graph.evaluate<[number, number]>('[innerWidth, innerHeight]');
-    assert.ok(width >= paneWidth && height >= Number(paneHeightsOf(lesson).get('guess')), `it is ${width} × ${height}`);
+    const assumed = panesOf(lesson, editorAreas['1366×650']).get('guess');
+    assert.ok(assumed && width >= assumed.width && height >= assumed.height, `it is ${width} × ${height}`);
   });
   await walk.step('the marks stay after a visit to another tab, and in other themes', async () => {
     for (const name of ['앱', '오브젝트']) await openTab(name);

@@ -5,6 +5,7 @@ import { checkDockerTab } from './docker-tab.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { checkCloseUp } from './graph-close-up.ts';
+import { checkGraphRoom } from './graph-room.ts';
 import { checkSeveralApps } from './graph-several-apps.ts';
 import { checkSubjects } from './graph-subject.ts';
 import { checkInsideBehaviour } from './inside-behaviour.ts';
@@ -25,6 +26,7 @@ it('the panels can be used', async ({ walk }) => {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
   await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
   await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
+  await step('twelve apps are whole in Apps, and it scrolls by whole rows', () => checkGraphRoom(browser));
   await step('each tab shows a step’s subject, and a pod all its containers', () => checkSubjects(browser));
   await step('calls end on their Service, one app opens up close, and a lab leaves no trace', () =>
     checkSeveralApps(browser),

@@ -1,6 +1,7 @@
 import { DisposableStore, toDisposable } from '../../src/base/index.ts';
 import {
   type App,
+  boxGap,
   countApp,
   findFailingCalls,
   hasMetersInLine,
@@ -10,6 +11,9 @@ import {
   type PlannedRow,
   plainHeadsHeight,
   planRows,
+  scrollTopAtRest,
+  scrollTopShowing,
+  type Span,
   wideMin,
 } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
@@ -17,7 +21,6 @@ import { addStyles, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { createAnnouncer } from './announcer.ts';
 import { showChoices } from './break-menu.ts';
-import { scrollTopForChecked } from './checked-row.ts';
 import { chooseRows, type RowChoice } from './choose-rows.ts';
 import { closeStyles } from './close/close-styles.ts';
 import { countAll, podsByNode, speakOfChanges } from './counts.ts';
@@ -26,12 +29,15 @@ import { keepTabStop } from './grid-keys.ts';
 import { createListView, type ListView } from './list-view.ts';
 import { createHeads, type Heads } from './nodes/heads.ts';
 import { objectKey } from './object-key.ts';
+import { roomAbovePacket } from './packet/packet-line.ts';
+import { longestTextOf } from './rows/longest-text.ts';
 import { createPicture } from './rows/picture.ts';
 import { createRequests, hasRequests, requestStepMs } from './rows/request-dots.ts';
 import type { Scene } from './scene.ts';
 import { hiddenCauseText } from './state-words.ts';
 import { type Effects, type GraphState, subjectsOf } from './state.ts';
 import { createTools, type Tools } from './tools.ts';
+import { spansOfBox, spansOfStep } from './wanted-spans.ts';
 
 /** Waiting times and gaps in rows are looked at again after this time. */
 const restMs = 500;
@@ -73,6 +79,8 @@ export class Stage implements DrawnGrid {
   private version = 0;
   /** What all rows of the last picture depended on. */
   private seen = '';
+  /** Where the last scrolling has ended. */
+  private restingTop = 0;
   private frame = 0;
   private timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -132,22 +140,17 @@ export class Stage implements DrawnGrid {
   }
 
   scrollTo({ id }: App): void {
-    const { grid } = this;
     const row = this.rowOf(id);
     if (row === undefined) return;
     this.state.step.followsSubject = false;
-    const height = grid.clientHeight - this.headsHeight;
-    if (row.top < grid.scrollTop || row.top + row.height > grid.scrollTop + height)
-      grid.scrollTop = Math.max(0, row.top - height / 4);
+    this.show([row]);
   }
 
   scrollToBox({ id }: App): void {
     if (!this.state.step.boxes.abouts.has(id) || this.state.lesson.packet !== undefined) return;
     this.draw();
-    const { grid } = this;
     const row = this.rowOf(id);
-    if (row !== undefined)
-      grid.scrollTop = Math.max(grid.scrollTop, row.top + row.height + this.headsHeight - grid.clientHeight);
+    if (row !== undefined && this.scene !== undefined) this.show(spansOfBox(this.scene, row));
   }
 
   /** Afterwards it draws nothing, and leaves the state alone. */
@@ -188,6 +191,7 @@ export class Stage implements DrawnGrid {
   private observe(): void {
     const { grid, disposables } = this;
     grid.addEventListener('scroll', () => this.requestFrame(), { passive: true });
+    grid.addEventListener('scrollend', () => this.restAtStop(), { passive: true });
     const sizes = new ResizeObserver((entries) => {
       const page = entries.find(({ target }) => target !== grid);
       if (page !== undefined) this.pageWidth = page.contentRect.width;
@@ -202,6 +206,23 @@ export class Stage implements DrawnGrid {
       this.requests.step(grid.hidden ? [] : this.picture.drawn, this.scene);
     }, requestStepMs);
     disposables.add(toDisposable(() => clearInterval(dots)));
+  }
+
+  /** Scrolls so that the first span is in sight, and as many of the others as fit. */
+  private show(wanted: readonly Span[], screen = this.screen): void {
+    if (this.scene === undefined) return;
+    const top = scrollTopShowing(this.scene.plan, wanted, screen);
+    if (top === screen.top) return;
+    this.grid.scrollTop = top;
+    this.restingTop = this.grid.scrollTop;
+  }
+
+  /** Scrolls on, so that no row or pod is half under the heads. */
+  private restAtStop(): void {
+    const { grid, scene, restingTop } = this;
+    if (scene === undefined || scene.packet !== undefined || grid.scrollTop === restingTop) return;
+    grid.scrollTop = scrollTopAtRest(scene.plan, restingTop, this.screen);
+    this.restingTop = grid.scrollTop;
   }
 
   private requestFrame(): void {
@@ -248,17 +269,15 @@ export class Stage implements DrawnGrid {
     // A box's height is known only when it is drawn. Then the rows below it are placed again.
     for (let triesLeft = 2; this.drawOnce(rows, view) && triesLeft > 0; triesLeft--);
 
-    if (this.scene !== undefined && this.scene.packet === undefined && step.followsSubject) {
-      const inSight = { top: view.top, height: clientHeight - this.headsHeight };
-      const top = scrollTopForChecked(this.scene, subjectsOf(step.point), inSight);
-      if (top !== view.top) grid.scrollTop = top;
-    }
+    const isFollowing = this.scene?.packet === undefined && step.followsSubject;
+    const ofStep = isFollowing && this.scene !== undefined ? spansOfStep(this.scene, subjectsOf(step.point)) : [];
+    this.show(ofStep, { top: view.top, height: clientHeight - this.headsHeight });
     const after = this.rowWithBox();
     const isNew = !hadBox || (before !== undefined && before.app.id !== after?.app.id);
     const end = before === undefined ? 0 : before.top + before.height;
     const wasInSight = end > view.top && end <= view.top + view.height + 1;
     // A box that opens by itself, or that growing rows push down, should keep its buttons on the screen.
-    if (after !== undefined && after.top < view.top + view.height)
+    if (ofStep.length === 0 && after !== undefined && after.top < view.top + view.height)
       if (isNew || (wasInSight && after.top + after.height > end)) this.scrollToBox(after.app);
     if (step.wanted !== undefined && this.input.showObject(step.wanted)) step.wanted = undefined;
     keepTabStop(grid);
@@ -268,7 +287,7 @@ export class Stage implements DrawnGrid {
   private drawOnce(rows: RowChoice, view: Viewport): boolean {
     const { census, lab, lesson, step, isNow } = this.state;
     const plan = this.plan(rows, view);
-    lab.fittingLevel = plan.choice;
+    step.fittingLevel = plan.choice;
     const hasRoomForBox = plan.level !== 'mark' && plan.level !== 'cell';
     step.boxes.follow(census, rows.troubles, [...rows.nodeRows, ...lab.reasons.ownRows], hasRoomForBox);
     this.followShape(plan, rows);
@@ -293,21 +312,25 @@ export class Stage implements DrawnGrid {
       hasRequests: isNow && hasRequests(census, plan.rows, lab.reasons),
     });
     this.list.update(scene);
-    return this.picture.draw(scene, view.top, view.top + view.height);
+    return this.picture.draw(scene, { top: view.top, height: view.height + plainHeadsHeight - this.headsHeight });
   }
 
   private plan(rows: RowChoice, view: Viewport): Plan {
     const { census, lab, lesson, step } = this.state;
     const hasPacket = lesson.packet !== undefined;
+    const boxHeight = (id: string): number =>
+      !hasPacket && step.boxes.abouts.has(id) ? this.picture.boxHeight(id) : 0;
+    const [causeId] = lesson.problems.opened.keys();
     return planRows(census, {
       ...rows,
       width: view.width,
-      // Above the stops of a packet, the grid is as high as its rows.
-      height: hasPacket ? window.innerHeight / 3 : view.height + view.whyHeight,
+      height: hasPacket ? roomAbovePacket(this.grid, this.heads.root) : view.height + view.whyHeight,
       level: lab.level,
-      before: lab.fittingLevel,
+      before: step.fittingLevel,
       nowMs: Date.now(),
-      boxHeight: (app) => (!hasPacket && step.boxes.abouts.has(app.id) ? this.picture.boxHeight(app) : 0),
+      boxHeight: ({ id }) => boxHeight(id),
+      causeHeight: causeId === undefined ? 0 : boxHeight(causeId) + boxGap,
+      longestTextOf: (apps) => longestTextOf(apps, census),
     });
   }
 
@@ -375,6 +398,11 @@ export class Stage implements DrawnGrid {
     this.grid.hidden = isShown;
     this.change();
     if (isShown) this.list.root.querySelector('input')?.focus();
+  }
+
+  /** The part of the rows that is below the heads. */
+  private get screen(): Span {
+    return { top: this.grid.scrollTop, height: this.grid.clientHeight - this.headsHeight };
   }
 
   private get headsHeight(): number {

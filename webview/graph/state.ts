@@ -32,8 +32,6 @@ export interface LabState {
   filter: Filter;
   /** The level that the user has chosen. */
   level: Level | undefined;
-  /** The level that did fit in the last picture. It is held during a rollout. */
-  fittingLevel: Plan['choice'] | undefined;
   /** Undefined: the extension has not been asked for it. */
   cpu: CpuUse | undefined;
   /** The revision of the learner's latest change, or 0. */
@@ -75,6 +73,8 @@ export interface StepState {
   wanted: ObjectRef | undefined;
   /** True while the grid keeps the step's subject in sight. It ends when the user scrolls, clicks or types. */
   followsSubject: boolean;
+  /** The level that did fit in the last picture. See `holdLevel`. */
+  fittingLevel: Plan['choice'] | undefined;
 }
 
 /** Which apps the user wants to see. */
@@ -243,7 +243,6 @@ function newLab(): LabState {
     abilities: { canBreak: false, canHurry: false },
     filter: { hidden: new Set(), showsSystem: false },
     level: undefined,
-    fittingLevel: undefined,
     cpu: undefined,
     latestChange: 0,
     toldChange: 0,
@@ -273,5 +272,6 @@ function newStep({ problems }: LessonState): StepState {
     nodeRow: undefined,
     wanted: undefined,
     followsSubject: false,
+    fittingLevel: undefined,
   };
 }

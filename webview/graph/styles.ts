@@ -3,10 +3,11 @@ import { warningColour } from '../shared/warning-colour.ts';
 
 /**
  * The graph panel's style sheet. All colours are VS Code's. An app's colour is only a help: its row and name say the
- * same. Each state of a pod has a shape of its own, so that colour is never needed.
+ * same. Each state of a pod has a shape of its own, so that colour is never needed. A ready pod's sign is green in every
+ * app and at every level.
  */
 export const graphStyles = `
-:root { --line: var(--vscode-contrastBorder, var(--vscode-widget-border, var(--vscode-editorWidget-border, #8884))); --muted: var(--vscode-descriptionForeground); --page: var(--vscode-editor-background); --red: var(--vscode-charts-red); --yellow: ${warningColour}; --app: var(--vscode-charts-blue); }
+:root { --line: var(--vscode-contrastBorder, var(--vscode-widget-border, var(--vscode-editorWidget-border, #8884))); --muted: var(--vscode-descriptionForeground); --page: var(--vscode-editor-background); --red: var(--vscode-charts-red); --yellow: ${warningColour}; --healthy: var(--vscode-charts-green); --app: var(--vscode-charts-blue); }
 * { box-sizing: border-box; }
 html, body { height: 100%; margin: 0; padding: 0; }
 body { display: flex; flex-direction: column; overflow: hidden; color: var(--vscode-foreground); background: var(--page); font: 13px/1.5 var(--vscode-font-family); word-break: keep-all; overflow-wrap: anywhere; }
@@ -44,7 +45,12 @@ body:not([data-shows=objects]) .show-all.no-apps, :is([data-shows=request], [dat
 /* When the toolbar is full, the count of pods is the last to be cut. */
 .tools .summary { flex: 100000000 1 0; max-width: max-content; }
 .tools .follow-packet { flex: 10000 1 56px; max-width: max-content; overflow: hidden; text-overflow: ellipsis; }
-@media (max-width: 920px) { .tools { gap: 2px; padding: 0 8px; } .tools .tab { padding: 0 5px; } }
+.follow-packet .short { display: none; }
+@media (max-width: 920px) {
+  .tools { gap: 2px; padding: 0 8px; }
+  .tools .tab { padding: 0 5px; }
+  .tools:has(:is(.slow, .problems, .show-all):not([hidden])) .follow-packet { .long { display: none; } .short { display: inline; } }
+}
 /* Beside a manifest the tabs have a line of their own, so buttons that come and go move nothing. */
 @media (max-width: 620px) {
   .view .tools { min-height: 57px; padding-block: 3px; align-content: start; }
@@ -61,6 +67,7 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .notice.context { flex-wrap: wrap; row-gap: 4px; box-shadow: inset 3px 0 var(--yellow); overflow-wrap: anywhere; }
 .notice { display: flex; align-items: center; gap: 12px; flex: none; min-height: 36px; padding: 4px 12px; border-bottom: 1px solid var(--line); }
 .trust, .faults { border-bottom-color: var(--yellow); justify-content: space-between; }
+@media (max-height: 299px) { .notice { min-height: 28px; padding-block: 0; } }
 .notice.hidden-faults { min-height: 0; padding-block: 1px; font-size: 11px; color: var(--muted); }
 body:not([data-shows=apps]) .hidden-faults { display: none; }
 .notice.close-up { min-height: 28px; font-size: 12px; color: var(--muted); }
@@ -129,14 +136,20 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .text .workload, .text .reach { color: var(--vscode-foreground); font-size: 11px; }
 .text .own-count { flex: none; color: var(--vscode-foreground); }
 .text .detail { flex-shrink: 100000; }
-.text .rate { margin-left: auto; overflow: visible; }
+.text .if-room { align-self: center; margin-left: -6px; }
+.text .if-room > * { flex: none; margin-left: 6px; }
+.text .rate { margin-left: auto; padding-left: 6px; overflow: visible; }
 /* Here labels lie across the columns, so they cover the lines between them. */
 .narrow .row:not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }
 .narrow .text .rate { margin: 0; }
+.narrow .text .if-room { flex: 0 1 auto; }
 .text .service { display: flex; align-items: baseline; white-space: pre; pointer-events: auto; }
 .text .service > :first-child { flex-shrink: 100000; }
 .text .service > :last-child { flex: none; max-width: 100%; }
 .narrow .text b ~ .service { margin-left: 8px; }
+.dense .text { line-height: 15px; }
+.dense .text .number { width: 15px; height: 15px; line-height: 15px; }
+.row.dense::after { top: 4px; bottom: 3px; }
 .cell .text { line-height: 15px; }
 .cell .text b { font-size: 11px; font-weight: 400; }
 .folded { color: var(--muted); }
@@ -146,7 +159,6 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .dead { stroke: var(--yellow); stroke-dasharray: 4 3; }
 .cross { stroke: var(--yellow); stroke-width: 1.8; }
 .listed { fill: none; stroke: var(--app); stroke-width: 1.2; stroke-dasharray: 9 3; }
-.text .outside { flex-shrink: 100000; }
 .rail.failing { stroke-dasharray: 4 3; }
 .text .failure { flex: none; max-width: 60%; }
 .rail.failing, .cross.failing, .cut .dead, .cut .cross { stroke: var(--red); }
@@ -163,10 +175,11 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod .name-line { display: flex; align-items: center; gap: 4px; }
 .pod .name-line > .name { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
 .pod.card .ready-count { flex: none; margin-left: auto; }
+.pod.chip { gap: 4px; padding: 0 5px; }
 .pod.chip .name-line > .name { flex: none; max-width: 100%; }
 .pod.chip .name-line > .status { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
 .pod.chip .if-room { justify-content: end; }
-.pod small .note { margin-left: 6px; }
+.pod small .status + .note { margin-left: 6px; }
 /* A child that does not fit wraps out of sight as a whole. */
 .if-room { flex: 1 1 0; display: flex; flex-wrap: wrap; min-width: 0; height: 15px; line-height: 15px; overflow: hidden; font-weight: 400; }
 .if-room::before { content: ''; height: 15px; }
@@ -179,6 +192,7 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod.card.slim { padding: 0 5px; }
 .pod.card.slim i { position: absolute; left: 5px; top: 7px; }
 .pod.card.slim .name { margin-left: 14px; }
+.pod.ready:not(.placeholder) i { border-color: var(--healthy); background: var(--healthy); }
 .pod.starting i { background: linear-gradient(90deg, var(--app) 50%, transparent 50%); }
 .pod.notReady { border-color: var(--yellow); background: var(--page); }
 .pod.notReady i { border-color: var(--yellow); background: none; }
@@ -197,6 +211,7 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod.lost, .pod.close.lost:not(.old) { background: repeating-linear-gradient(135deg, var(--page) 0 5px, color-mix(in srgb, var(--muted) 22%, var(--page)) 5px 7px); }
 .missing { position: absolute; left: 0; top: 0; z-index: 2; overflow: hidden; border: 1px dotted var(--yellow); border-radius: 3px; font-size: 11px; text-align: center; color: var(--muted); cursor: pointer; }
 .pod.mark { padding: 0; justify-content: center; border-radius: 2px; border-color: transparent; background: color-mix(in srgb, var(--app) 52%, var(--page)); }
+.pod.mark.ready, .quiet { --app: var(--healthy); }
 .quiet { color: color-mix(in srgb, var(--app) 52%, var(--page)); fill: currentColor; stroke: currentColor; stroke-width: 2; stroke-linejoin: round; }
 .vscode-high-contrast .quiet, .vscode-high-contrast-light .quiet { stroke: var(--app); }
 .pod.mark.old { background: color-mix(in srgb, var(--app) 22%, var(--page)); }
@@ -216,7 +231,8 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod:hover { border-color: var(--app); }
 .pod.broken:hover { border-color: var(--red); }
 .pod.open:not(.card.broken), .pod.lit, :is(.pod, .service-box)[data-subject] { outline: 2px solid var(--vscode-focusBorder); outline-offset: 1px; }
-.number { position: absolute; right: -8px; top: -8px; flex: none; width: 17px; height: 17px; border-radius: 50%; background: var(--vscode-foreground); color: var(--page); font-size: 11px; font-weight: 700; line-height: 17px; text-align: center; }
+.number { position: absolute; left: -13px; top: -4px; flex: none; width: 17px; height: 17px; border-radius: 50%; background: var(--vscode-foreground); color: var(--page); font-size: 11px; font-weight: 700; line-height: 17px; text-align: center; }
+.pod.mark .number { left: 7px; }
 .text .number { position: static; align-self: center; }
 .dot { position: absolute; left: 0; top: 0; z-index: 3; width: 8px; height: 8px; border-radius: 50%; background: var(--vscode-foreground); border: 1.5px solid var(--page); offset-rotate: 0deg; pointer-events: none; }
 

@@ -92,7 +92,11 @@ export function createTools(actions: ToolsActions): Tools {
   );
   showAll.classList.add('show-all');
   showAll.hidden = true;
-  const packet = button('tab follow-packet', translate('Follow a packet…'), actions.followPacket);
+  const packet = button('tab follow-packet', '', actions.followPacket, { 'aria-label': translate('Follow a packet…') });
+  packet.append(
+    element('span', { class: 'long' }, translate('Follow a packet…')),
+    element('span', { class: 'short' }, translate('Packet…')),
+  );
   const caption = element('div', { class: 'corner', role: 'columnheader' });
   const title = translate('Choose what to show');
   const choices = () => [...levelChoices(level, canBeClose, actions), undefined, ...appChoices(actions)];

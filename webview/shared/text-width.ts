@@ -1,12 +1,13 @@
 /** The fonts of the pictures. */
-export type Font = 'title' | 'smallTitle' | 'note';
+export type Font = 'title' | 'smallTitle' | 'name' | 'note';
 
-const fonts: Readonly<Record<Font, string>> = { title: '600 12px', smallTitle: '600 11px', note: '11px' };
+const fonts: Readonly<Record<Font, string>> = { title: '600 12px', smallTitle: '600 11px', name: '12px', note: '11px' };
 /** Names of pods come and go, so a cache starts again when it is this large. */
 const widthsMax = 20_000;
 const widths: Readonly<Record<Font, Map<string, number>>> = {
   title: new Map(),
   smallTitle: new Map(),
+  name: new Map(),
   note: new Map(),
 };
 let canvas: CanvasRenderingContext2D | null | undefined;

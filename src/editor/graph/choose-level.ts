@@ -11,41 +11,47 @@ export const levels: readonly Level[] = ['close', ...plainLevels];
 
 /** The narrowest column at which a level can be read. */
 const columnMin: Readonly<Record<PlainLevel, number>> = { card: 108, chip: 84, mark: 36, cell: 0 };
-/** How many screens the rows may fill. */
+/** How many screens the rows may fill. Chips may scroll a little, because the next level has no names or Services. */
 const screensMax: Readonly<Record<PlainLevel, number>> = {
   card: 1,
   chip: 1.25,
   mark: 4,
   cell: Number.POSITIVE_INFINITY,
 };
+/** If marks would scroll too, chips stay unless they are so many times higher. */
+const chipsPerMarksMax = 1.4;
 /** More pods than this are too many to look at one by one. */
 const marksMax = 1500;
 
 /**
  * Chooses the first level at which all rows can be read and fit on the screen. Looks at counts only. gridOf gives the
- * columns of a level.
+ * columns of a level, and heightOf the height that its rows may fill.
  */
 export function chooseLevel(
   apps: readonly App[],
   gridOf: (level: Level) => Grid,
-  height: number,
+  heightOf: (level: Level) => number,
   stateOf: StateOfLine,
 ): Level {
   const pods = apps.reduce((sum, { sets }) => sets.reduce((count, set) => count + set.pods.count, sum), 0);
-  for (const level of plainLevels) {
-    if (level === 'cell') break;
+  /** The height of the rows, or undefined if the level can't be read or they are higher than heightMax. */
+  const measure = (level: PlainLevel, heightMax = heightOf(level) * screensMax[level]): number | undefined => {
     const grid = gridOf(level);
-    const [column] = grid.columns;
-    if ((column?.width ?? 0) < columnMin[level] || (level === 'mark' && pods > marksMax)) continue;
-    const heightMax = height * screensMax[level];
+    if ((grid.columns[0]?.width ?? 0) < columnMin[level]) return undefined;
     let sum = 0;
     for (const app of apps) {
       sum += shapeRow(app, level, grid, stateOf, 0).height;
-      if (sum > heightMax) break;
+      if (sum > heightMax) return undefined;
     }
-    if (sum <= heightMax) return level;
-  }
-  return 'cell';
+    return sum;
+  };
+
+  if (measure('card') !== undefined) return 'card';
+  if (measure('chip') !== undefined) return 'chip';
+  const marksHeight = pods > marksMax ? undefined : measure('mark');
+  if (marksHeight === undefined) return 'cell';
+  const gainsLittle = marksHeight > heightOf('mark') && measure('chip', marksHeight * chipsPerMarksMax) !== undefined;
+  return gainsLittle ? 'chip' : 'mark';
 }
 
 /** In narrower columns, not even small marks can be told apart. */

@@ -24,6 +24,7 @@ export * from './place-packet.ts';
 export * from './place-pods.ts';
 export * from './plan-rows.ts';
 export type { Cell, Pod, PodLook } from './pod-set.ts';
+export * from './row-scroll.ts';
 export * from './row-shape.ts';
 export * from './service-reach.ts';
 export * from './subject.ts';

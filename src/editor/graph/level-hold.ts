@@ -1,5 +1,6 @@
 import type { App } from './app.ts';
 import { versionsOf } from './close/lay-out-row.ts';
+import { levels } from './choose-level.ts';
 import type { Level } from './row-shape.ts';
 
 /** A level, and what it was chosen for. */
@@ -16,24 +17,31 @@ const widthSlack = 20;
 const heightSlack = 80;
 
 /**
- * Keeps the earlier level while pods are being replaced, unless the panel was resized or apps were added, removed or
- * scaled. Otherwise it calls `choose`.
+ * Decides between the earlier level and the one that fits now. Pods that come and go must not switch it back and forth,
+ * so it does not grow again until the room changes, or apps are added, removed or scaled. During a rollout it shrinks
+ * no further than to chips.
  */
 export function holdLevel(
   before: LevelChoice | undefined,
   apps: readonly App[],
-  { width, height }: Pick<LevelChoice, 'width' | 'height'>,
-  choose: () => Level,
+  { level, width, height }: Pick<LevelChoice, 'level' | 'width' | 'height'>,
 ): LevelChoice {
-  const desiredPods = apps.reduce((sum, { wanted = 0 }) => sum + wanted, 0);
+  const desiredPods = apps.reduce((sum, app) => sum + (app.wanted ?? podCountOf(app)), 0);
+  const now = { level, width, height, appCount: apps.length, desiredPods };
   const isSameScene =
     before?.appCount === apps.length &&
     before.desiredPods === desiredPods &&
     Math.abs(before.width - width) <= widthSlack &&
     Math.abs(before.height - height) <= heightSlack;
-  if (isSameScene && apps.some(isRollingOut)) return before;
-  return { level: choose(), width, height, appCount: apps.length, desiredPods };
+  if (!isSameScene) return now;
+
+  if (apps.some(isRollingOut)) return { ...before, level: smallerOf(before.level, isNamed(level) ? level : 'chip') };
+  return before.height === height && isNamed(before.level) ? { ...now, level: smallerOf(before.level, level) } : now;
 }
+
+const smallerOf = (a: Level, b: Level): Level => (levels.indexOf(a) > levels.indexOf(b) ? a : b);
+const isNamed = (level: Level): boolean => level !== 'mark' && level !== 'cell';
+const podCountOf = ({ sets }: App): number => sets.reduce((sum, { pods }) => sum + pods.count, 0);
 
 /** The strategy Recreate never has two versions: the old set loses its pods, and then the new one gets them. */
 function isRollingOut({ sets, wanted = 0 }: App): boolean {

@@ -1,9 +1,15 @@
 /** From this width on, texts stand beside the pods and not above them. */
-export const wideMin = 760;
+export const wideMin = 720;
 export const margin = 12;
 /** The room for lines between apps, at the far left. */
 const gutterWidth = 22;
-const textWidth = 240;
+const textWidthMin = 240;
+/** Around the texts of a wide row: its colour bar, and the start of its request line or its magnifier. */
+const textMargins = 40;
+/** The texts grow by whole steps, so that a longer word seldom moves the columns. */
+const textStep = 20;
+/** Long texts leave a column this much, which a pod's name and STATUS need. */
+const columnWidthKept = 150;
 /** If there are more nodes, neighbours share a column. */
 const columnsMax = 250;
 
@@ -38,18 +44,22 @@ export interface GridWishes {
   readonly isCells: boolean;
   /** At the close level, the nodes get the whole width. */
   readonly isClose?: boolean;
+  /** The width of the longest text beside the pods. It gets that, as far as the columns can spare it. */
+  readonly longestText?: number | undefined;
 }
 
 /** Divides the panel's width among the nodes. */
-export function gridOf({ width, nodes, hasWaiting, hasCalls, isCells, isClose }: GridWishes): Grid {
+export function gridOf({ width, nodes, hasWaiting, hasCalls, isCells, isClose, longestText = 0 }: GridWishes): Grid {
   const isWide = width >= wideMin && !isClose;
   const left = margin + (hasCalls && !isCells ? gutterWidth : 0);
-  const text = isCells ? (isWide ? 178 : 112) : isWide ? textWidth : 0;
   const right = margin + (isCells ? (isWide ? 78 : 46) : 0);
   const share = Math.ceil(nodes.length / columnsMax);
   const groups: (readonly string[])[] = [];
   for (let at = 0; at < nodes.length; at += share) groups.push(nodes.slice(at, at + share));
   if (hasWaiting || groups.length === 0) groups.push([]);
+  const spare = width - left - right - groups.length * columnWidthKept;
+  const wanted = Math.ceil((longestText + textMargins) / textStep) * textStep;
+  const text = isCells ? (isWide ? 178 : 112) : isWide ? Math.max(textWidthMin, Math.min(wanted, spare)) : 0;
   const columnWidth = (width - left - text - right) / groups.length;
   return {
     width,

@@ -23,8 +23,8 @@ export interface PlacedPacket {
 
 /** The line keeps this distance from the edge of a column. */
 const edge = 4;
-/** It touches a pod this far from its right edge, where it covers no name. */
-const inset = 28;
+/** It touches a pod this far beyond its upper right corner, where its number covers no text. */
+const outset = 2;
 
 /** Places a packet's way. laneY is above the first row. A stop in a pod that is not shown stands in the lane. */
 export function placePacket(
@@ -59,7 +59,7 @@ export function placePacket(
       const inLane = stops.filter(({ at, node }) => pods[at] === undefined && columnOf(node) === column);
       return lineTo(across(column, (inLane.indexOf(stop) + 1) / (inLane.length + 1)), laneY);
     }
-    const [x, y] = [pod.x + Math.max(pod.width / 2, pod.width - inset), pod.y];
+    const [x, y] = [pod.x + pod.width + outset, pod.y];
     if (stop.at === 'receiver') {
       if (points.length > 0) for (const cornerY of [laneY, y]) lineTo(across(column, 1), cornerY);
       return lineTo(x, y);

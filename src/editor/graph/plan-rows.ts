@@ -10,15 +10,13 @@ import { type Level, type LineState, type RowShape, shapeRow, type StateOfLine }
 import { servicesOnRail } from './service-reach.ts';
 
 /** The height of a namespace's name above its apps. */
-const headingHeight = 24;
+export const headingHeight = 24;
 /** The gap between a row's pods and the box below them. */
 export const boxGap = 8;
-/** A lesson speaks of pods by name, so its rows may scroll up to this height before they lose details. */
+/** A lesson speaks of pods by name, so its chips may scroll up to this height before they lose their names. */
 const lessonHeight = 900;
 /** The close level begins only if it also fits beside a scroll bar, which it may cause itself. */
 const scrollBarWidth = 16;
-/** The close level stays until it lacks this many pixels, so that a notice or one more line does not end it. */
-const closeSlack = 40;
 const cellHeightMin = 15;
 const cellHeightMax = 18;
 
@@ -69,6 +67,10 @@ export interface PlanWishes {
   readonly ownRows: readonly App[];
   /** The height of the box that is open in an app's row, or 0. */
   boxHeight(app: App): number;
+  /** The height of the box that has opened by itself. Pods become smaller, down to chips, so that it fits with them. */
+  readonly causeHeight?: number;
+  /** The width of the longest text that would stand beside the pods of these apps. */
+  longestTextOf?(apps: readonly App[]): number;
 }
 
 /** Places all rows. In a large cluster it looks at counts only, so the time does not depend on the number of pods. */
@@ -78,6 +80,7 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
   if (isFolded !== undefined) apps.sort((a, b) => Number(isFolded(a)) - Number(isFolded(b))); // the lesson's come first
   const nodes = census.nodes.map(({ name }) => name);
   const hasWaiting = census.hasWaiting(wishes.nowMs) && apps.some(({ sets }) => sets.some(hasWaitingPods));
+  const longestText = wishes.longestTextOf?.(apps);
   const gridAt = (level: Level, width = wishes.width) =>
     gridOf({
       width,
@@ -86,6 +89,7 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
       hasCalls: wishes.hasCalls,
       isCells: level === 'cell',
       isClose: level === 'close',
+      longestText,
       ...(wishes.closeUp && fitCloseUp(wishes.closeUp, nodes, width, hasWaiting)),
     });
   const stateOf = createStateOfLine(census);
@@ -96,14 +100,14 @@ export function planRows(census: Census, wishes: PlanWishes): Plan {
   const lasting = unfolded.filter((app) => !wishes.ownRows.includes(app));
   const canBeClose = wishes.allowsClose !== false && canDrawClose(lasting, census.nodes, gridAt('close'));
   const before = canBeClose || wishes.before?.level !== 'close' ? wishes.before : undefined;
-  const choice = holdLevel(before, lasting, wishes, () => {
-    const wasClose = before?.level === 'close';
-    const headings = hasHeadings ? new Set(lasting.map(({ namespace }) => namespace)).size * headingHeight : 0;
-    const room = height - headings + (wasClose ? closeSlack : 0);
-    const closeGrid = gridAt('close', wishes.width - (wasClose ? 0 : scrollBarWidth));
-    if (canBeClose && fitsClose(lasting, closeGrid, room)) return 'close';
-    return chooseLevel(unfolded, gridAt, isFolded ? Math.max(height, lessonHeight) : height, stateOf);
-  });
+  const headings = hasHeadings ? new Set(lasting.map(({ namespace }) => namespace)).size * headingHeight : 0;
+  const room = height - (wishes.causeHeight ?? 0);
+  const heightOf = (level: Level): number =>
+    level === 'card' ? room - headings : isFolded ? Math.max(height, lessonHeight) : height;
+  const closeGrid = gridAt('close', wishes.width - (before?.level === 'close' ? 0 : scrollBarWidth));
+  const isClose = canBeClose && fitsClose(lasting, closeGrid, room - headings);
+  const fitting = isClose ? 'close' : chooseLevel(unfolded, gridAt, heightOf, stateOf);
+  const choice = holdLevel(before, lasting, { level: fitting, width: wishes.width, height: room });
   const chosen = wishes.level === 'close' && !canBeClose ? undefined : wishes.level;
   const level = wishes.closeUp ? 'close' : (chosen ?? choice.level);
   const grid = gridAt(level);

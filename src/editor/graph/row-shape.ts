@@ -57,8 +57,8 @@ export interface RowShape {
 
 /** Sizes of a pod. gapX leaves room for the request line, which comes in from the left. */
 const podSizes = {
-  card: { height: 38, widthMin: 128, widthMax: 190, gapX: 14, gapY: 6, inset: 13 },
-  chip: { height: 24, widthMin: 74, widthMax: 190, gapX: 14, gapY: 5, inset: 13 },
+  card: { height: 38, widthMin: 150, widthMax: 240, gapX: 14, gapY: 6, inset: 13 },
+  chip: { height: 18, widthMin: 150, widthMax: 240, gapX: 14, gapY: 3, inset: 13 },
   mark: { height: 11, widthMin: 11, widthMax: 11, gapX: 3, gapY: 3, inset: 7 },
 } as const;
 
@@ -94,12 +94,20 @@ export type StateOfLine = (service: ServiceItem, app: App) => LineState;
 /** At most this many Services of one app have lines of their own. */
 const linesMax = 4;
 const labelHeight = 18;
+/** A line of text in a dense row. */
+const denseLineHeight = 15;
+/** In a dense row, the pods begin this far above the end of the Service's text, just below its request line. */
+const denseLift = 5;
+
+/** True if a row has small lines of text and no padding, so that many apps keep their names and Services. */
+export const isDense = (level: Level, { isWide }: Grid): boolean => level === 'chip' && isWide;
 
 /** Computes a row's heights. cellHeight is the height of rows at the level of cells. */
 export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLine, cellHeight: number): RowShape {
   if (level === 'cell')
     return { level, height: cellHeight, lines: [], nameY: 0, bands: [], labels: [], railY: undefined };
   if (level === 'close') return shapeCloseRow(app, grid, stateOf);
+  if (isDense(level, grid)) return shapeDenseRow(app, grid, stateOf);
   const isTight = level === 'mark';
   let y = isTight ? 6 : 9;
   const lines: ServiceLine[] = [];
@@ -125,15 +133,39 @@ export function shapeRow(app: App, level: Level, grid: Grid, stateOf: StateOfLin
     nameY,
     bands,
     labels,
-    railY: last === undefined ? undefined : tipYOf(last, grid),
+    railY: last === undefined ? undefined : tipYOf(last, level, grid),
   };
 }
+
+function shapeDenseRow(app: App, grid: Grid, stateOf: StateOfLine): RowShape {
+  const lines = inOrder(app, stateOf).map((line, index) => ({ ...line, y: 1 + index * denseLineHeight }));
+  const last = lines.at(-1);
+  const nameY = last === undefined ? 4 : last.y + denseLineHeight - 1;
+  // A line that is not the request line has words across the columns.
+  const podsY = last === undefined ? 3 : last.y + denseLineHeight + (isOnRail(last) ? -denseLift : 1);
+  const { bands, labels, bottom } = placeBands(app, 'chip', grid, podsY);
+  const textBottom = app.workloads.length === 0 ? nameY : nameY + denseLineHeight;
+  const rail = lines.findLast(isOnRail);
+  return {
+    level: 'chip',
+    ...placeFootnotes(app, Math.max(bottom, textBottom), 2),
+    lines,
+    nameY,
+    bands,
+    labels,
+    railY: rail && tipYOf(rail, 'chip', grid),
+  };
+}
+
+/** Where the box below a row's pods begins. It takes the row's padding, which a dense row lacks. */
+export const boxYOf = ({ level, height }: RowShape, grid: Grid): number => height + (isDense(level, grid) ? 5 : -2);
 
 /** True for a Service from which the row's request line starts. */
 export const isOnRail = ({ state }: Pick<ServiceLine, 'state'>): boolean => state === 'live' || state === 'idle';
 
 /** The height at which requests leave a Service: beside its text, or below it in a narrow row. */
-export const tipYOf = ({ y }: ServiceLine, { isWide }: Grid): number => y + (isWide ? 9 : 19);
+export const tipYOf = ({ y }: ServiceLine, level: Level, grid: Grid): number =>
+  y + (isDense(level, grid) ? 7 : grid.isWide ? 9 : 19);
 
 /** Places a row's bands and their labels, from top on. Labels stand beside their bands, or above them in a narrow row. */
 function placeBands(
@@ -156,9 +188,9 @@ function placeBands(
     const band = { sets, y, height: heightOf(sets, level, grid), isOld };
     bands.push(band);
     // Beside the first part stand the app's name and the part's own line.
-    const labelY = y + (!grid.isWide ? -labelHeight : index === 0 ? 20 : 3);
+    const labelY = y + (!grid.isWide ? -labelHeight : index === 0 ? 20 : level === 'chip' ? 1 : 3);
     if (hasLabels) labels.push({ workloads: [...new Set(sets.map(({ workload }) => workload))], band, y: labelY });
-    const textHeight = !grid.isWide ? 0 : isTight ? 11 : hasLabels && index === 0 ? 38 : 20;
+    const textHeight = !grid.isWide ? 0 : isTight ? 11 : hasLabels && index === 0 ? 38 : level === 'chip' ? 18 : 20;
     y += Math.max(band.height, textHeight) + (index < live.length - 1 ? (isTight ? 3 : 6) : 0);
   });
   if (live.length === 0)

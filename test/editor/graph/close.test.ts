@@ -5,6 +5,7 @@ import {
   findFailingCalls,
   type GraphItem,
   type Plan,
+  levels,
   planRows,
   type PlanWishes,
   type PodItem,
@@ -46,11 +47,11 @@ describe('the close level', () => {
     expect(plan([...shopItems(1), pod('plain', { node: 'node-1' })], { level: 'close' }).level).toBe('card');
   });
 
-  it('stays or stays away during a rollout, like every level', () => {
+  it('gives way before a rollout scrolls, and no level comes back during one', () => {
     for (const wanted of [1, 3, 4, 6, 12, 30])
       for (const height of [200, 284, 340, 520]) {
         let before = plan(shopItems(wanted), { height }).choice;
-        const levels = new Set([before.level]);
+        const seen = [before.level];
         for (const counts of [
           [wanted, 1],
           [wanted, wanted],
@@ -58,10 +59,14 @@ describe('the close level', () => {
           [0, 0],
           [0, wanted],
         ]) {
-          before = plan(shopItems(wanted, counts), { height, before }).choice;
-          levels.add(before.level);
+          const now = plan(shopItems(wanted, counts), { height, before });
+          if (now.level === 'close' || now.level === 'card') expect(now.height).toBeLessThanOrEqual(height);
+          before = now.choice;
+          seen.push(before.level);
         }
-        expect([...levels], `${wanted} pods in ${height} px`).toHaveLength(1);
+        expect(seen, `${wanted} pods in ${height} px`).toEqual(
+          seen.toSorted((a, b) => levels.indexOf(a) - levels.indexOf(b)),
+        );
       }
   });
 

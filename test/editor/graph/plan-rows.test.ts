@@ -46,7 +46,11 @@ describe('the level', () => {
   ])('of %s pods at %i pixels is %s', (name, width, level) => {
     expect(planRows(scene(name), wishes({ width })).level).toBe(level);
   });
-  it('does not change when a box opens', () => {
+  it('makes room for the box of a cause, but keeps the pods’ names', () => {
+    const levels = [0, 500, 5000].map((causeHeight) => planRows(scene('five'), wishes({ causeHeight })).level);
+    expect(levels).toEqual(['card', 'chip', 'chip']);
+  });
+  it('does not change when the user opens a box', () => {
     const plan = planRows(scene('fourteen'), wishes({ boxHeight: () => 300 }));
     expect(plan.level).toBe('card');
   });
@@ -101,7 +105,7 @@ describe('the rows', () => {
     ]);
     const levelFor = (own: string) =>
       planRows(census, wishes({ height: 40, isFolded: ({ name }) => name !== own })).level;
-    expect([levelFor('web'), levelFor('one')]).toEqual(['mark', 'card']);
+    expect([levelFor('web'), levelFor('one')]).toEqual(['mark', 'chip']);
   });
   it('show pods that stand alone side by side, if a Service joins them', () => {
     const labels = { app: 'kubia' };

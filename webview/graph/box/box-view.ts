@@ -1,4 +1,4 @@
-import { type PlacedPod, type PlannedRow, boxGap } from '../../../src/editor/graph/index.ts';
+import { type PlacedPod, type PlannedRow, boxYOf } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { opensChoices } from '../break-menu.ts';
@@ -42,7 +42,7 @@ export function createBoxView(): BoxView {
       const width = grid.width - grid.textX - 12;
       root.dataset['boxOf'] = row.app.id;
       root.className = `box-row colour-${scene.colourOf(row.app)}`;
-      root.style.transform = `translate(${grid.textX}px, ${row.top + row.shape.height - 10 + boxGap}px)`;
+      root.style.transform = `translate(${grid.textX}px, ${row.top + boxYOf(row.shape, grid)}px)`;
       inner.style.width = `${width}px`;
       notch.hidden = place === undefined;
       if (place !== undefined)

@@ -56,7 +56,8 @@ export const insideStyles = `
 .inside-pod > .shape { fill: color-mix(in srgb, var(--pod) calc(14% * var(--tint)), var(--page)); stroke: color-mix(in srgb, var(--pod) calc(100% - 50% * var(--tint)), var(--page)); }
 .inside-pod.chosen > .shape { stroke: var(--pod); }
 .inside-pod .sign { fill: none; stroke: var(--pod); stroke-width: 1.3; stroke-linecap: round; }
-.inside-pod.is-ready .sign, .inside-pod .half { fill: var(--pod); }
+.inside-pod .half { fill: var(--pod); }
+.inside-pod.is-ready .sign { fill: var(--healthy); stroke: var(--healthy); }
 .inside-pod:is(.is-waiting, .is-notReady) { --pod: var(--yellow); }
 .inside-pod.is-broken { --pod: var(--red); }
 .inside-pod:is(.is-ending, .is-lost, .is-done) { --pod: var(--muted); }
@@ -96,5 +97,7 @@ export const insideStyles = `
 
 /* The replay has the only play buttons. */
 [data-shows=inside] :is(.time .steps, .planes > .notice:first-child) { display: none; }
+@media (max-height: 359px) { .inside-bar { min-height: 40px; } .inside-bar .extras { display: flex; } .inside-bar .sentence { font-size: 12px; line-height: 16px; } }
+@media (max-height: 299px) { .outage:not([hidden]) ~ .inside-view { .inside-bar { min-height: 0; padding-block: 0; } .more:not(:has(button)) { display: none; } } }
 @media (max-height: 559px) { [data-shows=inside] .faults { display: none; } }
 `;

@@ -85,6 +85,8 @@ export const countsText = ({ pods, system }: Head): string =>
 export const finishedText = ({ finished }: Head): string => translate('{0} finished', finished);
 export const cpuText = ({ cpu }: Head): string => translate('CPU {0}% reserved', Math.round(cpu * 100));
 export const memoryText = ({ memory }: Head): string => translate('Memory {0}% reserved', Math.round(memory * 100));
+/** `76% reserved`, of the scarcer resource. */
+export const briefLoadText = (head: Head): string => translate('{0}% reserved', Math.round(fullness(head) * 100));
 /** The scarcer resource decides if another pod fits. */
 export const fullness = ({ cpu, memory }: Head): number => Math.max(cpu, memory);
 

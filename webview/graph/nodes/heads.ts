@@ -8,6 +8,7 @@ import type { Scene } from '../scene.ts';
 import { durationText, podsText } from '../state-words.ts';
 import { drawBars } from './head-bars.ts';
 import {
+  briefLoadText,
   type CountOn,
   countsText,
   cpuText,
@@ -32,9 +33,7 @@ const silenceMin = 104;
 /** From this width on, `Break…` is a word and not a bolt. */
 const wordMin = 200;
 /** On both sides of a head's text together. */
-const headPadding = 22;
-/** From this width on, the hidden pods are counted too. */
-const systemMin = 160;
+const headPadding = 14;
 const loadWidth = 80;
 /** From this share on, a narrow head says how full its node is, in place of the number of pods. */
 const fullMin = 0.5;
@@ -94,16 +93,18 @@ function stateText(head: Head, isClose: boolean): string {
   if (trouble !== '') return trouble;
   if (node?.isCordoned) return translate('cordoned');
   if (width < numberMax) return String(pods);
-  if (head.taints.length > 0) return taintsText(head, width < systemMin);
+  const fits = (text: string): boolean => textWidth(text, 'note') <= width - headPadding;
+  if (head.taints.length > 0)
+    return [taintsText(head, false), taintsText(head, true)].find(fits) ?? translate('tainted');
   if (pods === 0 && head.finished > 0) return finishedText(head);
   if (width < smallMax) return podsText(pods);
   if (node === undefined) return translate('no node yet');
-  const counts = width < systemMin ? podsText(pods) : countsText(head);
+  const counts = fits(countsText(head)) ? countsText(head) : podsText(pods);
   if (isClose || !hasLoad(head)) return counts;
   const scarcer = head.memory > head.cpu ? memoryText(head) : cpuText(head);
   const both = `${counts} · ${scarcer}`;
-  if (textWidth(both, 'note') <= width - headPadding) return both;
-  return fullness(head) >= fullMin ? scarcer : counts;
+  if (fits(both)) return both;
+  return (fullness(head) >= fullMin && [scarcer, briefLoadText(head)].find(fits)) || counts;
 }
 
 /** The element of a head that the keyboard and screen readers use. */

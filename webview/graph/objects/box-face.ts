@@ -49,6 +49,7 @@ const heightMin = 56;
 const containersMax = 4;
 const portsMax = 3;
 const contentLinesMax = 6;
+const detailLinesMax = 3;
 
 const kindText = ({ kind, form, items }: Box): string => {
   const count = form === 'stack' ? items.length : form === 'planned' && kind === 'Pod' ? (items[0]?.wanted ?? 1) : 1;
@@ -80,6 +81,22 @@ function contentLinesOf(box: Box, width: number, wording: Wording): readonly str
   return contents.flatMap((text) => wrap(text.replace(/\s+/g, ' '), 'note', width - 2 * padding, linesEach));
 }
 
+/** A long detail, such as a list of hosts, has lines of its own. An image has not, because a rollout must move no box. */
+function detailLinesOf(box: Box, width: number, wording: Wording): readonly string[] {
+  if (box.items[0]?.detailFact === 'image' || box.form === 'stack') return [];
+  const lines = wrap(shownDetailOf(box, wording), 'note', width - 2 * padding, detailLinesMax);
+  return lines.length > 1 ? lines : [];
+}
+
+/** The detail, unless it has lines of its own. */
+const shortDetailOf = (box: Box, width: number, wording: Wording): string =>
+  detailLinesOf(box, width, wording).length > 0 ? '' : shownDetailOf(box, wording);
+
+function elsewhereLinesOf(box: Box, width: number, frame: string): readonly string[] {
+  const text = elsewhereText(box, frame);
+  return text === undefined ? [] : wrap(text, 'note', width - 2 * padding, 2);
+}
+
 const cornerRoomOf = (box: Box, width: number): number =>
   width - kindX - textWidth(kindLinesOf(box, width)[0] ?? '', 'note') - padding - 16;
 
@@ -88,7 +105,7 @@ function typeRowOf(box: Box, width: number, wording: Wording): string | undefine
   const state = box.kind === 'Service' ? box.items[0]?.state : undefined;
   if (state === undefined) return undefined;
   const type = say(state);
-  const detail = shownDetailOf(box, wording);
+  const detail = shortDetailOf(box, width, wording);
   const fitsRow = detail === '' || textWidth(`${type} · ${detail}`, 'note') <= width - 2 * padding;
   return fitsRow || textWidth(type, 'note') <= cornerRoomOf(box, width) ? undefined : type;
 }
@@ -105,10 +122,12 @@ const takesDetailRow = ({ counts }: Box, chipLines: ChipLines | undefined): bool
 export function heightOf(box: Box, width: number, frame: string, wording: Wording): number {
   const chipLines = chipLinesOf(box, width - 2 * padding, wording);
   if (isCompact(box)) return compactHeadHeight + (chipLines?.length ?? 0) * chipHeight + 3;
-  const lines =
-    kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + contentLinesOf(box, width, wording).length;
+  const texts = [...detailLinesOf(box, width, wording), ...contentLinesOf(box, width, wording)];
+  const lines = kindLinesOf(box, width).length + nameLinesOf(box, width).length - 2 + texts.length;
   const { length } = containersOf(box, wording);
-  const notes = [box.near, elsewhereText(box, frame), typeRowOf(box, width, wording)].filter(Boolean).length;
+  const notes = [box.near, ...elsewhereLinesOf(box, width, frame), typeRowOf(box, width, wording)].filter(
+    Boolean,
+  ).length;
   const containerRows = length > 1 ? Math.min(length, containersMax) - Number(box.counts !== undefined) : 0;
   const chips =
     (containerRows +
@@ -159,7 +178,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   if (ports.length === 0)
     for (const text of shownPortsOf(box, wording))
       add({ type: 'port', y: y - lineHeight - 1, text, isBesideName: true }, 0);
-  const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shownDetailOf(box, wording));
+  const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shortDetailOf(box, width, wording));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   const hasStateRow = !isInCorner && state !== '' && !takesDetailRow(box, chipLines);
   if (!hasStateRow && containers.length > 1)
@@ -172,6 +191,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
       containers.length > 0 && !box.counts ? chipHeight : lineHeight,
     );
   else addText(both ?? (box.kind === 'Service' ? detail : state));
+  for (const line of detailLinesOf(box, width, wording)) addText(line);
   if (box.counts !== undefined) add({ type: 'tally', y }, tallyHeight);
   // A state that is too long for the corner takes the row of an only container. Several always keep theirs.
   const isDisplaced = hasStateRow && containers.length === 1 && box.counts === undefined;
@@ -182,7 +202,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   for (const line of contentLinesOf(box, width, wording)) addText(line);
   addText(typeRowOf(box, width, wording));
   addText(nearText(box));
-  addText(elsewhereText(box, frame));
+  for (const line of elsewhereLinesOf(box, width, frame)) addText(line);
   const whyText = [translate('Why?'), '?'].find(fitsCorner);
   const why = asksWhy ? { text: whyText ?? '?', y: whyText === undefined ? -8 : 5 } : undefined;
   return { kindLines, nameLines, corner: isInCorner ? corner : undefined, rows, tone, why };

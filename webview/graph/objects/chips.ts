@@ -10,6 +10,8 @@ export interface Chip {
   readonly isPlain?: boolean;
   /** It is not worth a line of its own. */
   readonly isMinor?: boolean;
+  /** The parts of a list. If they don't fit, the last ones are only counted. */
+  readonly parts?: readonly string[];
   readonly isMatched?: boolean;
   readonly isSelected?: boolean;
 }
@@ -53,9 +55,19 @@ function ruleChipsOf(box: Box, wording: Wording): readonly (readonly Chip[])[] |
   const { rules = [], count = 0 } = shownPermissionsOf(box, wording) ?? {};
   if (count === 0) return undefined;
   return [
-    ...rules.map(({ verbs, resources }) => [...verbs.map((text) => ({ text })), plain(resources)]),
+    ...rules.map(({ verbs, resources }) => [
+      ...verbs.map((text) => ({ text })),
+      { ...plain(resources), parts: resources.split(', ') },
+    ]),
     ...(count > rules.length ? [[plain(translate('{0} rules in all', count))]] : []),
   ];
+}
+
+/** `configmaps, endpoints +9`. Undefined if not even the first part fits. */
+function fitList(parts: readonly string[], room: number): string | undefined {
+  return parts
+    .map((_, left) => parts.slice(0, parts.length - left).join(', ') + (left === 0 ? '' : ` +${left}`))
+    .find((text) => textWidth(text, 'note') <= room);
 }
 
 /** Wraps chips. Words that have to be cut anyway stay in their line, if a third of it is left. */
@@ -70,7 +82,7 @@ function flow(chips: readonly Chip[], room: number): ChipLines {
       lines.push([]);
       x = 0;
     }
-    const text = cutEnd(chip.text, 'note', room - x - frame);
+    const text = fitList(chip.parts ?? [], room - x) ?? cutEnd(chip.text, 'note', room - x - frame);
     const width = Math.ceil(textWidth(text, 'note')) + frame;
     lines.at(-1)?.push({ ...chip, text, x, width });
     x += width + chipGap;

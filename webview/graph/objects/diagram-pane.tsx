@@ -82,7 +82,7 @@ export class DiagramPane {
     const before = this.source?.point;
     const isNewStep = source?.point.step !== before?.step;
     if (source !== undefined && (isNewStep || source.point.about !== before?.about))
-      this.follow(source.point.about, source.point.step !== undefined);
+      this.follow(source.point.about ?? '', source.point.step !== undefined);
     if (source === undefined && this.source !== undefined) {
       render(null, this.root);
       this.view = { ...this.view, step: 0 };
@@ -235,7 +235,7 @@ export class DiagramPane {
       this.root,
     );
     if (this.followed === undefined || layout === undefined) return;
-    const followed = this.find({ key: this.followed });
+    const followed = this.find({ key: this.followed }) ?? layout.boxes.find(({ box }) => box.isSelected);
     if (followed !== undefined && this.followsStep) this.showSubject(layout, followed, [...source.point.marks.keys()]);
     else this.keepInSight(followed ?? this.frameHead(this.followed));
   }

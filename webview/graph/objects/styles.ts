@@ -51,7 +51,8 @@ export const diagramStyles = `
 .ob-missing.ob-box { --hue: var(--red); }
 .ob-missing .ob-note { fill: var(--ink); }
 .ob-sign { fill: none; stroke: var(--tone, var(--hue)); stroke-width: 1.4; }
-.ob-ok .ob-sign, .ob-half { fill: var(--hue); }
+.ob-half { fill: var(--hue); }
+.ob-ok .ob-sign { fill: var(--vscode-charts-green); stroke: var(--vscode-charts-green); }
 .ob-halo { fill: none; stroke: none; stroke-width: 2; }
 .ob-halo.ob-on, .ob-box:focus-visible .ob-halo { stroke: var(--vscode-focusBorder); }
 .ob-box:focus-visible .ob-halo { stroke: var(--ink); }

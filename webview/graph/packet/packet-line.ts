@@ -2,9 +2,16 @@ import { placePacket } from '../../../src/editor/graph/index.ts';
 import { element, svg } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { Scene } from '../scene.ts';
+import { laneHeight } from './packet-styles.ts';
 
 /** The middle of the lane between the heads of the nodes and the first row. */
-const laneY = -20;
+const laneY = -laneHeight / 2;
+
+/** The height that the rows have between the lane and the list of stops. The style sheet limits the grid's share. */
+export function roomAbovePacket(grid: HTMLElement, heads: HTMLElement): number {
+  const share = Number.parseFloat(getComputedStyle(grid).maxHeight) / 100;
+  return window.innerHeight * share - heads.offsetHeight - laneHeight;
+}
 
 /** Makes the line of a packet, which lies over the rows. It is only for eyes: the list of stops speaks for it. */
 export function createPacketLine(): { readonly root: HTMLElement; draw(scene: Scene): void } {

@@ -1,9 +1,13 @@
+/** The room for the network of the nodes, between their heads and the first row. */
+export const laneHeight = 30;
+
 /** The style sheet of “Follow a packet”. */
 export const packetStyles = `
 .packet { display: flex; flex-direction: column; flex: 1 1 0; min-height: 0; border-top: 1px solid var(--line); }
 .has-packet .grid { flex: 0 1 auto; max-height: 48%; }
-.has-packet .rows { margin-top: 40px; min-height: 0; }
-.has-packet .columns { top: -40px; }
+.has-packet .heads { z-index: 6; }
+.has-packet .rows { margin-top: ${laneHeight}px; min-height: 0; }
+.has-packet .columns { top: -${laneHeight}px; }
 .has-packet .uses > :not(.shield) { background: var(--page); }
 .has-packet :is(.calls, .container-count), .request:not([hidden]) ~ .packet { display: none; }
 .packet header { padding: 4px 12px; border-bottom: 1px solid var(--line); }
@@ -32,9 +36,9 @@ export const packetStyles = `
 .packet-line > svg { z-index: -1; }
 .packet-line, .packet-line > svg { position: absolute; inset: 0; width: 100%; height: 100%; overflow: visible; pointer-events: none; }
 .packet-line path { fill: none; stroke: var(--vscode-focusBorder); stroke-width: 2; stroke-linejoin: round; }
-.packet-line .lane { position: absolute; top: -29px; }
-.packet-line .hop-mark { position: absolute; z-index: 5; left: -9px; top: -9px; scroll-margin: 56px 0 34px; }
-.parcel { position: absolute; z-index: 4; left: 0; top: 0; width: 26px; height: 26px; border-radius: 50%; background: var(--vscode-focusBorder); transition: offset-distance .5s ease-in-out; }
+.packet-line .lane { position: absolute; top: -${laneHeight / 2 + 9}px; }
+.packet-line .hop-mark { position: absolute; z-index: 5; left: -9px; top: -9px; scroll-margin: 56px 0 12px; }
+.parcel { position: absolute; z-index: 4; left: 0; top: 0; width: 24px; height: 24px; border-radius: 50%; background: var(--vscode-focusBorder); transition: offset-distance .5s ease-in-out; }
 @media (max-height: 640px) {
 .has-packet:has(.request[hidden]) :is(.tools, .time) { display: none; }
 .has-packet .grid { max-height: 45%; }

@@ -104,6 +104,12 @@ main:has(> .raft:not([hidden])) > :is(.time, .packet, .past, .planes), main:has(
   .tier > .server { margin-top: 0; }
   .tier .member { line-height: 16px; }
 }
+@media (max-height: 299px) {
+  .raft .story { min-height: 0; padding-block: 1px; }
+  .tiers { padding-block: 2px; }
+  .wires { margin-bottom: -10px; }
+  .raft .legend { padding-top: 0; }
+}
 .planes { flex: none; }
 .planes .notice { flex-wrap: wrap; gap: 4px 6px; font-size: 12px; }
 .planes .notice > span { margin-right: 4px; color: var(--muted); }

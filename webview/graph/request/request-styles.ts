@@ -80,6 +80,11 @@ li:last-child > .stop .spine::before { bottom: auto; height: 16px; }
   .decision:not(.whole) th code { display: none; }
   .score { height: 3px; margin: 0 0 1px; }
 }
+@media (max-height: 359px) {
+  .request .strip, .decision:not(.whole) th small { display: none; }
+  .decision th[scope=row] { width: 36%; font-size: 11px; }
+  .decision tr :is(th[scope], td), .decision .heading > * { padding: 0 2px; line-height: 14px; }
+}
 .slim header { padding: 10px 12px; }
 .slim .way { display: block; overflow: auto; }
 .slim .way ol { overflow: visible; }

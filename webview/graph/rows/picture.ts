@@ -1,4 +1,4 @@
-import { type App, type PlannedRow, rowsBetween } from '../../../src/editor/graph/index.ts';
+import { type App, type PlannedRow, rowsBetween, scrollHeightOf, type Span } from '../../../src/editor/graph/index.ts';
 import { element, setPixels, svg } from '../../shared/dom.ts';
 import { createBoxView, type BoxView } from '../box/box-view.ts';
 import { createPacketLine } from '../packet/packet-line.ts';
@@ -19,9 +19,9 @@ export interface Picture {
     readonly root: HTMLElement;
     readonly placed: RowView['placed'];
   }[];
-  /** Draws what lies between top and bottom. Returns true if a box has another height than planned. */
-  draw(scene: Scene, top: number, bottom: number): boolean;
-  boxHeight(app: App): number;
+  /** Draws what is on the screen. Returns true if a box has another height than planned. */
+  draw(scene: Scene, screen: Span): boolean;
+  boxHeight(appId: string): number;
   /** Opens the menu in an app's box. */
   openMenu(app: App): void;
   /** The element of a cell. Its row must be drawn. */
@@ -60,14 +60,15 @@ export function createPicture(): Picture {
       return drawn;
     },
     openMenu: ({ id }) => boxes.get(id)?.root.querySelector<HTMLElement>('[aria-haspopup=menu]')?.click(),
-    boxHeight: ({ id }) => boxes.get(id)?.height ?? 0,
+    boxHeight: (appId) => boxes.get(appId)?.height ?? 0,
     spot: (appId, column) => rows.get(appId)?.spot(column),
-    draw(scene, top, bottom) {
-      root.style.height = `${scene.plan.height + 12}px`;
+    draw(scene, { top, height }) {
+      // Above the stops of a packet, the grid is as high as its rows.
+      root.style.height = `${scene.packet ? scene.plan.height + 2 : scrollHeightOf(scene.plan, height)}px`;
       drawLines(scene);
       calls.replaceChildren(...callLines(scene.calls, scene));
       packet.draw(scene);
-      const planned = rowsBetween(scene.plan, top - beyondPixels, bottom + beyondPixels);
+      const planned = rowsBetween(scene.plan, top - beyondPixels, top + height + beyondPixels);
       const left = new Map(rows);
       let hasChanged = false;
       let previous: Element = calls;

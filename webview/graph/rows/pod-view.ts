@@ -1,5 +1,6 @@
 import { colourInName, faceOfPod, type Level, type PlacedPod, type PodItem } from '../../../src/editor/graph/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
+import { textWidth } from '../../shared/text-width.ts';
 import { closePodContent } from '../close/pod-content.ts';
 import { containersText, describePod, podDetailsText } from '../close/pod-words.ts';
 import { objectKey } from '../object-key.ts';
@@ -7,9 +8,16 @@ import type { Scene } from '../scene.ts';
 import { shortName } from '../state-words.ts';
 import { type PodCard, podCardOf, podCardText } from './pod-card.ts';
 import { isolationText } from './policy-text.ts';
+import { textGap } from './row-text.ts';
 
 /** In narrower cards, the state stands below the disc too, so that it is not cut off. */
 const slimMax = 128;
+/** What a card's border, padding and disc take from its width. */
+const cardMargins = 30;
+const chipMargins = 26;
+const slimMargins = 13;
+/** The usual size of STATUS, and the least to which a long one shrinks. */
+const statusPx = { usual: 11, min: 9 } as const;
 /** In a smaller mark there is no room for a cross. */
 const shapeMin = 11;
 
@@ -54,7 +62,9 @@ export function createPodView(uid: string): PodView {
         ].join('|') + (words ? JSON.stringify([words, isNew]) : '');
       if (now === seen) return;
       seen = now;
-      root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${card.isFaulty ? ' faulty' : ''}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}${level === 'card' && width < slimMax ? ' slim' : ''}`;
+      root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${card.isFaulty ? ' faulty' : ''}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}`;
+      const isSlim = width < slimMax || textWidth(card.status, 'note') > width - cardMargins;
+      root.classList.toggle('slim', level === 'card' && isSlim);
       root.classList.toggle('placeholder', card.isPlaceholder);
       const colour = level === 'mark' ? undefined : colourInName(item.name);
       if (colour !== undefined) root.classList.add(`colour-${colour}`);
@@ -68,7 +78,7 @@ export function createPodView(uid: string): PodView {
       const children: Node[] = hasShape && !words ? [element('i', {})] : [];
       if (words) children.push(...closePodContent(placed, words, card, isolation !== ''));
       else if (level !== 'mark') {
-        children.push(level === 'card' ? cardContent(item, card) : chipContent(item, card));
+        children.push(level === 'card' ? cardContent(item, card, width) : chipContent(item, card, width));
         if (isolation !== '') children.push(element('span', { class: 'shield' }));
       }
       root.classList.toggle('several', containers !== '');
@@ -82,22 +92,52 @@ export function createPodView(uid: string): PodView {
 
 const span = (look: string, text: string): HTMLElement | false => text !== '' && element('span', { class: look }, text);
 
-/** The name and READY, and below them STATUS with a note. */
-function cardContent(item: PodItem, { look, ready, status, note }: PodCard): HTMLElement {
+/** A STATUS such as `CreateContainerConfigError` gets smaller letters before it is cut. */
+function statusIn(look: string, status: string, room: number): HTMLElement {
+  const word = element('span', { class: look }, status);
+  const px = (statusPx.usual * room) / textWidth(status, 'note');
+  if (px < statusPx.usual) word.style.fontSize = `${Math.max(statusPx.min, Math.floor(px))}px`;
+  return word;
+}
+
+/** True if a pod's name and some small texts fit into one line. */
+const fitBesideName = (name: string, texts: readonly string[], room: number): boolean =>
+  texts.reduce((sum, text) => sum + textGap + textWidth(text, 'note'), textWidth(name, 'name')) <= room;
+
+/** The name and READY, and below them STATUS with a note. A note that needs the whole line sends STATUS up. */
+function cardContent(item: PodItem, { look, ready, status, note }: PodCard, width: number): HTMLElement {
+  const name = shortName(item);
+  const room = width - cardMargins;
   const claim = look === 'ready' && note === '' ? ownClaimOf(item) : undefined;
+  const remark = claim ?? note;
+  const fitsBelow = remark === '' || fitBesideName('', [status, remark], room - (claim ? 12 : 0));
+  const isUp = !fitsBelow && fitBesideName(name, [status, ready], room) && textWidth(remark, 'note') <= room;
   return element(
     'span',
     { class: 't' },
-    element('span', { class: 'name-line' }, span('name', shortName(item)), span('k ready-count', ready)),
-    element('small', {}, span('status', status), span(claim ? 'note claim' : 'note', claim ?? note)),
+    element(
+      'span',
+      { class: 'name-line' },
+      span('name', name),
+      isUp && span('k status', status),
+      span('k ready-count', ready),
+    ),
+    element(
+      'small',
+      {},
+      !isUp && statusIn('status', status, width - slimMargins),
+      (fitsBelow || isUp) && span(claim ? 'note claim' : 'note', remark),
+    ),
   );
 }
 
-/** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble is cut, but stays. */
-function chipContent(item: PodItem, { look, ready, status }: PodCard): HTMLElement {
-  const word = span('k status', status);
+/** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble goes before its name. */
+function chipContent(item: PodItem, { look, ready, status }: PodCard, width: number): HTMLElement {
+  const name = shortName(item);
+  const word = statusIn('k status', status, width - chipMargins);
   const more = element('span', { class: 'if-room' }, look === 'ready' && word, span('k ready-count', ready));
-  return element('span', { class: 't name-line' }, span('name', shortName(item)), look !== 'ready' && word, more);
+  const hasName = look === 'ready' || fitBesideName(name, [status], width - chipMargins);
+  return element('span', { class: 't name-line' }, hasName && span('name', name), look !== 'ready' && word, more);
 }
 
 /** The first claim that a StatefulSet has made for this pod alone. */

@@ -13,6 +13,7 @@ import {
   wantedOf,
 } from '../../../src/editor/graph/index.ts';
 import { type Child, element, setPixels } from '../../shared/dom.ts';
+import { textWidth } from '../../shared/text-width.ts';
 import { translate } from '../../shared/translate.ts';
 import { closeUpButtonSize, offersCloseUp } from '../close/close-up.ts';
 import { isHidden, revisionText } from '../close/pod-words.ts';
@@ -31,6 +32,9 @@ import { failuresOf, failureText } from './failure-text.ts';
 import { policyText } from './policy-text.ts';
 import { showsRequests } from './request-dots.ts';
 import { reachText, workloadsName } from './shared-row-text.ts';
+
+/** Between two texts of a line. */
+export const textGap = 6;
 
 /** The texts of a row: its Services, its name, what it uses, and during an update what is new and what is old. */
 export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
@@ -63,7 +67,8 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
     const unnamedCount = index === 0 ? app.services.length - shape.lines.length : 0;
     const calls = failuresOf(app, scene).filter(({ service }) => lineIndexOf(service) === index);
     const reach = line.state === 'apart' && reachMark(line.service, app, scene);
-    const service = serviceOf(line, app, scene, unnamedCount);
+    const room = grid.textWidth - tipWidth - (calls.length === 0 ? 0 : textWidth(failureText(calls), 'note') + textGap);
+    const service = serviceOf(line, app, scene, unnamedCount, room);
     put(line.y, 'line', ...name, ...service, !grid.isWide && reach, failed(failureText(calls)));
     if (!grid.isWide || !reach) return;
     const left = railStart(grid) - 4;
@@ -206,7 +211,13 @@ export function numberOf(object: Parameters<typeof objectKey>[0], marks: Scene['
 }
 
 /** `Service kubia-http:80`, or `Ingress shop.local → frontend:80` if an Ingress leads there. */
-function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, others: number): readonly Node[] {
+function serviceOf(
+  { service, state }: ServiceLine,
+  app: App,
+  scene: Scene,
+  others: number,
+  room: number,
+): readonly Node[] {
   const { census, marks, plan, reasons, failing } = scene;
   const routes = describeRoutes(service, app);
   const [route] = routes;
@@ -214,25 +225,38 @@ function serviceOf({ service, state }: ServiceLine, app: App, scene: Scene, othe
   const address = describeAddress(service.address, (fact) => isHidden(fact, app.namespace, scene));
   const title = [...routes.map(routeText), `${address.type} ${addressOf(service)}`, ...outsideTexts(address)];
   const outside = address.type === 'headless' ? address.type : (outsideTexts(address)[0] ?? '');
-  // Where room is short, the host is cut first, then the path, and the name and port last.
+  const wordings = route === undefined ? [] : routeWordings(route);
+  const fits = (text: string): boolean => serviceWidthOf(text, service) <= room;
+  // A route that does not work is always named.
+  const before = wordings.find(fits) ?? (route?.state === 'fine' ? undefined : wordings.at(-1));
   const name = element(
     'span',
     { class: 'service', title: title.join('\n') },
-    element('span', { class: route ? routeLook(route) : 'k' }, route ? `Ingress ${route.host}` : 'Service'),
-    element('span', { class: route ? routeLook(route) : 'k' }, route ? `${route.path} ${routeEnd(route)}` : ''),
+    element('span', { class: route && before ? routeLook(route) : 'k' }, before ?? (fits('Service') ? 'Service' : '')),
     element('span', {}, ` ${addressOf(service)}`),
   );
   name.dataset['service'] = service.uid;
+  const extras = [
+    ...(outside === '' ? [] : [element('span', { class: 'k outside' }, outside)]),
+    ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
+  ];
   const more = element('span', { class: 'k', title: app.services.map(addressOf).join(', ') }, `+${others}`);
   return [
     name,
     ...numberOf(service, marks),
-    ...(outside === '' ? [] : [element('span', { class: 'k outside' }, outside)]),
     ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app))] : []),
     ...(others > 0 ? [more] : []),
-    ...(rate > 0 ? [element('span', { class: 'k rate' }, translate('{0}/s', rate))] : []),
+    ...(extras.length > 0 ? [element('span', { class: 'if-room' }, ...extras)] : []),
   ];
 }
+
+/** What can stand before a Service's name, the longest first: `Ingress shop.local/api →`, `Ingress /api →`. */
+export const routeWordings = (route: RouteWords): readonly string[] =>
+  [route.host + route.path, route.path].map((place) => ['Ingress', place, routeEnd(route)].filter(Boolean).join(' '));
+
+/** The width of a Service's name and port, with the words before them. */
+export const serviceWidthOf = (before: string, service: ServiceItem): number =>
+  textWidth(before, 'note') + textWidth(` ${addressOf(service)}`, 'name');
 
 /** The classes of a route's text. */
 export const routeLook = ({ state }: RouteWords): string =>

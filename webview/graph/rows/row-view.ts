@@ -1,4 +1,5 @@
 import {
+  isDense,
   isHeadless,
   isOnRail,
   isOnRailOf,
@@ -104,6 +105,7 @@ export function createRowView(): RowView {
       const { grid } = scene.plan;
       const ownReason = scene.reasons.ofOwnRow(app);
       root.className = `row ${shape.level} colour-${scene.colourOf(app)}${isFolded ? ' folded' : ''}${ownReason === undefined ? '' : ' own'}${isLit(row, scene) ? ' lit' : ''}`;
+      root.classList.toggle('dense', isDense(shape.level, grid));
       root.dataset['app'] = app.id;
       root.style.height = `${height}px`;
       root.style.setProperty('--left', `${grid.left}px`);
@@ -262,7 +264,7 @@ function drawWires(
     parts.push(svg('circle', { class: 'tip', cx: start, cy: shape.railY, r: 3 }));
   }
   for (const line of shape.lines) {
-    const at = tipYOf(line, grid);
+    const at = tipYOf(line, shape.level, grid);
     if (grid.isWide && isOnRail(line) && at < (shape.railY ?? 0))
       parts.push(
         svg('path', { class: 'rail', d: `M${start} ${at}V${shape.railY}` }),

@@ -57,7 +57,7 @@ export function fitsClose(apps: readonly App[], grid: Grid, height: number): boo
   const room = height + plainHeadsHeight - headsHeightOf('close', grid);
   const heights = apps.map((app) => {
     const { close, height: now } = shapeRow(app, 'close', grid, () => 'live', 0);
-    return close === undefined ? now : now - close.podsBottom + close.steadyBottom;
+    return close === undefined ? now : now + Math.max(0, close.steadyBottom - close.podsBottom);
   });
   return heights.reduce((sum, each) => sum + each, 0) <= room;
 }

@@ -79,9 +79,7 @@ export function layOutCloseRow(app: App, grid: Grid): CloseRow {
 
   const podsBottom = Math.max(hasFrame ? podsY + emptyHeight : frameY, ...pods.map(({ y, height }) => y + height));
   const step = Math.max(plainPodHeight, ...pods.map(({ height }) => height)) + gapY;
-  const evenBottom = podsY + Math.ceil((app.wanted ?? 0) / Math.max(1, stackCount)) * step - gapY;
-  // Pods that crowd on one node count too, but not the one or two that come and go.
-  const steadyBottom = app.wanted ? Math.max(evenBottom, podsBottom - 2 * step) : podsBottom;
+  const steadyBottom = podsY + Math.ceil((app.wanted ?? 0) / Math.max(1, stackCount)) * step - gapY;
   return { services, pods, free, hasFrame, frameY, podsY, podsBottom, steadyBottom };
 }
 

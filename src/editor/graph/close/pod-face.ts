@@ -20,7 +20,7 @@ const paddingY = 10;
 const containerExtra = 7;
 const wideMin = 218;
 /** Letter widths of a wide font, because the model cannot measure texts. */
-const nameLetterWidth = 7.9;
+const nameLetterWidth = 8.4;
 const letterWidth = 6.2;
 
 /** The height of the simplest pod, for one that does not exist yet. */

@@ -44,7 +44,9 @@ export interface DiagramSize {
 }
 
 const widthMin = 500;
-const heightMin = 216;
+const heightMin = 174;
+/** Below this height the boxes shrink to their texts. */
+const lowHeight = 216;
 /** Below this height the gaps shrink. */
 const usualHeight = 268;
 /** Below this height the components of a node have only their names. */
@@ -72,11 +74,16 @@ export function layOutDiagram(
   nodes: readonly string[],
   hasFolded: boolean,
 ): DiagramLayout {
-  const grow = (usual: number, large: number, tight = usual): number =>
-    height < usualHeight ? tight : Math.round(usual + (large - usual) * Math.min(1, (height - usualHeight) / 170));
+  const grow = (usual: number, large: number, tight = usual, low = tight): number => {
+    if (height < lowHeight) return Math.round(low + ((tight - low) * (height - heightMin)) / (lowHeight - heightMin));
+    return height < usualHeight
+      ? tight
+      : Math.round(usual + (large - usual) * Math.min(1, (height - usualHeight) / 170));
+  };
+  const isTight = height < tightHeight;
   const gap = width < 640 ? 8 : 16;
   const inner = { x: margin + 6, width: width - 2 * margin - 12 };
-  const row = { y: grow(23, 34, 20), height: grow(40, 58, 37) };
+  const row = { y: grow(23, 34, 20, 16), height: grow(40, 58, 37, 33) };
   const client = { x: inner.x, ...row, width: Math.round(Math.min(150, inner.width * 0.16)) };
   const cornerX = client.x + client.width + gap;
   const share = (inner.x + inner.width - cornerX - 3 * gap) / 3;
@@ -85,11 +92,15 @@ export function layOutDiagram(
     ...row,
     width: Math.floor(share),
   });
-  const api = { ...inner, y: row.y + row.height + grow(22, 42, 19), height: height < tightHeight ? 38 : grow(42, 58) };
+  const api = {
+    ...inner,
+    y: row.y + row.height + grow(22, 42, 19, 12),
+    height: isTight ? grow(38, 38, 38, 33) : grow(42, 58),
+  };
   const top = grow(4, 10, 2);
   const outer = { x: margin, y: top, width: width - 2 * margin, height: api.y + api.height + grow(4, 8) - top };
-  const band = { ...inner, y: api.y + api.height + grow(20, 42, 18) };
-  const bandHeight = height - band.y - grow(4, 10, 2);
+  const band = { ...inner, y: api.y + api.height + grow(20, 42, 18, 12) };
+  const bandHeight = height - band.y - grow(4, 10, 2, 1);
   const foldedWidth = hasFolded ? Math.max(104, Math.round(band.width / (nodes.length + 1) / 1.6)) : 0;
   const room = band.width - (hasFolded ? foldedWidth + nodeGap : 0) + nodeGap;
   const pitch = Math.min(440, room / Math.max(1, nodes.length));
@@ -101,7 +112,13 @@ export function layOutDiagram(
       width: Math.floor(pitch - nodeGap),
       height: bandHeight,
     };
-    return layOutNode(name, frame, height < tightHeight ? 21 : grow(34, 42), grow(12, 20));
+    return layOutNode(
+      name,
+      frame,
+      isTight ? grow(21, 21, 21, 18) : grow(34, 42),
+      grow(12, 20, 12, 7),
+      grow(6, 6, 6, 3),
+    );
   });
   const folded = hasFolded
     ? { x: band.x + band.width - foldedWidth, y: band.y, width: foldedWidth, height: bandHeight }
@@ -111,10 +128,10 @@ export function layOutDiagram(
   return { width, height, ...parts, plane, nodes: placed, folded, wires: wiresOf(parts, placed, folded) };
 }
 
-function layOutNode(name: string, frame: Rect, boxHeight: number, gapY: number): NodeLayout {
+function layOutNode(name: string, frame: Rect, boxHeight: number, gapY: number, padY: number): NodeLayout {
   const pad = frame.width < 200 ? 4 : 7;
   const [x, width] = [frame.x + pad, frame.width - 2 * pad];
-  const kubelet = { x, y: frame.y + 6, width: Math.round((width - pad) * 0.43), height: boxHeight };
+  const kubelet = { x, y: frame.y + padY, width: Math.round((width - pad) * 0.43), height: boxHeight };
   const right = { x: x + kubelet.width + pad, width: width - kubelet.width - pad };
   const runtime = { ...kubelet, y: kubelet.y + boxHeight + gapY };
   const foot = { x, y: frame.y + frame.height - 21, width, height: 20 };
