@@ -20,9 +20,9 @@ export function placePods({ level, bands, close }: RowShape, { columns }: Grid):
   const placed: PlacedPod[] = [];
   if (level === 'cell') return placed;
   for (const column of columns) {
-    const { perLine, width, height, stepX, stepY, inset } = podGridOf(level, column);
     for (const { sets, y, isOld } of bands) {
       const slots = namesOf(column).flatMap((name) => sets.flatMap(({ pods }) => pods.cells.get(name)?.slots ?? []));
+      const { perLine, width, height, stepX, stepY, inset } = podGridOf(level, column, slots.length);
       slots.forEach((pod, slot) => {
         if (pod === undefined) return;
         const x = column.x + inset + (slot % perLine) * stepX;
@@ -51,13 +51,13 @@ export function placeMissing(
   if (band === undefined && !isWide) return []; // below the name, there is no room
   const free = columns.flatMap((column) => {
     if (column.nodes.length === 0) return [];
-    const { perLine, width, height, stepX, stepY, inset } = podGridOf(level, column);
+    const taken = namesOf(column)
+      .flatMap((name) => band?.sets.map(({ pods }) => pods.cells.get(name)?.slots.length ?? 0) ?? [])
+      .reduce((sum, slots) => sum + slots, 0);
+    const { perLine, width, height, stepX, stepY, inset } = podGridOf(level, column, taken);
     const placeOf = (slot: number) => ({ x: column.x + inset + (slot % perLine) * stepX, width });
     if (band === undefined)
       return Array.from({ length: perLine }, (_, slot) => ({ ...placeOf(slot), y: nameY - 1, height: 20 }));
-    const taken = namesOf(column)
-      .flatMap((name) => band.sets.map(({ pods }) => pods.cells.get(name)?.slots.length ?? 0))
-      .reduce((sum, slots) => sum + slots, 0);
     const lines = Math.max(1, Math.ceil(band.height / stepY));
     return Array.from({ length: Math.max(0, lines * perLine - taken) }, (_, at) => {
       const slot = taken + at;

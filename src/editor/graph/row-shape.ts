@@ -75,15 +75,16 @@ export interface PodGrid {
 /** In narrower columns, marks are smaller. This happens only in a row of cells that the user has unfolded. */
 const markColumnMin = 18;
 
-/** Says how pods stand in a column: as many side by side as there is room for. */
-export function podGridOf(level: keyof typeof podSizes, { width }: Column): PodGrid {
+/** Says how pods stand in a column: as many side by side as there is room for. Fewer than that, `count`, are wider. */
+export function podGridOf(level: keyof typeof podSizes, { width }: Column, count = 0): PodGrid {
   if (level === 'mark' && width < markColumnMin) {
     const size = Math.max(3, Math.min(podSizes.mark.height, Math.floor(width) - 2));
     return { perLine: 1, width: size, height: size, stepX: size, stepY: size + 2, inset: 1 };
   }
   const { height, widthMin, widthMax, gapX, gapY, inset } = podSizes[level];
   const inner = width - inset - 6;
-  const perLine = Math.max(1, Math.floor((inner + gapX) / (widthMin + gapX)));
+  const fitting = Math.max(1, Math.floor((inner + gapX) / (widthMin + gapX)));
+  const perLine = count === 0 ? fitting : Math.min(count, fitting);
   const podWidth = Math.max(podSizes.mark.widthMin, Math.min(widthMax, (inner - (perLine - 1) * gapX) / perLine));
   return { perLine, width: podWidth, height, stepX: podWidth + gapX, stepY: height + gapY, inset };
 }

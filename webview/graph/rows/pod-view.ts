@@ -92,10 +92,13 @@ export function createPodView(uid: string): PodView {
 
 const span = (look: string, text: string): HTMLElement | false => text !== '' && element('span', { class: look }, text);
 
+/** The size of letters at which a STATUS fills a room. */
+const fittingPx = (status: string, room: number): number => (statusPx.usual * room) / textWidth(status, 'note');
+
 /** A STATUS such as `CreateContainerConfigError` gets smaller letters before it is cut. */
 function statusIn(look: string, status: string, room: number): HTMLElement {
   const word = element('span', { class: look }, status);
-  const px = (statusPx.usual * room) / textWidth(status, 'note');
+  const px = fittingPx(status, room);
   if (px < statusPx.usual) word.style.fontSize = `${Math.max(statusPx.min, Math.floor(px))}px`;
   return word;
 }
@@ -134,9 +137,11 @@ function cardContent(item: PodItem, { look, ready, status, note }: PodCard, widt
 /** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble goes before its name. */
 function chipContent(item: PodItem, { look, ready, status }: PodCard, width: number): HTMLElement {
   const name = shortName(item);
-  const word = statusIn('k status', status, width - chipMargins);
+  const room = width - chipMargins;
+  const besideName = room - textWidth(name, 'name') - textGap;
+  const hasName = look === 'ready' || fittingPx(status, besideName) >= statusPx.min;
+  const word = look === 'ready' ? span('k status', status) : statusIn('k status', status, hasName ? besideName : room);
   const more = element('span', { class: 'if-room' }, look === 'ready' && word, span('k ready-count', ready));
-  const hasName = look === 'ready' || fitBesideName(name, [status], width - chipMargins);
   return element('span', { class: 't name-line' }, hasName && span('name', name), look !== 'ready' && word, more);
 }
 
