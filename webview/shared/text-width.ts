@@ -11,6 +11,7 @@ const widths: Readonly<Record<Font, Map<string, number>>> = {
   note: new Map(),
 };
 let canvas: CanvasRenderingContext2D | null | undefined;
+let canvasFont: Font | undefined;
 let family: string | undefined;
 
 /** The width of a text in the page's font, in pixels. SVG neither wraps nor cuts a text by itself. */
@@ -20,7 +21,8 @@ export function textWidth(text: string, font: Font): number {
   canvas ??= typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
   if (canvas === null) return text.length * 7;
   family ??= getComputedStyle(document.body).fontFamily;
-  canvas.font = `${fonts[font]} ${family}`;
+  if (font !== canvasFont) canvas.font = `${fonts[font]} ${family}`; // setting it is slow
+  canvasFont = font;
   const { width } = canvas.measureText(text);
   if (widths[font].size >= widthsMax) widths[font].clear();
   widths[font].set(text, width);

@@ -63,8 +63,8 @@ export function createPodView(uid: string): PodView {
       if (now === seen) return;
       seen = now;
       root.className = `pod ${level} ${look}${isOld ? ' old' : ''}${card.isFaulty ? ' faulty' : ''}${isOpen ? ' open' : ''}${isLit ? ' lit' : ''}`;
-      const isSlim = width < slimMax || textWidth(card.status, 'note') > width - cardMargins;
-      root.classList.toggle('slim', level === 'card' && isSlim);
+      const isSlim = level === 'card' && (width < slimMax || textWidth(card.status, 'note') > width - cardMargins);
+      root.classList.toggle('slim', isSlim);
       root.classList.toggle('placeholder', card.isPlaceholder);
       const colour = level === 'mark' ? undefined : colourInName(item.name);
       if (colour !== undefined) root.classList.add(`colour-${colour}`);
@@ -137,12 +137,16 @@ function cardContent(item: PodItem, { look, ready, status, note }: PodCard, widt
 /** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble goes before its name. */
 function chipContent(item: PodItem, { look, ready, status }: PodCard, width: number): HTMLElement {
   const name = shortName(item);
+  const count = span('k ready-count', ready);
+  const line = (...parts: readonly (HTMLElement | false)[]) => element('span', { class: 't name-line' }, ...parts);
+  if (look === 'ready')
+    return line(span('name', name), element('span', { class: 'if-room' }, span('k status', status), count));
+
   const room = width - chipMargins;
   const besideName = room - textWidth(name, 'name') - textGap;
-  const hasName = look === 'ready' || fittingPx(status, besideName) >= statusPx.min;
-  const word = look === 'ready' ? span('k status', status) : statusIn('k status', status, hasName ? besideName : room);
-  const more = element('span', { class: 'if-room' }, look === 'ready' && word, span('k ready-count', ready));
-  return element('span', { class: 't name-line' }, hasName && span('name', name), look !== 'ready' && word, more);
+  const hasName = fittingPx(status, besideName) >= statusPx.min;
+  const word = statusIn('k status', status, hasName ? besideName : room);
+  return line(hasName && span('name', name), word, element('span', { class: 'if-room' }, count));
 }
 
 /** The first claim that a StatefulSet has made for this pod alone. */
