@@ -140,7 +140,7 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .text .if-room > * { flex: none; margin-left: 6px; }
 .text .rate { margin-left: auto; padding-left: 6px; overflow: visible; }
 /* Here labels lie across the columns, so they cover the lines between them. */
-.narrow .row:not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }
+:is(.narrow .row, .row.own):not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }
 .narrow .text .rate { margin: 0; }
 .narrow .text .if-room { flex: 0 1 auto; }
 .text .service { display: flex; align-items: baseline; white-space: pre; pointer-events: auto; }
@@ -178,6 +178,7 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .pod.chip { gap: 4px; padding: 0 5px; }
 .pod.chip .name-line > .name { flex: none; max-width: 100%; }
 .pod.chip .name-line > .status { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
+.pod.chip:has(.alone) > i { display: none; }
 .pod.chip .if-room { justify-content: end; }
 .pod small .status + .note { margin-left: 6px; }
 /* A child that does not fit wraps out of sight as a whole. */

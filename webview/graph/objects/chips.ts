@@ -77,7 +77,8 @@ function flow(chips: readonly Chip[], room: number): ChipLines {
   for (const chip of chips) {
     const frame = chip.isPlain ? 0 : 2 * chipPadding + (chip.isMatched ? tickWidth : 0);
     const whole = textWidth(chip.text, 'note') + frame;
-    if (x + (chip.isPlain && whole > room ? room / 3 : whole) > room) {
+    const least = chip.isPlain && whole > room ? room / 3 : whole;
+    if (x + least > room || (chip.parts !== undefined && fitList(chip.parts, room - x) === undefined)) {
       if (chip.isMinor && lines.length > 0) continue;
       lines.push([]);
       x = 0;

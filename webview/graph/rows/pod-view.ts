@@ -14,10 +14,12 @@ import { textGap } from './row-text.ts';
 const slimMax = 128;
 /** What a card's border, padding and disc take from its width. */
 const cardMargins = 30;
-const chipMargins = 26;
+const chipMargins = 30;
 const slimMargins = 13;
-/** The usual size of STATUS, and the least to which a long one shrinks. */
-const statusPx = { usual: 11, min: 9 } as const;
+/** What a chip's disc takes. */
+const discWidth = 13;
+/** The letters of a long STATUS move at most this much closer together. */
+const squeezePxMax = 0.5;
 /** In a smaller mark there is no room for a cross. */
 const shapeMin = 11;
 
@@ -92,14 +94,14 @@ export function createPodView(uid: string): PodView {
 
 const span = (look: string, text: string): HTMLElement | false => text !== '' && element('span', { class: look }, text);
 
-/** The size of letters at which a STATUS fills a room. */
-const fittingPx = (status: string, room: number): number => (statusPx.usual * room) / textWidth(status, 'note');
+/** How much closer the letters of a STATUS must stand to fit a room, in pixels. Negative if it fits. */
+const squeezePxOf = (status: string, room: number): number => (textWidth(status, 'note') - room) / status.length;
 
-/** A STATUS such as `CreateContainerConfigError` gets smaller letters before it is cut. */
+/** A STATUS such as `CreateContainerConfigError` is set tighter before it is cut. */
 function statusIn(look: string, status: string, room: number): HTMLElement {
   const word = element('span', { class: look }, status);
-  const px = fittingPx(status, room);
-  if (px < statusPx.usual) word.style.fontSize = `${Math.max(statusPx.min, Math.floor(px))}px`;
+  const px = squeezePxOf(status, room);
+  if (px > 0) word.style.letterSpacing = `${-Math.min(squeezePxMax, px)}px`;
   return word;
 }
 
@@ -134,7 +136,7 @@ function cardContent(item: PodItem, { look, ready, status, note }: PodCard, widt
   );
 }
 
-/** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble goes before its name. */
+/** STATUS and READY stand beside the name if they fit. The STATUS of a pod in trouble goes before its name and disc. */
 function chipContent(item: PodItem, { look, ready, status }: PodCard, width: number): HTMLElement {
   const name = shortName(item);
   const count = span('k ready-count', ready);
@@ -144,8 +146,13 @@ function chipContent(item: PodItem, { look, ready, status }: PodCard, width: num
 
   const room = width - chipMargins;
   const besideName = room - textWidth(name, 'name') - textGap;
-  const hasName = fittingPx(status, besideName) >= statusPx.min;
-  const word = statusIn('k status', status, hasName ? besideName : room);
+  const hasName = squeezePxOf(status, besideName) <= squeezePxMax;
+  const hasDisc = squeezePxOf(status, room) <= squeezePxMax;
+  const word = statusIn(
+    hasDisc ? 'k status' : 'k status alone',
+    status,
+    hasName ? besideName : room + (hasDisc ? 0 : discWidth),
+  );
   return line(hasName && span('name', name), word, element('span', { class: 'if-room' }, count));
 }
 

@@ -2,6 +2,7 @@ import {
   type App,
   type BandLabel,
   type ClaimItem,
+  margin,
   narrowApp,
   type PlannedRow,
   railStart,
@@ -44,9 +45,11 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
   const texts: HTMLElement[] = [];
   /** The request line begins beside the Service's text. In a narrow row, the button for the close-up stands there. */
   const tipWidth = grid.isWide ? 14 : offersCloseUp(row, scene) ? closeUpButtonSize : 0;
+  // The row of a problem has no pods, so its words may cross the columns.
+  const width = scene.reasons.ofOwnRow(app) ? grid.width - grid.textX - margin : grid.textWidth - tipWidth;
   const put = (y: number, className: string, ...children: readonly Child[]) => {
     const text = element('div', { class: `text ${className}` }, ...children);
-    texts.push(setPixels(text, { top: y, left: grid.textX, width: grid.textWidth - tipWidth }));
+    texts.push(setPixels(text, { top: y, left: grid.textX, width }));
     return text;
   };
   const failure = failureText(failuresOf(app, scene));
@@ -67,7 +70,7 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
     const unnamedCount = index === 0 ? app.services.length - shape.lines.length : 0;
     const calls = failuresOf(app, scene).filter(({ service }) => lineIndexOf(service) === index);
     const reach = line.state === 'apart' && reachMark(line.service, app, scene);
-    const room = grid.textWidth - tipWidth - (calls.length === 0 ? 0 : textWidth(failureText(calls), 'note') + textGap);
+    const room = width - (calls.length === 0 ? 0 : textWidth(failureText(calls), 'note') + textGap);
     const service = serviceOf(line, app, scene, unnamedCount, room);
     put(line.y, 'line', ...name, ...service, !grid.isWide && reach, failed(failureText(calls)));
     if (!grid.isWide || !reach) return;
