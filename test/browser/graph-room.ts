@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Browser } from 'playwright-core';
+import type { Browser, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import type { GraphItem } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, service, slice, workload } from '../editor/graph/items.ts';
@@ -39,13 +39,16 @@ async function checkWhole({ page }: GraphPage): Promise<void> {
   for (const [index, text] of texts.entries())
     assert.match(text, new RegExp(`Service\\s+${names[index]}.*${names[index]}.*x7k2p\\s+Running\\s+1/1`, 's'));
   for (const selector of ['.outside', '.status >> nth=11', '.ready-count >> nth=11'])
-    assert.ok(await page.locator(selector).evaluate(isInItsLine), `${selector} is left out`);
+    assert.ok(await isInItsLine(page.locator(selector)), `${selector} is left out`);
   assert.deepEqual(await findUnreadableTexts(page), []);
   assert.equal(await page.locator('.grid').evaluate((grid) => grid.scrollHeight - grid.clientHeight), 0);
 }
 
-const isInItsLine = (text: HTMLElement): boolean =>
-  text.getBoundingClientRect().top < (text.parentElement?.getBoundingClientRect().bottom ?? 0) - 5;
+/** A text without room wraps below its line, out of sight. */
+const isInItsLine = (locator: Locator): Promise<boolean> =>
+  locator.evaluate(
+    (text) => text.getBoundingClientRect().top < (text.parentElement?.getBoundingClientRect().bottom ?? 0) - 5,
+  );
 
 async function checkScrolling({ page }: GraphPage): Promise<void> {
   await page.setViewportSize({ width: 1000, height: 300 });
