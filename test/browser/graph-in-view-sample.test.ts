@@ -4,4 +4,4 @@ import { it } from '../support/window/fixture.ts';
 import { checkLessonsInGraph } from './graph-lessons.ts';
 
 it('a lesson and a puzzle have their ideas in view in the graph', ({ browser, scratch, steps }) =>
-  checkLessonsInGraph(browser, steps, scratch, ['first-app', 'one-in-four']));
+  checkLessonsInGraph(browser, steps, scratch, ['heal-and-scale', 'no-room']));
