@@ -58,7 +58,7 @@ export function createRequests(): Requests {
           if (place === undefined) continue;
           const box = close?.services.find(({ service }) => service.name === name);
           const apart = lines.find(({ service, state }) => service.name === name && state === 'apart');
-          const startY = apart === undefined ? railY : tipYOf(apart, plan.grid);
+          const startY = apart === undefined ? railY : tipYOf(apart, row.shape.level, plan.grid);
           const points =
             close && box ? routeToPod(box, place, close) : startY !== undefined && wayTo(place, startY, plan.grid);
           if (points) fly(root, points, place.pod.item.uid, this.isSlow ? slowFactor : 1);
