@@ -24,6 +24,7 @@ import {
 import { inKorean } from '../window/korean.ts';
 import { trialsInPanel } from '../window/panel-trials.ts';
 import { chooseOption, pressNext } from '../window/take-lesson.ts';
+import { partsOf } from '../window/walk.ts';
 import { WindowTerminal } from '../window/window-terminal.ts';
 import { changeEditedObject, changeFile } from './edit-files.ts';
 import { koreanTitleOf } from './korean-titles.ts';
@@ -62,6 +63,8 @@ export class ScreenLearner {
         await this.untilBegun(step);
         if (step.id === endId) return;
         await this.solve(step);
+        if (process.env['SCREENSHOTS'] === '1')
+          await partsOf(this.page).picture(`steps/site-${this.lesson.id}-${step.id}`);
         if (step !== steps.at(-1)) await pressNext(this.panel);
       } catch (error) {
         throw new Error(`step ${step.id}: ${messageOf(error)}\n${this.terminal.transcript.slice(-300)}`);
