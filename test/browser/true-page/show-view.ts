@@ -19,10 +19,10 @@ export async function showApps(
   await panel.change({ ...roomySize, language });
   for (const message of messages) if (!isForObjects(message)) await panel.post(message);
   await panel.post({ type: 'showView', view: 'apps' });
-  // The column for pods without a node comes a moment later.
+  // The column for pods without a node comes a moment later. A picture without nodes has such a column too, as its first.
   const items = messages.flatMap((message) => (message.type === 'objects' ? message.upserted : []));
   const pods = new Map(items.flatMap((item) => (item.kind === 'Pod' ? [[item.uid, item] as const] : [])));
-  if ([...pods.values()].some(({ node }) => !node)) await panel.page.locator('.head.no-node').waitFor();
+  if ([...pods.values()].some(({ node }) => !node)) await panel.page.locator('.head + .head.no-node').waitFor();
   await settle(panel.page);
 }
 
