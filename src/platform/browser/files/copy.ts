@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from './descriptor-calls.ts';
 import { failWith, systemCall } from './file-error.ts';
 import type { Inode } from './inode.ts';
 import { inodeAt, lookUp, realPathOf } from './look-up.ts';
-import { chmodSync, existsSync, mkdirSync, symlinkSync, unlinkSync, utimesSync } from './path-calls.ts';
+import { chmodSync, existsSync, mkdirSync, renameSync, symlinkSync, unlinkSync, utimesSync } from './path-calls.ts';
 import { tabFiles } from './tab-files.ts';
 
 /** The options of `cp`. */
@@ -52,8 +52,10 @@ export async function cp(fromPath: PathLike, toPath: PathLike, options: CopyOpti
     if (old?.kind === 'link') unlinkSync(to);
     symlinkSync(options.verbatimSymlinks ? source.target : absoluteTarget(from, source.target), to);
   } else if (old === undefined || options.force !== false) {
-    if (old !== undefined) unlinkSync(to);
-    copyFileSync(from, to);
+    // The old file goes only when the copy has found room.
+    const copy = old === undefined ? to : `${folderOf(to)}/.copy-${old.number}`;
+    copyFileSync(from, copy, constants.COPYFILE_EXCL);
+    if (old !== undefined) renameSync(copy, to);
     if (options.preserveTimestamps) utimesSync(to, source.accessedAtMs / 1000, source.modifiedAtMs / 1000);
   } else if (options.errorOnExist) failWith('ERR_FS_CP_EEXIST', `${to} already exists`);
 }

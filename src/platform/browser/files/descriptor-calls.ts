@@ -10,7 +10,9 @@ import {
   parsePath,
   parseTimeMs,
 } from './call-arguments.ts';
+import { constants } from './constants.ts';
 import { FileError, fail, failWith, systemCall } from './file-error.ts';
+import { lookUp } from './look-up.ts';
 import { OpenFile } from './open-file.ts';
 import { Stats } from './stats.ts';
 import { tabFiles } from './tab-files.ts';
@@ -137,7 +139,30 @@ export function writeFileSync(
 ): void {
   const { encoding, flag = 'w', mode } = parseOptions(options);
   const bytes = parseData(data, encoding);
-  withDescriptor(path, flag, mode, (descriptor) => writeSync(descriptor, bytes));
+  if (typeof path === 'number') writeSync(path, bytes);
+  else closeSync(openAndWrite(path, bytes, flag, mode));
+}
+
+/**
+ * Opens a file and writes the bytes, and returns the descriptor. Unlike on Linux, a write that finds no room changes
+ * nothing: an old file keeps its content, and a new one is not left behind.
+ */
+export function openAndWrite(path: PathLike, bytes: Uint8Array, flag: string | number, mode?: string | number): number {
+  const flags = parseFlags(flag);
+  const name = parsePath(path);
+  const found = systemCall('open', [name], () => lookUp(tabFiles, name, 'follow'));
+  const { O_TRUNC, O_APPEND } = constants;
+  const isReplaced = (flags & O_TRUNC) !== 0 && found.inode?.kind === 'file';
+  const descriptor = openSync(path, isReplaced ? flags & ~(O_TRUNC | O_APPEND) : flags, mode);
+  try {
+    writeSync(descriptor, bytes);
+    if (isReplaced) ftruncateSync(descriptor, bytes.length);
+    return descriptor;
+  } catch (error) {
+    closeSync(descriptor);
+    if (found.inode === undefined) tabFiles.unlink(found);
+    throw error;
+  }
 }
 
 /** `fs.appendFileSync`. */

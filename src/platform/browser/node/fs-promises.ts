@@ -1,5 +1,5 @@
 /* node:fs/promises on the tab's file system. */
-import { type OptionsOrEncoding, type PathLike, parseOptions } from '../files/call-arguments.ts';
+import { type OptionsOrEncoding, type PathLike, parseData, parseOptions } from '../files/call-arguments.ts';
 import * as copy from '../files/copy.ts';
 import * as descriptors from '../files/descriptor-calls.ts';
 import { type FileData, FileHandle, writeData } from '../files/file-handle.ts';
@@ -17,10 +17,11 @@ export const open = promised(
 
 /** `fs.promises.writeFile`. With `flush`, it resolves when the file is durable. */
 export const writeFile = promised(async (path: PathLike, data: FileData, options?: WriteOptions) => {
-  const { flag = 'w', mode, flush } = parseOptions(options);
-  const descriptor = descriptors.openSync(path, flag, mode);
+  const { encoding, flag = 'w', mode, flush } = parseOptions(options);
+  const isWhole = typeof data !== 'object' || ArrayBuffer.isView(data);
+  const descriptor = descriptors.openAndWrite(path, parseData(isWhole ? data : '', encoding), flag, mode);
   try {
-    await writeData(descriptor, data, options);
+    if (!isWhole) await writeData(descriptor, data, options);
     if (flush) await descriptors.syncDescriptor(descriptor, 'fsync');
   } finally {
     descriptors.closeSync(descriptor);
