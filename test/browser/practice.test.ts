@@ -63,7 +63,7 @@ async function beginner({ page, step, workspace }: Window): Promise<void> {
     await agree(page, 'Include everything');
     const panel = await webviewWith(page, '.exercise h1');
     await terminalOf(page).prompt();
-    await page.locator('.terminal-wrapper .xterm-rows > div').nth(20).waitFor({ state: 'attached' }); // it has the height
+    await page.locator('.terminal-wrapper .xterm-rows > div').nth(15).waitFor({ state: 'attached' }); // it has the height
     await picture('practice-2-puzzle');
     for (const count of [1, 2, 3]) {
       await panel.locator('[data-focus=hint]').click();
