@@ -53,18 +53,24 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     assert.ok(readFileSync(file, 'utf8').includes(lesson.title));
   });
   await step('the desktop imports the progress and the files of an export', async () => {
+    await openFile(page, 'note.txt', '/home/learner/work/note.txt');
+    await appendLine(page, 'unsaved');
     const map = await openMap(page, 'What I have done');
     await map.getByText('Export…').click();
+    await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Save and export' }).click();
     await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
     const file = await download(page, scratch, () => page.keyboard.type('Mina\n'));
     writeFileSync(exported, readFileSync(file));
+    await toast('lacks 1 of your files, because they are hidden or outside the work folder: ~/aside.txt').waitFor();
+    await picture('site-export-gaps');
 
     const home = path.join(scratch, 'desktop');
     const program = path.join(root, 'test', 'support', 'site', 'desktop-import.ts');
     const env = { ...process.env, HOME: home, USERPROFILE: home };
     const { stdout } = await promisify(execFile)(process.execPath, [program, file, lessonId], { env });
     assert.equal(JSON.parse(stdout).doneSteps[lessonId][0], lesson.steps[0]?.id);
-    assert.equal(readFileSync(path.join(home, 'drydock-playground', 'note.txt'), 'utf8'), `${note}\n`);
+    const lines = readFileSync(path.join(home, 'drydock-playground', 'note.txt'), 'utf8').split('\n');
+    assert.deepEqual(lines.filter(Boolean), [note, 'unsaved']);
   });
   await step('a damaged state is reported and kept, and the export brings the progress back', async () => {
     await damageStateAndReload(page);
@@ -85,7 +91,11 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
 });
 
 async function backUpAndRestore(page: Page, scratch: string): Promise<void> {
-  await runInTerminal(page, `echo ${note} > note.txt; kubectl create configmap saved`, 'saved created');
+  await runInTerminal(
+    page,
+    `echo ${note} | tee ~/aside.txt > note.txt; kubectl create configmap saved`,
+    'saved created',
+  );
   await runCommand(page, 'Drydock: Back Up Cluster to a File');
   const dialog = page.locator('.quick-input-widget', { hasText: 'will hold your Secrets' });
   const file = await download(page, scratch, () => dialog.locator('.monaco-button', { hasText: 'OK' }).click());

@@ -52,7 +52,12 @@ export {
   parseExportedFiles,
   toFileRecord,
 } from './progress/exported-files.ts';
-export { formatProgressFile, parseProgressFile, practiceInFile } from './progress/progress-file.ts';
+export {
+  beginsLikeProgressFile,
+  formatProgressFile,
+  parseProgressFile,
+  practiceInFile,
+} from './progress/progress-file.ts';
 export {
   assignProgress,
   isSecondCopy,

@@ -67,7 +67,7 @@ export function watchStorage(globalState: vscode.Memento): WorkStorage {
 /** Warns in the status bar, because a notification would cover the first command. It stays until the user opens it. */
 function showEvictionNotice(onOpened: () => void): Disposable {
   const text = t(
-    'Your work is stored only in this browser, which may delete it when the disk is full or after a week without a visit. Export it after each class to keep a copy.',
+    'Your work is stored only in this browser. A private window deletes it when you close it, and so may a shared computer when you sign out. Any browser may when the disk is full, or after a week without a visit. Export it before you leave.',
   );
   const item = vscode.window.createStatusBarItem('drydock.storage', vscode.StatusBarAlignment.Right);
   item.name = t('Your work is only in this browser');

@@ -46,6 +46,10 @@ export function parseProgressFile(
   }
 }
 
+/** True for a text that begins like an export. One that parseProgressFile refuses is then damaged, as by a broken download. */
+export const beginsLikeProgressFile = (text: string): boolean =>
+  text.slice(0, 100).replace(/\s/g, '').startsWith(`{"kind":"${fileKind}"`);
+
 /** Without the baseline and the inventory, which hold for one cluster only. */
 const portable = ({ inventory: _, ...progress }: LessonProgress): LessonProgress => ({
   ...progress,

@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import { escapeHtml } from '../../../../base/index.ts';
 import {
+  beginsLikeProgressFile,
   formatProgressFile,
   isFinished,
   isSecondCopy,
@@ -38,13 +39,13 @@ import { fileUri } from '../../ui/local-files.ts';
 import { isAvailable } from '../../runtime/runtime.ts';
 import { tryDownload } from '../../ui/download.ts';
 import { canTake } from '../library/lesson-needs.ts';
+import { listSome, offerToSave, warnOfGaps } from './export-gaps.ts';
 import { collectFiles, findLearnerFolders, importFiles, sayRefusedPath } from './learner-files.ts';
 
 /** The progress of the whole course is about a twentieth of this. Earlier releases refuse a larger export. */
 export const progressFileBytesMax = 2 * 1024 * 1024;
 /** What the field `files` of an export takes besides its records. */
 const filesFieldBytes = 32;
-const namedFilesMax = 3;
 const printStyles =
   'body{font:11pt/1.5 system-ui,sans-serif;max-width:44em;margin:2em auto;word-break:keep-all}section{break-inside:avoid;border-top:1px solid #999}h2{font-size:13pt;margin-bottom:0}h3{font-size:10pt;margin:.6em 0 0}p,ul{margin:0 0 .6em}';
 
@@ -89,6 +90,8 @@ export async function saveSummaries(library: LessonLibrary): Promise<void> {
  * these are in folders of the computer.
  */
 export async function exportProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
+  const hasFiles = !isAvailable('folders');
+  if (hasFiles && (await offerToSave()) === 'cancelled') return;
   const pupilName = await askText({
     title: t('Your name'),
     prompt: t('The file gets this name, so a teacher sees whose it is. You can leave it empty.'),
@@ -101,21 +104,11 @@ export async function exportProgress(library: LessonLibrary, store: PracticeStor
   const progress = await library.allProgress();
   const { record } = store.get();
   const freeBytes = progressFileBytesMax - Buffer.byteLength(formatProgressFile(progress, record)) - filesFieldBytes;
-  const folders = isAvailable('folders') ? new Map() : await findLearnerFolders(library);
+  const folders = hasFiles ? await findLearnerFolders(library) : new Map();
   const { files, leftOut } = await collectFiles(folders, freeBytes);
   await saveAs(exportFileName(pupilName), formatProgressFile(progress, record, files));
-  if (leftOut.length > 0)
-    void showWarning(
-      t(
-        'The export lacks {0} of your files, because they exceed its limits, are links, or have a name that not every system allows: {1}',
-        leftOut.length,
-        listSome(leftOut),
-      ),
-    );
+  if (hasFiles) await warnOfGaps(folders, leftOut);
 }
-
-const listSome = (names: readonly string[]): string =>
-  [...names.slice(0, namedFilesMax), ...(names.length > namedFilesMax ? ['…'] : [])].join(', ');
 
 /** Adds the progress and the files of an export that the user chooses. See mergeProgress and importFiles. */
 export async function importProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
@@ -123,6 +116,7 @@ export async function importProgress(library: LessonLibrary, store: PracticeStor
   if (uri === undefined) return;
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);
   const imported = parseProgressFile(text, await library.lessons());
+  if (imported === undefined && beginsLikeProgressFile(text)) throw new Error(sayDamaged());
   if (imported === undefined)
     throw new Error(t('This is not a Drydock progress file. Choose a file that “Export…” has saved.'));
   if (imported === 'newer')
@@ -139,11 +133,12 @@ export async function importProgress(library: LessonLibrary, store: PracticeStor
   tell(t('Lessons imported: {0} of {1}', known.length, found.length));
 }
 
+const sayDamaged = (): string => t('Nothing was imported, because the export is damaged. Export again.');
+
 /** Asks first, because an export may be someone else's, and lessons run the programs in their folders. */
 async function importFilesOf(text: string, library: LessonLibrary): Promise<'done' | 'cancelled'> {
   const parsed = parseExportedFiles(text);
-  if (parsed.type === 'damaged')
-    throw new Error(t('Nothing was imported, because the export is damaged. Export again.'));
+  if (parsed.type === 'damaged') throw new Error(sayDamaged());
   if (parsed.type === 'refusedPath') throw new Error(sayRefusedPath(parsed.path));
   if (parsed.files.length === 0) return 'done';
 

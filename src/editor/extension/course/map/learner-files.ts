@@ -74,6 +74,27 @@ export async function collectFiles(
   return { files, leftOut };
 }
 
+/**
+ * The paths of the learner's files that no export has: hidden ones in the workspace, and those elsewhere in the home
+ * folder. They begin with `~`. What the programs keep in hidden folders of the home folder is not the learner's.
+ */
+export async function listUnexportedFiles(folders: LearnerFolders): Promise<readonly string[]> {
+  const home = homedir();
+  const workspace = folders.get('workspace')?.path;
+  const isHidden = (name: string) => name.split(path.sep).some(isHiddenName);
+  const list = async (root: string, skipped: readonly string[]) => {
+    const others = [...folders.values()].map((other) => path.relative(root, other.path));
+    const names = existsSync(root) ? await listChanges(undefined, root, [...skipped, ...others]) : [];
+    return names.filter((name) => path.basename(name) !== '.git');
+  };
+
+  const inHome = workspace === home ? [] : await list(home, (await readdir(home)).filter(isHiddenName));
+  const hidden = workspace === undefined ? [] : (await list(workspace, [backupFolder])).filter(isHidden);
+  return [...inHome, ...hidden.map((name) => path.relative(home, path.join(workspace ?? home, name)))]
+    .map((name) => path.join('~', name))
+    .sort();
+}
+
 const isInBackup = (name: string): boolean => name.split('/')[0]?.toLowerCase() === backupFolder;
 
 async function listOwnFiles({ path: root, source }: LearnerFolder, all: LearnerFolders): Promise<readonly string[]> {

@@ -34,15 +34,19 @@ vi.mock('vscode', async () => {
 afterEach(() => {
   answerQuestionsWith(undefined);
   workspace.workspaceFolders = [];
+  workspace.textDocuments.length = 0;
   screen.messages.length = 0;
   screen.files.clear();
 });
 
-/** A learner whose course has the lesson `helm` and one milestone. The workspace is their home. */
-function createLearner(files: Readonly<Record<string, string | Buffer>> = {}) {
+/** A learner whose course has the lesson `helm` and one milestone. The workspace is their home, or a folder in it. */
+function createLearner(files: Readonly<Record<string, string | Buffer>> = {}, workFolder = '') {
   const home = temporaryFolder();
   const at = (name: string) => path.join(home, name);
-  for (const [name, content] of Object.entries({ '.source/files/shipped.yaml': 'shipped', ...files })) {
+  const source = temporaryFolder();
+  mkdirSync(path.join(source, 'files'));
+  writeFileSync(path.join(source, 'files', 'shipped.yaml'), 'shipped');
+  for (const [name, content] of Object.entries(files)) {
     mkdirSync(path.dirname(at(name)), { recursive: true });
     writeFileSync(at(name), content);
   }
@@ -53,7 +57,7 @@ function createLearner(files: Readonly<Record<string, string | Buffer>> = {}) {
       { id: 'project-1', steps: [], milestone: 1 },
     ],
     folderPathOf: ({ id }: { id: string }) => at(id),
-    sourceOf: () => at('.source'),
+    sourceOf: () => source,
     allProgress: async () => progress,
     progressOf: (id: string) => progress.get(id) ?? noProgress,
     saveProgress: (id: string, value: typeof noProgress) => progress.set(id, value),
@@ -61,11 +65,11 @@ function createLearner(files: Readonly<Record<string, string | Buffer>> = {}) {
   const store = createPracticeStore({ get: () => undefined, update: async () => undefined } as never);
   const enter = (answer: string | undefined) => {
     place.home = home;
-    workspace.workspaceFolders = [{ uri: { fsPath: home } }];
-    answerQuestionsWith(() => answer);
+    workspace.workspaceFolders = [{ uri: { fsPath: at(workFolder) } }];
+    answerQuestionsWith(({ choices }) => (choices.length === 0 ? '' : answer));
   };
-  const exportHere = () => {
-    enter('');
+  const exportHere = (answer?: string) => {
+    enter(answer);
     return exportProgress(library, store);
   };
   return {
@@ -77,9 +81,9 @@ function createLearner(files: Readonly<Record<string, string | Buffer>> = {}) {
         .filter((entry) => entry.isFile() && entry.name !== 'shipped.yaml')
         .map((entry) => path.relative(home, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'))
         .sort(),
-    async exportFromTab() {
+    async exportFromTab(answer?: string) {
       const { downloads, leave } = enterTab();
-      await exportHere().finally(leave);
+      await exportHere(answer).finally(leave);
       return downloads.get('drydock-progress.json') ?? '';
     },
     import(text: string, answer: string | null = 'Import the files too') {
@@ -135,7 +139,7 @@ describe('an export', () => {
   it('stays within the size and format that earlier releases read, and names what it lacks', async () => {
     const large = Object.fromEntries([1, 2, 3, 4, 5].map((n) => [`${n}.txt`, '"'.repeat(250_000)]));
     const tab = createLearner({ ...large, 'huge.txt': 'x'.repeat(300_000), 'small.txt': 'x' });
-    symlinkSync(tab.at('.source'), tab.at('link'), 'junction');
+    symlinkSync(temporaryFolder(), tab.at('link'), 'junction');
     const text = await tab.exportFromTab();
     expect(Buffer.byteLength(text)).toBeLessThanOrEqual(progressFileBytesMax);
     expect(JSON.parse(text).formatVersion).toBe(1);
@@ -145,9 +149,77 @@ describe('an export', () => {
       expect.stringMatching(/3 .*: workspace\/5.txt, workspace\/huge.txt, workspace\/link$/),
     ]);
   });
+
+  it('names the files that are hidden or outside the work folder, and adds none of them', async () => {
+    const files = {
+      'work/mine.yaml': 'x',
+      'work/.drydock/lessons/tour/lesson.yaml': 'x',
+      'work/app/.eslintrc': 'x',
+      'notes/monday.txt': 'x',
+      'helm/files/web.yaml': 'x',
+      '.drydock/state.json': 'x',
+    };
+    expect(pathsIn(await createLearner(files, 'work').exportFromTab())).toEqual([
+      'lessons/helm/files/web.yaml',
+      'workspace/mine.yaml',
+    ]);
+    expect(screen.messages).toEqual([
+      expect.stringMatching(
+        /3 .*: ~.notes.monday.txt, ~.work..drydock.lessons.tour.lesson.yaml, ~.work.app..eslintrc$/,
+      ),
+    ]);
+  });
+
+  describe('with unsaved text', () => {
+    /** The tab of a live object is among them, which a save would apply to the cluster. */
+    function openTabs() {
+      const learner = createLearner({ 'web.yaml': 'old' });
+      const saved: string[] = [];
+      for (const [scheme, name] of [
+        ['file', 'web.yaml'],
+        ['untitled', 'Untitled-1'],
+        ['drydock', 'live.yaml'],
+      ] as const) {
+        const document = {
+          uri: { scheme, path: `/${name}` },
+          isDirty: true,
+          async save() {
+            writeFileSync(learner.at(name), 'new');
+            saved.push(name);
+            document.isDirty = false;
+          },
+        };
+        workspace.textDocuments.push(document as never);
+      }
+      return { learner, saved };
+    }
+
+    it('saves the files first, and names the other tabs', async () => {
+      const { learner, saved } = openTabs();
+      expect(JSON.parse(await learner.exportFromTab('Save and export')).files).toMatchObject([{ text: 'new' }]);
+      expect(saved).toEqual(['web.yaml']);
+      expect(screen.messages).toEqual(['The export lacks the unsaved text in these tabs: Untitled-1, live.yaml']);
+    });
+
+    it('can go on without saving, or be cancelled', async () => {
+      const { learner, saved } = openTabs();
+      expect(await learner.exportFromTab()).toBe('');
+      expect(JSON.parse(await learner.exportFromTab('Export without saving')).files).toMatchObject([{ text: 'old' }]);
+      expect(saved).toEqual([]);
+      expect(screen.messages).toEqual([expect.stringContaining('web.yaml, Untitled-1, live.yaml')]);
+    });
+  });
 });
 
 describe('an import', () => {
+  it('calls an export damaged that is cut off anywhere after its kind', async () => {
+    const learner = createLearner();
+    const text = formatProgressFile(begun).trim();
+    for (let length = text.indexOf(','); length < text.length; length += 7)
+      await expect(learner.import(text.slice(0, length))).rejects.toThrow('the export is damaged');
+    await expect(learner.import('{"kind": "Pod"')).rejects.toThrow('not a Drydock progress file');
+  });
+
   it('backs up a differing file once, keeps the others, and skips an unknown lesson', async () => {
     const learner = createLearner({ 'helm/a.yaml': 'old', 'helm/same.yaml': 'new', 'helm/other.yaml': 'other' });
     const text = exportWith([inHelm('a.yaml'), inHelm('same.yaml'), { ...inHelm('b'), folder: 'lessons/..' }]);
