@@ -14,3 +14,9 @@ export function desktopOnlyText(name: string): string {
   const sentence = serverText('drydock: {0} needs Drydock on the desktop, because a browser tab cannot run it.', name);
   return `${sentence} (${desktopOnlyCode})`;
 }
+
+/** Like `desktopOnlyCode`, for a program that the learner has chosen to leave stopped after the tab crashed. */
+export const programHeldCode = 'ERR_PROGRAM_HELD';
+
+/** Like `desktopOnlyCode`, for a program whose runtime the browser could not load. */
+export const runtimeNotLoadedCode = 'ERR_RUNTIME_NOT_LOADED';

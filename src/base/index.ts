@@ -56,7 +56,13 @@ export * from './tar/header.ts';
 export { TarError } from './tar/scanner.ts';
 export * from './text.ts';
 export { commandGapIn, commandGapText } from './command-gap.ts';
-export { desktopOnlyCode, desktopOnlyExitCode, desktopOnlyText } from './desktop-only.ts';
+export {
+  desktopOnlyCode,
+  desktopOnlyExitCode,
+  desktopOnlyText,
+  programHeldCode,
+  runtimeNotLoadedCode,
+} from './desktop-only.ts';
 export * from './mutex.ts';
 export * from './unified-diff.ts';
 export * from './variable-lines.ts';

@@ -49,21 +49,30 @@ it('the site follows a link, and outlasts a crash and a full quota', async ({ br
   await step('no request has left the site or failed, and nothing has thrown', async () =>
     assert.deepEqual(problems, []),
   );
-  await step('after a crash, the work is there, and Node.js programs can stay stopped', async () => {
-    await runInTerminal(
-      page,
-      'clear; until kubectl exec kubia -- curl -s localhost:8080; do sleep 1; done',
-      'hit kubia',
-    );
-    await runInTerminal(page, 'clear; echo last-words > kept.txt; echo wri""tten', /written.*\$/);
+  const crashAndReturn = async () => {
     await crash(page);
     page = await context.newPage();
     await page.goto(site.url);
     await untilEditor(page);
+  };
+  const callApp = 'clear; until kubectl exec kubia -- curl -s localhost:8080; do sleep 1; done';
+  /** So the tab ends soon after a program has started, however long the steps before have taken. */
+  const startProgram = `clear; kubectl exec kubia -- node -e 'console.log("star" + "ted")'`;
+  await step('after one crash, the work is there, and the programs start without a question', async () => {
+    await runInTerminal(page, callApp, 'hit kubia');
+    await runInTerminal(page, startProgram, 'started');
+    await runInTerminal(page, 'clear; echo last-words > kept.txt; echo wri""tten', /written.*\$/);
+    await crashAndReturn();
+    await untilShown(page, '$');
+    await runInTerminal(page, callApp, 'hit kubia');
+    await runInTerminal(page, 'clear; cat kept.txt', 'last-words');
+  });
+  await step('after the second in a row, Node.js programs can stay stopped, and Why? says so', async () => {
+    await crashAndReturn();
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Leave them stopped' }).click();
     await untilShown(page, '$');
-    await runInTerminal(page, 'cat kept.txt', 'last-words');
     await runInTerminal(page, 'until kubectl logs kubia | grep drydock:; do sleep 1; done', 'You chose to leave');
+    await runInTerminal(page, 'clear; until drydock why | grep "lab has not"; do sleep 1; done', 'has not started');
     await partsOf(page).picture('site-after-crash');
   });
   await step('a full quota is an error, until there is room again', () => fillQuota(page, site));

@@ -17,7 +17,7 @@ import { registerFileSearch } from './files/file-search.ts';
 import { openFileState, putDamagedStateAside } from './files/file-state.ts';
 import { createWorkFolder, extensionPath, unpackOwnFiles } from './files/own-files.ts';
 import { followLanguage, followLink } from './follow-link.ts';
-import { askAfterCrash } from './lab/crash-guard.ts';
+import { guardAgainstCrashes } from './lab/crash-guard.ts';
 import { stopTabLabs } from './lab/tab-labs.ts';
 import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
 import { tabScheme } from './page/page-commands.ts';
@@ -50,11 +50,11 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
     globalStorageUri: { value: fileUri(path.join(storageFolder, 'storage')) },
     globalState: { value: globalState },
   });
-  const { link, followsCrash } = await callPage('begin');
+  const { link, wasClosed } = await callPage('begin');
   initialiseLanguage(extensionPath, link.language ?? readSettings().language);
   given.subscriptions.push(followLanguage(), servePages(), linkBareAddresses());
   if (damagedState !== undefined) reportDamagedState(damagedState);
-  if (followsCrash) askAfterCrash();
+  guardAgainstCrashes(globalState, wasClosed);
   const api = activateExtension(context);
   followLink(link, globalState);
   return api;

@@ -1,6 +1,11 @@
 // @module-tag also-long
 import { expect, it, onTestFinished } from 'vitest';
-import { desktopOnlyExitCode, desktopOnlyText } from '../../../src/base/index.ts';
+import {
+  desktopOnlyExitCode,
+  desktopOnlyText,
+  programHeldCode,
+  runtimeNotLoadedCode,
+} from '../../../src/base/index.ts';
 import { everyNth } from '../../support/gate-sample.ts';
 import { openClinic, tell } from './clinic.ts';
 
@@ -14,11 +19,20 @@ const cases = [
   ['a script that goes on', `command: ${refusal('slep 1')}`, 'crash-no-command', 'slep'],
 ] as const;
 
-it.each(everyNth(3, cases))('blames the browser only for its own limit: %s', async (_name, fields, id, text) => {
-  const clinic = await openClinic();
-  onTestFinished(() => clinic.close());
-  await clinic.apply(
-    `{apiVersion: v1, kind: Pod, metadata: {name: job}, spec: {containers: [{name: main, image: alpine, ${fields}}]}}`,
-  );
-  expect(tell(await clinic.reason(id, 200_000))).toContain(text);
-});
+const notStarted = (code: string) => `command: [sh, -c, 'echo "drydock: … (${code})" >&2; exit 126']`;
+const ownFailures = [
+  ['a program that was left stopped', notStarted(programHeldCode), 'tab-program-held', 'you chose to leave'],
+  ['a runtime that did not load', notStarted(runtimeNotLoadedCode), 'tab-runtime-missing', 'Check your connection'],
+] as const;
+
+it.each([...everyNth(3, cases), ...ownFailures])(
+  'blames the browser only for its own limit: %s',
+  async (_name, fields, id, text) => {
+    const clinic = await openClinic();
+    onTestFinished(() => clinic.close());
+    await clinic.apply(
+      `{apiVersion: v1, kind: Pod, metadata: {name: job}, spec: {containers: [{name: main, image: alpine, ${fields}}]}}`,
+    );
+    expect(tell(await clinic.reason(id, 200_000))).toContain(text);
+  },
+);

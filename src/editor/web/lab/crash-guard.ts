@@ -1,11 +1,13 @@
 /** A container's program that takes all memory ends the whole tab, and would do so again at each start. */
-import { encodeText, serverText } from '../../../base/index.ts';
+import type * as vscode from 'vscode';
+import { encodeText, programHeldCode, serverText } from '../../../base/index.ts';
 import { startBundleWorker, type WebWorker } from '../../../platform/browser/bundles.ts';
+import { realClock } from '../../../platform/real/clock.ts';
 import { ask } from '../../extension/ui/ask.ts';
 import { t } from '../../extension/ui/l10n.ts';
 import { showInformation } from '../../extension/ui/notifications.ts';
-import { callPage } from '../call-page.ts';
 import type { FromWorker } from '../processes/worker-messages.ts';
+import { countEarlyEnds, type EarlyEnds } from './early-ends.ts';
 
 const heldText = serverText(
   'drydock: You chose to leave Node.js programs stopped. Fix or delete this one, and then reload the page.',
@@ -13,21 +15,34 @@ const heldText = serverText(
 /** As a shell reports a program that it can't run. */
 const heldExitCode = 126;
 
+/** A key of the global state, which reaches the disk at once. */
+const earlyEndsKey = 'drydock.earlyEnds';
+
 const workers = new Set<WebWorker>();
 let answered: Promise<void> = Promise.resolve();
 let isHolding = false;
+let earlyEnds: EarlyEnds | undefined;
+
+/** Call it before a lab starts. `wasClosed` is true if the last tab was closed or reloaded in order. */
+export function guardAgainstCrashes(globalState: vscode.Memento, wasClosed: boolean): void {
+  const stored = {
+    get: () => Number(globalState.get(earlyEndsKey)) || 0,
+    set: (count: number) => void Promise.resolve(globalState.update(earlyEndsKey, count)).catch(() => undefined), // the tab is full
+  };
+  earlyEnds = countEarlyEnds(stored, realClock, wasClosed);
+  if (earlyEnds.isSuspect) askAfterCrash();
+}
 
 /** Asks whether the programs of containers may run in this visit. Labs wait for the answer. */
-export function askAfterCrash(): void {
+function askAfterCrash(): void {
   const [leave, start] = [t('Leave them stopped'), t('Start them')];
   const question = {
-    message: t('The tab ended suddenly while Node.js programs of containers were running.'),
+    message: t('The tab has ended twice in a row, soon after Node.js programs of containers started.'),
     detail: t('A program that takes too much memory can end the tab again. The rest of the lab starts either way.'),
     choices: [leave, start],
   };
-  answered = ask(question).then(async (answer) => {
+  answered = ask(question).then((answer) => {
     isHolding = answer !== start;
-    await callPage('notePrograms', false);
     if (!isHolding) return;
     const text = t('Node.js programs of containers stay stopped, so their pods fail. Fix or delete the faulty one.');
     void showInformation(text, start).then((clicked) => (isHolding &&= clicked === undefined));
@@ -37,15 +52,16 @@ export function askAfterCrash(): void {
 /** Resolves when no question about a crash is open. */
 export const untilCrashAnswered = (): Promise<void> => answered;
 
-/** Starts the Worker of one `node`. The page notes that one runs, and so knows of a crash at the next visit. */
+/** Starts the Worker of one `node`. It notes the start, so that the next visit knows of a crash. */
 export function startNodeWorker(): WebWorker {
   if (isHolding) return createHeldWorker();
   const worker = startBundleWorker('node-worker.js');
   const terminate = worker.terminate.bind(worker);
-  if (workers.add(worker).size === 1) void callPage('notePrograms', true);
+  workers.add(worker);
+  earlyEnds?.noteStart();
   worker.terminate = () => {
     terminate();
-    if (workers.delete(worker) && workers.size === 0) void callPage('notePrograms', false);
+    if (workers.delete(worker) && workers.size === 0) earlyEnds?.noteIdle();
   };
   return worker;
 }
@@ -54,7 +70,7 @@ export function startNodeWorker(): WebWorker {
 function createHeldWorker(): WebWorker {
   const worker: WebWorker = { postMessage() {}, terminate() {}, onmessage: null, onerror: null };
   const messages: readonly FromWorker[] = [
-    { type: 'print', descriptor: 2, bytes: encodeText(`${heldText}\n`) },
+    { type: 'print', descriptor: 2, bytes: encodeText(`${heldText} (${programHeldCode})\n`) },
     { type: 'exit', code: heldExitCode },
   ];
   for (const data of messages) setImmediate(() => worker.onmessage?.({ data }));

@@ -28,7 +28,6 @@ const language = link.language ?? chooseLanguage([recall('language'), ...navigat
 let shown: NoticeName | undefined;
 let hasBegun = false;
 let hasEnded = false;
-let arePrograms = false;
 let pages: InstanceType<typeof BroadcastChannel> | undefined;
 
 document.documentElement.lang = language;
@@ -38,7 +37,7 @@ if (link.lesson !== undefined)
 browser.addEventListener('beforeunload', (event) => {
   if (shown !== undefined && shown !== 'new-tab') event.stopImmediatePropagation();
 });
-browser.addEventListener('pagehide', () => arePrograms && remember('programs', undefined));
+browser.addEventListener('pagehide', () => hasBegun && !hasEnded && remember('closed', 'true'));
 start().catch((error: unknown) => end('failed', messageOf(error)));
 
 async function start(): Promise<void> {
@@ -95,16 +94,14 @@ function createCommands(): PageCommands {
       }
       hasBegun = true;
       browser.history.replaceState(null, '', location.pathname);
-      return { link, followsCrash: recall('programs') !== undefined };
+      const wasClosed = recall('closed') !== undefined;
+      remember('closed', undefined);
+      return { link, wasClosed };
     },
     endOpening,
     end,
     persist: async () => (await navigator.storage?.persist?.()) ?? false,
     rememberLanguage: (chosen) => remember('language', chosen),
-    notePrograms(areRunning) {
-      arePrograms = areRunning;
-      remember('programs', areRunning ? 'running' : undefined);
-    },
     download(name, base64) {
       const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
       const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));

@@ -19,8 +19,8 @@ export interface Link {
 /** What the page knows about this visit. */
 export interface Visit {
   readonly link: Link;
-  /** True if the last tab has ended without closing, while a container's program ran. */
-  readonly followsCrash: boolean;
+  /** True if the last tab was closed or reloaded. After a shutdown it may be false, although nothing has crashed. */
+  readonly wasClosed: boolean;
 }
 
 /** A notice that covers the editor for good, because the tab can't store its files. */
@@ -44,7 +44,6 @@ export interface PageCommands {
   persist(): Promise<boolean>;
   /** The next visit begins in this language. */
   rememberLanguage(language: Language): void;
-  notePrograms(areRunning: boolean): void;
   download(name: string, base64: string): void;
   upload(endings: readonly string[], bytesMax: number): Promise<Upload>;
 }

@@ -1,4 +1,11 @@
-import { createBytePipe, createDeferred, createDuplexPair, encodeText, serverText } from '../../../base/index.ts';
+import {
+  createBytePipe,
+  createDeferred,
+  createDuplexPair,
+  encodeText,
+  runtimeNotLoadedCode,
+  serverText,
+} from '../../../base/index.ts';
 import { encodeFrame } from '../../../images/nodejs/call-frames.ts';
 import type { HostMessage } from '../../../images/nodejs/node-messages.ts';
 import type { WebWorker } from '../../../platform/browser/bundles.ts';
@@ -56,7 +63,9 @@ export function startWorkerChild(worker: WebWorker, { entryPath, listCode, onMes
   // The Worker reports the program's errors itself. So this one is ours, or the script is missing.
   worker.onerror = (event) => {
     event.preventDefault();
-    outputs[2].add(encodeText(`${event.message ? `${event.message}\n` : ''}${notLoadedText}\n`));
+    outputs[2].add(
+      encodeText(`${event.message ? `${event.message}\n` : ''}${notLoadedText} (${runtimeNotLoadedCode})\n`),
+    );
     void end(126);
   };
 

@@ -1,13 +1,22 @@
-import { desktopOnlyCode, desktopOnlyExitCode, type Message, message } from '../../../base/index.ts';
+import {
+  desktopOnlyCode,
+  desktopOnlyExitCode,
+  type Message,
+  message,
+  programHeldCode,
+  runtimeNotLoadedCode,
+} from '../../../base/index.ts';
 import { type ContainerRule, containerRule, type Symptom } from './mistake.ts';
 
-/** A container or a probe that fails because a lab in a browser can't run its program. */
+/** A container or a probe that fails because a lab in a browser can't run its program, or has not started it. */
 export const desktopOnly: ContainerRule = containerRule(['exit', 'probe'], ({ path }, symptom) => {
-  if (symptom === undefined || !isEndedByBrowser(symptom)) return undefined;
+  if (symptom === undefined) return undefined;
+  const found = browserReasons.find(({ code }) => isEndedByBrowser(symptom, code));
+  if (found === undefined) return undefined;
   return {
-    id: 'desktop-only',
+    id: found.id,
     lesson: 'real-clusters/beyond-the-lab',
-    ...desktopOnlyWords,
+    ...found.words,
     field: symptom.probe ? [...path, symptom.probe] : path,
   };
 });
@@ -19,10 +28,32 @@ export const desktopOnlyWords: Readonly<Record<'sentence' | 'more' | 'short', Me
   short: message('desktop only'),
 };
 
+const browserReasons = [
+  { code: desktopOnlyCode, id: 'desktop-only', words: desktopOnlyWords },
+  {
+    code: programHeldCode,
+    id: 'tab-program-held',
+    words: {
+      sentence: message('The lab has not started this program, because you chose to leave Node.js programs stopped.'),
+      more: message('Fix or delete the one that takes too much memory, and then reload the page.'),
+      short: message('left stopped'),
+    },
+  },
+  {
+    code: runtimeNotLoadedCode,
+    id: 'tab-runtime-missing',
+    words: {
+      sentence: message('The browser could not load the lab’s Node.js.'),
+      more: message('This is not your mistake. Check your connection to the network.'),
+      short: message('Node.js not loaded'),
+    },
+  },
+] as const;
+
 /** A script may go on after such a program, and end for another reason. */
-function isEndedByBrowser({ log, error, exitCode, probe }: Symptom): boolean {
-  if (error.includes(desktopOnlyCode)) return true;
+function isEndedByBrowser({ log, error, exitCode, probe }: Symptom, code: string): boolean {
+  if (error.includes(code)) return true;
   if (probe !== undefined || exitCode === undefined) return false;
   const lastLine = log.trimEnd().split('\n').at(-1) ?? '';
-  return (exitCode === desktopOnlyExitCode ? log : lastLine).includes(desktopOnlyCode);
+  return (exitCode === desktopOnlyExitCode ? log : lastLine).includes(code);
 }
