@@ -1,4 +1,5 @@
-import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { root } from '../root.ts';
 
@@ -123,6 +124,12 @@ function listReplacements(source: string): Readonly<Record<string, readonly Repl
         replace: () => 'true',
       },
       {
+        // The library for it is under the LGPL, and is not copied. Drydock's messages name the encoding to choose.
+        purpose: 'list the encodings without guessing one',
+        pattern: /\{(?=let [\w$]+=await [\w$]+\("jschardet")/,
+        replace: () => '{return null;',
+      },
+      {
         purpose: 'list only the extensions that are copied',
         pattern:
           /if\([\w$]+\.isBuilt\)([\w$]+)=\[\{extensionPath:"bat".*?\];else\{(?=let [\w$]+=[\w$]+\.document\.getElementById\("vscode-workbench-builtin-extensions"\))/,
@@ -149,16 +156,24 @@ export function formatVsCodeNotice(codeServer: string): string {
   const files = globSync(
     [
       ...packages.map((name) => `node_modules/${name}/{LICENSE,NOTICES}*`),
+      'node_modules/@vscode/iconv-lite-umd/lib/*.LICENSE.txt',
       'extensions/theme-seti/ThirdPartyNotices.txt',
     ],
     { cwd: path.join(codeServer, 'lib', 'vscode') },
   );
+  // iconv-lite-umd bundles these without their notices. The server has them as packages.
+  const { resolve } = createRequire(path.join(codeServer, 'package.json'));
+  const bundled = ['iconv-lite', 'safer-buffer'].map((name) => {
+    const folder = resolve.paths(name)?.find((modules) => existsSync(path.join(modules, name))) ?? '';
+    return `${name}\n\n${readFileSync(path.join(folder, name, 'LICENSE'), 'utf8').trim()}`;
+  });
   return [
     'The editor is Code - OSS, as code-server builds it, with a few changes. It is not the product Visual Studio Code.',
     `Code - OSS\n\n${licence.replace(/^Copyright .*$/m, 'Copyright (c) 2015 - present Microsoft Corporation')}`,
     `code-server\n\n${licence}`,
     'Codicons (codicon.ttf), Copyright (c) Microsoft Corporation, under CC BY 4.0: https://creativecommons.org/licenses/by/4.0/',
     ...files.sort().map((file) => `${file.replaceAll(path.sep, '/')}\n\n${read('lib', 'vscode', file)}`),
+    ...bundled,
     read('ThirdPartyNotices.txt'),
   ].join(`\n\n${'-'.repeat(80)}\n\n`);
 }

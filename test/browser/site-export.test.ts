@@ -39,6 +39,10 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
   await step('the map marks a lesson as desktop only, offers to read it, and Next passes it', () =>
     passDesktopLesson(page, scratch),
   );
+  await step('a file in CP949 can be reopened with its encoding, whose library has its notice', async () => {
+    await reopenAsKorean(page);
+    assert.match(readFileSync(path.join(site.folder, 'NOTICE.txt'), 'utf8'), /iconv-lite\s+Copyright .* Shtuchkin/);
+  });
   await step('the handbook is downloaded', async () => {
     const map = await openMap(page, 'Recommended order');
     const file = await download(page, scratch, () => map.getByText('Save as a handbook…').click());
@@ -108,6 +112,16 @@ async function backUpAndRestore(page: Page, scratch: string): Promise<void> {
   await partsOf(page).toast('restored').waitFor();
   assert.equal(await outputOf(page, 'kubectl get configmap saved -o name'), 'configmap/saved');
   await runCommand(page, 'Notifications: Clear All Notifications');
+}
+
+async function reopenAsKorean(page: Page): Promise<void> {
+  await runInTerminal(page, `clear; printf '\\276\\310\\263\\347' > /tmp/korean.txt; echo wri""tten`, 'written');
+  await openFile(page, 'korean.txt', '/tmp/korean.txt');
+  await page.locator('.statusbar-item', { hasText: 'UTF-8' }).click();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Reopen with Encoding' }).click();
+  await page.getByPlaceholder('Select File Encoding to Reopen File').fill('EUC-KR');
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Korean (EUC-KR)' }).click();
+  await page.locator('.view-line', { hasText: '안녕' }).waitFor();
 }
 
 /** An import skips all lessons before `gitops`, which needs git. */
