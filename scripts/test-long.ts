@@ -2,7 +2,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from './root.ts';
 import { readFingerprints } from './test-fingerprint.ts';
-import { findTestFiles, findWalks, isInLongSuite, nameOfWalk, walksConfig } from './test-kinds.ts';
+import { findTestFiles, findWalks, hasTag, isInLongSuite, nameOfWalk, walksConfig } from './test-kinds.ts';
 import { extensionHostScript, runExtensionHost, runVitest } from './test-process.ts';
 import { type Part, runParts } from './test-resume.ts';
 import { exitWithTallies } from './test-tally.ts';
@@ -86,7 +86,8 @@ function walkPart(file: string): Part {
     entries: [file, walksConfig],
     async run() {
       await prepareEditor();
-      return runVitest(file, ['--config', walksConfig, file, ...flags], { signal });
+      const env = { ...process.env, ...(hasTag(file, 'also-long') && { LONG: '1' }) };
+      return runVitest(file, ['--config', walksConfig, file, ...flags], { env, signal });
     },
   };
 }

@@ -17,6 +17,7 @@ it('has each walk in one suite', () => {
   const others = walks.filter((file) => !listed.includes(nameOfWalk(file)));
   expect(others.map((file) => [nameOfWalk(file), suiteOf(file)])).toEqual([
     ['walks/first', 'core'],
+    ['walks/graph-in-view-sample', 'rest'],
     ['walks/panels', 'rest'],
     ['walks/site-first', 'rest'],
     ['walks/typing', 'rest'],
@@ -54,7 +55,8 @@ it('has each file that mentions the variable of the long suite in that suite, so
   expect(listed.filter((name) => name.startsWith('test/'))).toEqual(included.sort());
   const isGated = (file: string) => /\bLONG\b|gate-sample\.ts';/.test(readFileSync(path.join(root, file), 'utf8'));
   const gated = glob(['test/**/*.ts']).filter(isGated);
-  expect(gated.filter((file) => !included.includes(file)).sort()).toEqual([
+  const runsInFull = (file: string) => included.includes(file) || (walks.includes(file) && hasTag(file, 'also-long'));
+  expect(gated.filter((file) => !runsInFull(file)).sort()).toEqual([
     'test/long/vitest.config.ts',
     'test/support/gate-sample.ts',
   ]);
