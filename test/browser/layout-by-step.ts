@@ -202,6 +202,11 @@ async function keepDraggedSizes(lesson: Frame, lab: string, step: Step): Promise
     await reloadWindow(page);
     const restored = await webviewWith(page, `h1:has-text("${headings.middle}")`);
     await expectPanes(page, 1);
+    const panels = page.locator('iframe.webview:visible');
+    await until(
+      () => 'the hidden graph is drawn over the reading',
+      async () => (await panels.count()) === 1,
+    );
     await goTo(restored, 'tall');
     await terminalOf(page).prompt();
     await expectDragged();

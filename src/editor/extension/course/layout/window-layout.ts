@@ -99,6 +99,8 @@ export class WindowLayout implements Disposable {
         if (wasHidden) this.enqueue(() => showPromptsAfterHiding(tools.clock));
       }),
     );
+    // After a reload, VS Code draws the panel of a hidden group over the tabs. A reading that is shown takes the window again.
+    if (this.reading.isOn) this.enqueue(() => this.reading.leave());
     this.check();
   }
 
