@@ -36,7 +36,8 @@ export function createBoxView(): BoxView {
     },
     update(row, placed, about, scene) {
       const { grid } = scene.plan;
-      const place = placed.find(({ pod }) => pod.item.uid === about) ?? placeOf(about, scene);
+      const own = placed.find(({ pod }) => pod.item.uid === about);
+      const place = own ?? placeOf(about, scene);
       const isHealthyNode = row.app.kind === 'Node' && scene.reasons.ofOwnRow(row.app) === undefined;
       const content = isHealthyNode ? aboutNode(row.app, scene) : boxContent(row.app, about, scene);
       const width = grid.width - grid.textX - 12;
@@ -44,7 +45,7 @@ export function createBoxView(): BoxView {
       root.className = `box-row colour-${scene.colourOf(row.app)}`;
       root.style.transform = `translate(${grid.textX}px, ${row.top + boxYOf(row.shape, grid)}px)`;
       inner.style.width = `${width}px`;
-      notch.hidden = place === undefined;
+      notch.hidden = place === undefined || (own !== undefined && hasPodBelow(own, placed));
       if (place !== undefined)
         notch.style.left = `${place.x - grid.textX + Math.max(-4, Math.min(9, place.width / 2 - 5))}px`;
       const now = JSON.stringify([content, width, scene.can]);
@@ -67,6 +68,10 @@ export function createPlainBox(content: BoxContent, post: Scene['post']): HTMLEl
   fill(box, words, actions, content, { can: { change: true, break: false, hurry: false }, post });
   return box;
 }
+
+/** The notch would seem to point at that pod. */
+const hasPodBelow = (own: PlacedPod, placed: readonly PlacedPod[]): boolean =>
+  placed.some(({ x, y, width }) => y > own.y && x < own.x + own.width && own.x < x + width);
 
 /** In a row of cells, a pod stands somewhere in its node's column. */
 function placeOf(podUid: string, { census, plan }: Scene): { readonly x: number; readonly width: number } | undefined {
