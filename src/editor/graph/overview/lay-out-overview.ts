@@ -50,7 +50,7 @@ export function layOutOverview(
   const sizes = new Map(nodes.map((node) => [node, sizeOf(node)]));
   const knownSizeOf = (node: OverviewNode): NodeSize => sizes.get(node) as NodeSize;
   const columns = fitColumns({ nodes, edges }, ranks, width - 2 * margin, knownSizeOf);
-  const tiers = placeTiers(columns, edges, width, knownSizeOf);
+  const tiers = placeTiers(columns, edges, ranks, width, knownSizeOf);
   const tiles = placeTiles(
     nodes.filter(({ key }) => !ranks.has(key)),
     width,
@@ -103,12 +103,24 @@ function fitColumns(
 function placeTiers(
   columns: readonly Column[],
   edges: readonly OverviewEdge[],
+  ranks: ReadonlyMap<string, number>,
   width: number,
   sizeOf: (node: OverviewNode) => NodeSize,
 ): Pick<OverviewLayout, 'nodes' | 'edges'> & { readonly bottom: number } {
   const columnOf = new Map(columns.flatMap(({ nodes }, index) => nodes.map((node) => [node, index] as const)));
-  const newSlot = (height: number, around: number): Slot => ({ height, margin: around, before: [], after: [], y: 0 });
-  const slotOf = new Map([...columnOf.keys()].map((node) => [node, newSlot(sizeOf(node).height, boxMargin)]));
+  const newSlot = (height: number, around: number, priority = 0): Slot => ({
+    height,
+    margin: around,
+    priority,
+    before: [],
+    after: [],
+    y: 0,
+  });
+  // If several tiers share the first column, the way in reads from its top down.
+  const priorityOf = (node: OverviewNode): number => (columnOf.get(node) === 0 ? (ranks.get(node.key) ?? 0) : 0);
+  const slotOf = new Map(
+    [...columnOf.keys()].map((node) => [node, newSlot(sizeOf(node).height, boxMargin, priorityOf(node))]),
+  );
   const slots = columns.map(({ nodes }) => nodes.map((node) => slotOf.get(node) as Slot));
   const lanes = columns.map(() => new Map<OverviewEdge | OverviewNode, Slot>());
   const ways = edges.map((edge): Way => {

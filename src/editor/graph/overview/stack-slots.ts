@@ -3,6 +3,8 @@ export interface Slot {
   readonly height: number;
   /** The room that it wants above and below. */
   readonly margin: number;
+  /** In its column, it stays above the slots with a higher one. */
+  readonly priority: number;
   /** The slots in other columns to which its lines lead. */
   readonly before: Slot[];
   readonly after: Slot[];
@@ -28,7 +30,7 @@ export function stackSlots(columns: readonly Slot[][], top: number): number {
     for (const column of isForward ? columns : columns.toReversed()) {
       const wishes = new Map(column.map((slot) => [slot, meanY(neighboursOf(slot)) ?? slot.y]));
       const wishOf = (slot: Slot): number => wishes.get(slot) ?? slot.y;
-      if (mayReorder) column.sort((a, b) => wishOf(a) - wishOf(b));
+      if (mayReorder) column.sort((a, b) => a.priority - b.priority || wishOf(a) - wishOf(b));
       settle(column, wishOf, top, bottom);
     }
   }

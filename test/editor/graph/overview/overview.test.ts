@@ -211,6 +211,14 @@ describe('the overview', () => {
     expect(podCounts.size).toBeGreaterThan(1);
   });
 
+  it('keeps the way in from the top down in a narrow pane, in whatever order the apps came', () => {
+    const items = twelveApps.map((each) => item(each.kind, each.metadata.name, each));
+    for (const ordered of [items, items.toReversed()]) {
+      const first = layOutOverview(overviewOf(ordered), 530, sizeOf).nodes.filter(({ column }) => column === 0);
+      expect(first.map(({ node }) => node.main?.name ?? 'outside')).toEqual(['outside', 'gateway', 'storefront']);
+    }
+  });
+
   it('fits its width, and lets no box cover another and no line cross one, whatever names whatever', () => {
     const targets = fc.array(fc.nat(13), { maxLength: 4 });
     const check = fc.property(
