@@ -65,8 +65,9 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
     const file = await download(page, scratch, () => page.keyboard.type('Mina\n'));
     writeFileSync(exported, readFileSync(file));
-    await toast('lacks 1 of your files, because they are hidden or outside the work folder: ~/aside.txt').waitFor();
+    const warning = await toast('The export lacks').innerText();
     await picture('site-export-gaps');
+    assert.match(warning, /lacks 1 of your files, because they are hidden or outside the work folder: ~.aside.txt/);
 
     const home = path.join(scratch, 'desktop');
     const program = path.join(root, 'test', 'support', 'site', 'desktop-import.ts');

@@ -21,8 +21,18 @@ const cases = [
 
 const notStarted = (code: string) => `command: [sh, -c, 'echo "drydock: … (${code})" >&2; exit 126']`;
 const ownFailures = [
-  ['a program that was left stopped', notStarted(programHeldCode), 'tab-program-held', 'you chose to leave'],
-  ['a runtime that did not load', notStarted(runtimeNotLoadedCode), 'tab-runtime-missing', 'Check your connection'],
+  [
+    'a program that was left stopped',
+    notStarted(programHeldCode),
+    'tab-program-held',
+    'The lab has not started this program, because you chose to leave Node.js programs stopped.',
+  ],
+  [
+    'a runtime that did not load',
+    notStarted(runtimeNotLoadedCode),
+    'tab-runtime-missing',
+    'The browser could not load the lab’s Node.js.',
+  ],
 ] as const;
 
 it.each([...everyNth(3, cases), ...ownFailures])(

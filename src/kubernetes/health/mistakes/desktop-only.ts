@@ -11,14 +11,8 @@ import { type ContainerRule, containerRule, type Symptom } from './mistake.ts';
 /** A container or a probe that fails because a lab in a browser can't run its program, or has not started it. */
 export const desktopOnly: ContainerRule = containerRule(['exit', 'probe'], ({ path }, symptom) => {
   if (symptom === undefined) return undefined;
-  const found = browserReasons.find(({ code }) => isEndedByBrowser(symptom, code));
-  if (found === undefined) return undefined;
-  return {
-    id: found.id,
-    lesson: 'real-clusters/beyond-the-lab',
-    ...found.words,
-    field: symptom.probe ? [...path, symptom.probe] : path,
-  };
+  const { reason } = browserReasons.find(({ code }) => isEndedByBrowser(symptom, code)) ?? {};
+  return reason && { ...reason, field: symptom.probe ? [...path, symptom.probe] : path };
 });
 
 /** The words for such a program, in a pod and in Docker. */
@@ -29,11 +23,15 @@ export const desktopOnlyWords: Readonly<Record<'sentence' | 'more' | 'short', Me
 };
 
 const browserReasons = [
-  { code: desktopOnlyCode, id: 'desktop-only', words: desktopOnlyWords },
+  {
+    code: desktopOnlyCode,
+    reason: { id: 'desktop-only', lesson: 'real-clusters/beyond-the-lab', ...desktopOnlyWords },
+  },
   {
     code: programHeldCode,
-    id: 'tab-program-held',
-    words: {
+    reason: {
+      id: 'tab-program-held',
+      lesson: 'real-clusters/beyond-the-lab',
       sentence: message('The lab has not started this program, because you chose to leave Node.js programs stopped.'),
       more: message('Fix or delete the one that takes too much memory, and then reload the page.'),
       short: message('left stopped'),
@@ -41,8 +39,9 @@ const browserReasons = [
   },
   {
     code: runtimeNotLoadedCode,
-    id: 'tab-runtime-missing',
-    words: {
+    reason: {
+      id: 'tab-runtime-missing',
+      lesson: 'real-clusters/beyond-the-lab',
       sentence: message('The browser could not load the lab’s Node.js.'),
       more: message('This is not your mistake. Check your connection to the network.'),
       short: message('Node.js not loaded'),

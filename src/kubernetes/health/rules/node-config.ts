@@ -172,16 +172,16 @@ function machineFinding(node: string, line: string, file: string | undefined): O
   if (file === undefined)
     return {
       id: 'containerd-stopped',
-      service: 'containerd',
       lesson: 'join-node/what-makes-a-node',
+      service: 'containerd',
       sentence: message('The kubelet of {0} cannot start, because containerd is stopped.', node),
       command: 'systemctl enable --now containerd',
     };
   if (file !== '/etc/containerd/config.toml') return undefined;
   return {
     id: 'containerd-config',
-    service: 'containerd',
     lesson: 'join-node/what-makes-a-node',
+    service: 'containerd',
     sentence: line.includes('Unimplemented')
       ? message('The kubelet of {0} cannot start, because containerd’s CRI plugin is disabled.', node)
       : message('The kubelet of {0} cannot start, because containerd cannot read its configuration.', node),
