@@ -94,9 +94,9 @@ async function checkPreview(browser: Browser): Promise<void> {
   const page = await openPage(browser, size);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.addScriptTag({ content: readFileSync(path.join(root, 'dist', 'webview', 'preview.js'), 'utf8') });
-  const drawn = manifests.map((each) => ({
+  const drawn = manifests.map((each, index) => ({
     item: manifestToObjectItem(each, nameObject(each.kind, 'default', each.metadata.name)),
-    ...{ isBroken: false, firstLine: 0, lastLine: 0 },
+    ...{ isBroken: false, firstLine: index, lastLine: index },
   }));
   for (const message of [
     { type: 'init', language: 'en', strings: {}, cluster: 'stopped' },
@@ -109,6 +109,8 @@ async function checkPreview(browser: Browser): Promise<void> {
 
   await page.locator('.ov-node', { hasText: 'checkout' }).click();
   await page.locator('[data-key="Service/default/checkout"]').waitFor();
+  const line = manifests.findIndex(({ kind, metadata }) => kind === 'Deployment' && metadata.name === 'checkout');
+  assert.deepEqual(await page.evaluate('sent.at(-1)'), { type: 'peek', firstLine: line, lastLine: line });
   await page.keyboard.press('Escape');
   await page.locator('.ov-node').first().waitFor();
   await page.context().close();

@@ -51,15 +51,16 @@ function sourceOf({ leftOutCount, isCauseHidden }: PreviewManifests): DiagramSou
     reasonOf: () => undefined,
     whyOf: () => undefined,
     actionsOf: () => ({ buttons: [], links: [] }),
-    chosen: reveal,
+    chosen: (box) => showLines('reveal', box),
+    unfolded: (box) => showLines('peek', box),
     save: (svg) => post({ type: 'savePicture', svg }),
   };
 }
 
 /** What a workload would make is written in that workload. */
-function reveal({ items: [item] }: Box): void {
+function showLines(type: 'reveal' | 'peek', { items: [item] }: Box): void {
   const manifest = manifests.findLast((each) => each.item?.key === writtenAs(item));
-  if (manifest !== undefined) post({ type: 'reveal', firstLine: manifest.firstLine, lastLine: manifest.lastLine });
+  if (manifest !== undefined) post({ type, firstLine: manifest.firstLine, lastLine: manifest.lastLine });
 }
 
 const writtenAs = (item: ObjectItem | undefined): string | undefined => item?.plannedBy ?? item?.key;

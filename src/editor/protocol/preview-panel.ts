@@ -20,6 +20,8 @@ const fromPanel = {
   ...fromEveryPanel,
   /** The user wants to see these lines of the file, counted from 0. */
   reveal: { firstLine: parseCount, lastLine: parseCount },
+  /** The same, but the focus stays in the picture. */
+  peek: { firstLine: parseCount, lastLine: parseCount },
   savePicture: { svg: parseSvg },
 };
 

@@ -143,7 +143,7 @@ export class DiagramPane {
     this.switchPicture(() => this.choices.overview.unfold(key));
     const placed = this.find({ key });
     if (placed === undefined) return;
-    this.source?.chosen?.(placed.box);
+    this.source?.unfolded?.(placed.box);
     const troubled = this.layout?.boxes.find(
       ({ box }) => this.source?.reasonOf(box)?.isFollowUp === undefined && this.source?.whyOf(box),
     );

@@ -50,6 +50,8 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
   whyOf(box: Box): BoxContent | undefined;
   /** The user has clicked a box. For one without an object, this gets the box that names it. */
   chosen?(box: Box): void;
+  /** The user has opened this box's app from the overview. The focus must stay, so that Escape goes back. */
+  unfolded?(box: Box): void;
   /** What tells VS Code which menu a right-click on a box opens. */
   menuOf?(box: Box): string | undefined;
   save(svg: string): void;

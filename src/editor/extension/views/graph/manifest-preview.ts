@@ -97,7 +97,8 @@ class ManifestPreview {
       case 'ready':
         return this.begin();
       case 'reveal':
-        return this.tools.report(() => this.reveal(message.firstLine, message.lastLine));
+      case 'peek':
+        return this.tools.report(() => this.reveal(message.firstLine, message.lastLine, message.type === 'peek'));
       case 'savePicture':
         return this.tools.report(() => savePicture(path.posix.parse(this.uri.path).name, message.svg));
     }
@@ -122,11 +123,12 @@ class ManifestPreview {
   }
 
   /** Puts the cursor on the first line. A selection would be replaced by the next key. */
-  private async reveal(firstLine: number, lastLine: number): Promise<void> {
+  private async reveal(firstLine: number, lastLine: number, preserveFocus: boolean): Promise<void> {
     const selection = new vscode.Range(firstLine, 0, firstLine, 0);
     const editor = await vscode.window.showTextDocument(this.uri, {
       viewColumn: columnForText(this.uri),
       selection,
+      preserveFocus,
     });
     const lines = new vscode.Range(firstLine, 0, lastLine, 0);
     editor.revealRange(lines, vscode.TextEditorRevealType.AtTop);
