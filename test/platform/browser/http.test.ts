@@ -40,6 +40,44 @@ describe.each(networks)('http of $name', ({ net, http }) => {
     expect([await readAll(await responseTo(second)), second.reusedSocket]).toEqual(['', true]);
   });
 
+  it('reports text after the end as an error, and still sends the first', async () => {
+    const { server, request } = await serve();
+    const answer = responseTo(request().end());
+    const response = (await once(server, 'request'))[1] as ServerResponse;
+    expect(response.listenerCount('error'), 'so the error ends a program that has no listener').toBe(0);
+    const failed = once(response, 'error');
+    response.end('first').end().end('').end('second');
+    expect((await failed)[0].code).toBe('ERR_STREAM_WRITE_AFTER_END');
+    expect(await readAll(await answer)).toBe('first');
+  });
+
+  it('ignores text that comes long after the end', async () => {
+    const { server, request } = await serve();
+    const answer = responseTo(request().end());
+    const response = (await once(server, 'request'))[1] as ServerResponse;
+    const errors: unknown[] = [];
+    await once(response.on('error', (error) => errors.push(error)).end('first'), 'close');
+    response.end('second', () => errors.push('callback'));
+    await new Promise(setImmediate);
+    expect(errors).toEqual([]);
+    expect(await readAll(await answer)).toBe('first');
+  });
+
+  it.each(['end', 'write'] as const)(
+    'throws if %s gets an object, and can still answer with an error',
+    async (name) => {
+      const { request } = await serve((_, response) => {
+        try {
+          response[name]({} as never);
+        } catch (error) {
+          response.writeHead(500).end((error as { code: string }).code);
+        }
+      });
+      const response = await responseTo(request().end());
+      expect([response.statusCode, await readAll(response)]).toEqual([500, 'ERR_INVALID_ARG_TYPE']);
+    },
+  );
+
   it('queues requests for the sockets that an agent allows', async () => {
     const { request } = await serve(({ socket }, response) => response.end(`${socket.remotePort}`), { maxSockets: 1 });
     const ports = await Promise.all([1, 2, 3].map(async () => readAll(await responseTo(request().end()))));

@@ -60,12 +60,19 @@ const cases: Record<string, Case> = {
     querystring.parse('?a=1&b=x+y&b=%ED%95%9C&c'),
     querystring.stringify({ a: [1, 'x y'], b: undefined }),
     querystring.unescape('a+b&%41%zz'),
+    ...[null, undefined, 1, {}].map((value) => querystring.parse(value as never)),
+    ...[null, 'ab', 1].map((value) => querystring.stringify(value as never)),
   ],
   'parses the target of a request': ({ url }) =>
-    ['/a?b=1#c', '/', 'http://u:p@host:81/a?b'].flatMap((text) => [
-      { ...url.parse(text) },
-      { ...url.parse(text, true) },
-    ]),
+    [
+      '/a?b=1#c',
+      '/',
+      'http://u:p@host:81/a?b',
+      'http://web:80/',
+      'https://u:80@[::1]:443?a',
+      'http://web/a:80',
+      'redis://db:6379/0',
+    ].flatMap((text) => [{ ...url.parse(text) }, { ...url.parse(text, true) }]),
   'turns a URL into options': ({ url }) => ({ ...url.urlToHttpOptions(new URL('https://u:p%40@[::1]:8/a?b#c')) }),
   'reads paths of Windows': ({ path: { win32 } }) =>
     ['./a/../../b', 'a\\b.txt', '\\a'].map((file) => [

@@ -22,6 +22,16 @@ export function validateHeaderValue(name: string, value: unknown): void {
     throw codedError('ERR_INVALID_CHAR', `Invalid character in header content ["${name}"]`, TypeError);
 }
 
+/** It throws before the head is made, so that the program can still send an error. */
+function checkChunk(chunk: unknown): void {
+  if (typeof chunk === 'string' || chunk instanceof Uint8Array) return;
+  if (chunk === null) throw codedError('ERR_STREAM_NULL_VALUES', 'May not write null values to stream', TypeError);
+  const received =
+    typeof chunk === 'object' ? `an instance of ${chunk.constructor?.name}` : `type ${typeof chunk} (${String(chunk)})`;
+  const wanted = 'The "chunk" argument must be of type string or an instance of Buffer or Uint8Array.';
+  throw codedError('ERR_INVALID_ARG_TYPE', `${wanted} Received ${received}`, TypeError);
+}
+
 /** What a client's request and a server's response share: headers, and a body that waits for its socket. */
 export abstract class OutgoingMessage extends Writable {
   socket: HttpSocket | null = null;
@@ -97,19 +107,27 @@ export abstract class OutgoingMessage extends Writable {
   }
 
   override write(chunk: unknown, ...rest: unknown[]): boolean {
+    checkChunk(chunk);
+    if (this.writableEnded) return this.refuseAfterEnd(rest);
     if (!this.headersSent) this.makeHead();
     return super.write(chunk, ...(rest as [Done]));
   }
 
   override end(...args: unknown[]): this {
     const [chunk, encoding] = args;
+    const hasChunk = Boolean(chunk) && typeof chunk !== 'function';
+    if (hasChunk && this.writableEnded) {
+      if (!this.destroyed) this.refuseAfterEnd(args);
+      return this;
+    }
+    if (hasChunk) checkChunk(chunk);
     if (!this.headersSent) {
       if (typeof chunk !== 'string') this.bodyBytes = chunk instanceof Uint8Array ? chunk.length : 0;
       else this.bodyBytes = Buffer.byteLength(chunk, typeof encoding === 'string' ? (encoding as 'utf8') : 'utf8');
       this.makeHead();
     }
-    // Node.js takes an empty text for no text, also after the end.
-    return super.end(...((chunk === '' ? [undefined, ...args.slice(1)] : args) as []));
+    // Node.js takes a falsy value for no text, also after the end.
+    return super.end(...((chunk ? args : [undefined, ...args.slice(1)]) as []));
   }
 
   override _writev(chunks: { chunk: Buffer }[], done: Done): void {
@@ -128,6 +146,18 @@ export abstract class OutgoingMessage extends Writable {
   override _destroy(error: Error | null, done: Done): void {
     done(error);
     process.nextTick(() => this.endWrite(codedError('ERR_STREAM_DESTROYED', 'The connection has closed')));
+  }
+
+  /** Unlike another stream, it is not destroyed by this error. So what was written before still goes out. */
+  private refuseAfterEnd(args: readonly unknown[]): false {
+    const isReported = !this.destroyed;
+    const error = codedError('ERR_STREAM_WRITE_AFTER_END', 'write after end');
+    const done = args.find((argument): argument is Done => typeof argument === 'function');
+    process.nextTick(() => {
+      done?.(error);
+      if (isReported) this.emit('error', error);
+    });
+    return false;
   }
 
   /** Calls `storeHead`, because the body begins. */

@@ -1,9 +1,10 @@
 /** A key that is given twice has a list. */
 export type ParsedQuery = Record<string, string | string[]>;
 
-/** Reads `a=1&b=2`. */
-export function parse(text = ''): ParsedQuery {
+/** Reads `a=1&b=2`. What is no text gives an empty query, such as the `null` of a URL without one. */
+export function parse(text?: unknown): ParsedQuery {
   const query = Object.create(null) as ParsedQuery;
+  if (typeof text !== 'string') return query;
   for (const [key, value] of new URLSearchParams(`&${text}`)) {
     const before = query[key];
     query[key] = before === undefined ? value : [before, value].flat();
@@ -12,7 +13,8 @@ export function parse(text = ''): ParsedQuery {
 }
 
 /** Writes `a=1&b=2`. */
-export function stringify(query: Readonly<Record<string, unknown>> = {}): string {
+export function stringify(query?: unknown): string {
+  if (typeof query !== 'object' || query === null) return '';
   const write = (value: unknown) =>
     ['string', 'number', 'bigint', 'boolean'].includes(typeof value) ? encodeURIComponent(String(value)) : '';
   return Object.entries(query)

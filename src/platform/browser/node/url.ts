@@ -38,18 +38,26 @@ export function parse(text: string, parsesQuery = false) {
   const target = origin === undefined ? text : origin.pathname + origin.search + origin.hash;
   const [, pathname, search = null, hash = null] = /^([^?#]*)(\?[^#]*)?(#.*)?$/s.exec(target) ?? [];
   const query: ParsedQuery | string | null = parsesQuery ? parseQuery(search?.slice(1)) : (search?.slice(1) ?? null);
+  // URL drops a scheme's usual port, and this parser keeps it.
+  const port = origin && /^[^/]*\/\/[^/?#]*:(\d+)(?:[/?#]|$)/.exec(text)?.[1];
+  const host = origin && (port === undefined ? origin.hostname : `${origin.hostname}:${port}`);
+  const options = origin && urlToHttpOptions(origin);
+  const login =
+    origin?.username || origin?.password
+      ? origin.href.slice(origin.protocol.length + 2, origin.href.indexOf('@') + 1)
+      : '';
   return {
     protocol: origin?.protocol ?? null,
     slashes: origin === undefined ? null : true,
-    auth: (origin && urlToHttpOptions(origin).auth) ?? null,
-    host: origin?.host ?? null,
-    port: origin?.port || null,
-    hostname: origin?.hostname ?? null,
+    auth: options?.auth ?? null,
+    host: host ?? null,
+    port: port ?? null,
+    hostname: options?.hostname ?? null,
     hash,
     search,
     query,
     pathname: pathname || null,
     path: `${pathname}${search ?? ''}` || null,
-    href: origin?.href ?? text,
+    href: origin === undefined ? text : `${origin.protocol}//${login}${host}${target}`,
   };
 }
