@@ -116,8 +116,8 @@ async function backUpAndRestore(page: Page, scratch: string): Promise<void> {
 }
 
 async function reopenAsKorean(page: Page): Promise<void> {
-  await runInTerminal(page, `clear; printf '\\276\\310\\263\\347' > /tmp/korean.txt; echo wri""tten`, 'written');
-  await openFile(page, 'korean.txt', '/tmp/korean.txt');
+  await runInTerminal(page, `clear; printf '\\276\\310\\263\\347' > korean.txt; echo wri""tten`, 'written');
+  await openFile(page, 'korean.txt');
   await page.locator('.statusbar-item', { hasText: 'UTF-8' }).click();
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Reopen with Encoding' }).click();
   await page.getByPlaceholder('Select File Encoding to Reopen File').fill('EUC-KR');

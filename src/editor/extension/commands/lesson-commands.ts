@@ -94,7 +94,7 @@ export function lessonCommands({
     'drydock.saveHandbook': async () => (await import('../course/book/save-handbook.ts')).saveHandbook(library),
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
     'drydock.saveSummaries': () => saveSummaries(library),
-    'drydock.exportProgress': () => exportProgress(library, practiceStore),
+    'drydock.exportProgress': () => exportProgress(library, practiceStore, context),
     'drydock.importProgress': () => course.importProgress(),
     'drydock.newLesson': async () => {
       const { path, variants } = await library.course();

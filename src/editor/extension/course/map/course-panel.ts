@@ -122,7 +122,7 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
       case 'print':
         return printRecords((await readCourseView(tools)).records);
       case 'export':
-        return exportProgress(library, practiceStore);
+        return exportProgress(library, practiceStore, tools.context);
       case 'import':
         return importAndMeasure();
       case 'reset':

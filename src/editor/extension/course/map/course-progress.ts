@@ -38,6 +38,7 @@ import { formatSummaries } from './summary-markdown.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { isAvailable } from '../../runtime/runtime.ts';
 import { tryDownload } from '../../ui/download.ts';
+import { terminalHomeOf } from '../../views/terminal/own-folder.ts';
 import { canTake } from '../library/lesson-needs.ts';
 import { listSome, offerToSave, warnOfGaps } from './export-gaps.ts';
 import { collectFiles, findLearnerFolders, importFiles, sayRefusedPath } from './learner-files.ts';
@@ -89,7 +90,11 @@ export async function saveSummaries(library: LessonLibrary): Promise<void> {
  * Saves progress, answers and notes in a file that is named after the learner. It also has the learner's files, unless
  * these are in folders of the computer.
  */
-export async function exportProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
+export async function exportProgress(
+  library: LessonLibrary,
+  store: PracticeStore,
+  context: vscode.ExtensionContext,
+): Promise<void> {
   const hasFiles = !isAvailable('folders');
   if (hasFiles && (await offerToSave()) === 'cancelled') return;
   const pupilName = await askText({
@@ -107,7 +112,7 @@ export async function exportProgress(library: LessonLibrary, store: PracticeStor
   const folders = hasFiles ? await findLearnerFolders(library) : new Map();
   const { files, leftOut } = await collectFiles(folders, freeBytes);
   await saveAs(exportFileName(pupilName), formatProgressFile(progress, record, files));
-  if (hasFiles) await warnOfGaps(folders, leftOut);
+  if (hasFiles) await warnOfGaps(folders, leftOut, terminalHomeOf(context));
 }
 
 /** Adds the progress and the files of an export that the user chooses. See mergeProgress and importFiles. */

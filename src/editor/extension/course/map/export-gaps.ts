@@ -32,8 +32,12 @@ export async function offerToSave(): Promise<'done' | 'cancelled'> {
 }
 
 /** Shows a warning for each kind of work that is missing. `leftOut` has the files that collectFiles has refused. */
-export async function warnOfGaps(folders: LearnerFolders, leftOut: readonly string[]): Promise<void> {
-  const elsewhere = await listUnexportedFiles(folders);
+export async function warnOfGaps(
+  folders: LearnerFolders,
+  leftOut: readonly string[],
+  terminalHome: string,
+): Promise<void> {
+  const elsewhere = await listUnexportedFiles(folders, terminalHome);
   const unsaved = unsavedDocuments().map(nameOf);
   if (leftOut.length > 0)
     void showWarning(

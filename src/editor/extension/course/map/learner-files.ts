@@ -75,24 +75,27 @@ export async function collectFiles(
 }
 
 /**
- * The paths of the learner's files that no export has: hidden ones in the workspace, and those elsewhere in the home
- * folder. They begin with `~`. What the programs keep in hidden folders of the home folder is not the learner's.
+ * The paths of the learner's files that no export has: those in the terminal's `~`, hidden ones in the workspace, and
+ * those beside it. What programs keep under hidden names in a home folder is not the learner's.
  */
-export async function listUnexportedFiles(folders: LearnerFolders): Promise<readonly string[]> {
+export async function listUnexportedFiles(folders: LearnerFolders, terminalHome: string): Promise<readonly string[]> {
   const home = homedir();
-  const workspace = folders.get('workspace')?.path;
-  const isHidden = (name: string) => name.split(path.sep).some(isHiddenName);
-  const list = async (root: string, skipped: readonly string[]) => {
+  const workspace = folders.get('workspace')?.path ?? home;
+  const list = async (root: string, isSkipped: (name: string) => boolean) => {
+    if (!existsSync(root)) return [];
     const others = [...folders.values()].map((other) => path.relative(root, other.path));
-    const names = existsSync(root) ? await listChanges(undefined, root, [...skipped, ...others]) : [];
-    return names.filter((name) => path.basename(name) !== '.git');
+    const names = await listChanges(undefined, root, [...(await readdir(root)).filter(isSkipped), ...others]);
+    return names.filter((name) => path.basename(name) !== '.git').sort();
   };
 
-  const inHome = workspace === home ? [] : await list(home, (await readdir(home)).filter(isHiddenName));
-  const hidden = workspace === undefined ? [] : (await list(workspace, [backupFolder])).filter(isHidden);
-  return [...inHome, ...hidden.map((name) => path.relative(home, path.join(workspace ?? home, name)))]
-    .map((name) => path.join('~', name))
-    .sort();
+  const inTerminal = await list(terminalHome, isHiddenName);
+  const inWorkspace = await list(workspace, (name) => name === backupFolder);
+  const beside = workspace === home ? [] : await list(home, isHiddenName);
+  return [
+    ...inTerminal.map((name) => path.join('~', name)),
+    ...inWorkspace.filter((name) => name.split(path.sep).some(isHiddenName)),
+    ...beside.map((name) => path.relative(workspace, path.join(home, name))),
+  ];
 }
 
 const isInBackup = (name: string): boolean => name.split('/')[0]?.toLowerCase() === backupFolder;

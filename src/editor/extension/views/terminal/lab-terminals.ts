@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../../../base/index.ts';
 import type { ShellPlace } from '../../../../formats/messages/index.ts';
@@ -24,6 +23,7 @@ import { listUnsavedFiles, onDidChangeUnsavedFiles } from './unsaved-documents.t
 import { performAction } from './window-actions.ts';
 import { isLocalFile } from '../../ui/local-files.ts';
 import { runtime } from '../../runtime/runtime.ts';
+import { terminalFolderOf } from './own-folder.ts';
 
 /** What lab terminals need of the extension. */
 export interface LabTerminalsOptions extends Pick<LabTerminalWindow, 'onCommand' | 'openConsole' | 'offers'> {
@@ -143,7 +143,7 @@ function describeWindow({
     startShell: runtime().startShell,
     settings: () => ({
       labFolder: findPlaces(context, log, cluster.exerciseId).dataDir,
-      ownFolder: path.join(context.globalStorageUri.fsPath, 'terminal', 'own'),
+      ownFolder: terminalFolderOf(context),
       language: currentLanguage().language,
       ...describeOtherLab(cluster.exerciseId),
     }),

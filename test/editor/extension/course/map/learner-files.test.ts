@@ -70,7 +70,7 @@ function createLearner(files: Readonly<Record<string, string | Buffer>> = {}, wo
   };
   const exportHere = (answer?: string) => {
     enter(answer);
-    return exportProgress(library, store);
+    return exportProgress(library, store, { globalStorageUri: { fsPath: at('.storage') } } as never);
   };
   return {
     at,
@@ -155,7 +155,9 @@ describe('an export', () => {
       'work/mine.yaml': 'x',
       'work/.drydock/lessons/tour/lesson.yaml': 'x',
       'work/app/.eslintrc': 'x',
-      'notes/monday.txt': 'x',
+      '.storage/terminal/own/trusted/home/notes/monday.txt': 'x',
+      '.storage/terminal/own/trusted/home/.bash_history': 'x',
+      'beside.txt': 'x',
       'helm/files/web.yaml': 'x',
       '.drydock/state.json': 'x',
     };
@@ -164,9 +166,7 @@ describe('an export', () => {
       'workspace/mine.yaml',
     ]);
     expect(screen.messages).toEqual([
-      expect.stringMatching(
-        /3 .*: ~.notes.monday.txt, ~.work..drydock.lessons.tour.lesson.yaml, ~.work.app..eslintrc$/,
-      ),
+      expect.stringMatching(/4 .*: ~.notes.monday.txt, .drydock.lessons.tour.lesson.yaml, app..eslintrc, …$/),
     ]);
   });
 
