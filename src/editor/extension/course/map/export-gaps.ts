@@ -16,6 +16,9 @@ export const listSome = (names: readonly string[]): string =>
 const unsavedDocuments = (): vscode.TextDocument[] => vscode.workspace.textDocuments.filter(({ isDirty }) => isDirty);
 const nameOf = ({ uri }: vscode.TextDocument): string => path.posix.basename(uri.path);
 
+/** With a button, VS Code shows all of a long text. */
+const warn = (text: string): void => void showWarning(text, t('Close'));
+
 /** Offers to save the changed files. It spares other tabs, because saving a live object would change the cluster. */
 export async function offerToSave(): Promise<'done' | 'cancelled'> {
   const files = unsavedDocuments().filter(({ uri }) => isLocalFile(uri));
@@ -40,7 +43,7 @@ export async function warnOfGaps(
   const elsewhere = await listUnexportedFiles(folders, terminalHome);
   const unsaved = unsavedDocuments().map(nameOf);
   if (leftOut.length > 0)
-    void showWarning(
+    warn(
       t(
         'The export lacks {0} of your files, because they exceed its limits, are links, or have a name that not every system allows: {1}',
         leftOut.length,
@@ -48,13 +51,12 @@ export async function warnOfGaps(
       ),
     );
   if (elsewhere.length > 0)
-    void showWarning(
+    warn(
       t(
         'The export lacks {0} of your files, because they are hidden or outside the work folder: {1}',
         elsewhere.length,
         listSome(elsewhere),
       ),
     );
-  if (unsaved.length > 0)
-    void showWarning(t('The export lacks the unsaved text in these tabs: {0}', listSome(unsaved)));
+  if (unsaved.length > 0) warn(t('The export lacks the unsaved text in these tabs: {0}', listSome(unsaved)));
 }
