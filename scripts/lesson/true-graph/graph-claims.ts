@@ -60,7 +60,9 @@ interface FaceRow {
   readonly isState?: boolean;
 }
 
-const importFromPanel = (name: string): Promise<PanelFunctions> => import(`../../../webview/graph/${name}.ts`);
+/** Vite would rewrite a template in `import()`, and then find no file in a subfolder. */
+const panelFile = (name: string): string => `../../../webview/graph/${name}.ts`;
+const importFromPanel = (name: string): Promise<PanelFunctions> => import(/* @vite-ignore */ panelFile(name));
 const { podCardOf } = await importFromPanel('rows/pod-card');
 const { countText } = await importFromPanel('state-words');
 const { describeAddress, targetPortTexts } = await importFromPanel('service-words');
