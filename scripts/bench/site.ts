@@ -87,13 +87,13 @@ async function loadPeer(page: Page, url: string): Promise<void> {
 
 /** The site's VS Code in an empty window. */
 function formatPeerPage(vscode: string): string {
-  const main = `./${vscode}/out/vs/code/browser/workbench/workbench`;
+  const main = `./${vscode}/editor/vs/code/browser/workbench/workbench`;
   return `<!DOCTYPE html><meta charset="utf-8">
 <link rel="stylesheet" href="${main}.css"><link rel="modulepreload" href="${main}.js">
 <body><script type="module">
   const folder = new URL('${vscode}', location).href;
-  globalThis._VSCODE_FILE_ROOT = folder + '/out/';
-  await import(folder + '/out/nls.messages.js');
+  globalThis._VSCODE_FILE_ROOT = folder + '/editor/';
+  await import(folder + '/editor/nls.messages.js');
   (await import('${main}.js')).create(document.body, {
     productConfiguration: { webEndpointUrlTemplate: folder, extensionsGallery: null, enableTelemetry: false },
     configurationDefaults: { 'workbench.startupEditor': 'none', 'chat.disableAIFeatures': true },

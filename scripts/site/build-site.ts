@@ -41,7 +41,7 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   // A host may name no encoding for a text file.
   writeFileSync(path.join(site, 'NOTICE.txt'), `\ufeff${notices.join(`\n${'='.repeat(80)}\n\n`)}\n`);
   cpSync(path.join(root, 'LICENSE'), path.join(site, 'LICENSE'));
-  writeFileSync(path.join(site, '.nojekyll'), ''); // Jekyll, on GitHub Pages, would leave out node_modules
+  writeFileSync(path.join(site, '.nojekyll'), ''); // Jekyll, on GitHub Pages, would convert the Markdown files
   return site;
 }
 

@@ -4,18 +4,11 @@ import manifest from '../../package.json' with { type: 'json' };
 import type { Language } from '../../src/base/index.ts';
 import { availableContributions } from '../../src/editor/web/available.ts';
 import type { PackedFiles } from '../../src/editor/web/files/own-files.ts';
-import { tabScheme } from '../../src/editor/web/page/page-commands.ts';
+import { panelFolder, tabScheme } from '../../src/editor/web/page/page-commands.ts';
 import { root } from '../root.ts';
 
 /** What VS Code and the panels load by its address. */
-const served = [
-  'dist/webview',
-  'media/monitoring',
-  'media/walkthrough',
-  'media/drydock.svg',
-  'media/panel.svg',
-  manifest.icon,
-];
+const served = ['media/monitoring', 'media/walkthrough', 'media/drydock.svg', 'media/panel.svg', manifest.icon];
 
 /** What the extension and the lab read with node:fs. A glob would skip hidden folders, such as a lesson's .github. */
 const packed = ['dist/dashboard-site.js', 'dist/lessons', 'media/my-lesson', 'media/sample-workspace'];
@@ -27,6 +20,7 @@ const packed = ['dist/dashboard-site.js', 'dist/lessons', 'media/my-lesson', 'me
 export function writeExtension(folder: string, language: Language, loaderFile: string): void {
   mkdirSync(folder, { recursive: true });
   for (const name of served) cpSync(path.join(root, name), path.join(folder, name), { recursive: true });
+  cpSync(path.join(root, 'dist', 'webview'), path.join(folder, panelFolder), { recursive: true });
   cpSync(loaderFile, path.join(folder, 'loader.js'));
   const texts = language === 'en' ? 'package.nls.json' : `package.nls.${language}.json`;
   cpSync(path.join(root, texts), path.join(folder, 'package.nls.json'));

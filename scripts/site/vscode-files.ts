@@ -11,21 +11,24 @@ const extensions = [
 
 const workbench = 'out/vs/code/browser/workbench/workbench.js';
 const hostPage = 'out/vs/workbench/services/extensions/worker/webWorkerExtensionHostIframe.html';
+const hostWorker = 'out/vs/workbench/api/worker/extensionHostWorkerMain.js';
+const grammarWorker =
+  'out/vs/workbench/services/textMate/browser/backgroundTokenization/worker/textMateTokenizationWorker.workerMain.js';
 
 /** All that is copied, as patterns below VS Code's folder. Each must match. */
 const copied = [
   workbench,
   hostPage,
+  hostWorker,
+  grammarWorker,
   'out/nls.messages.js',
   'out/media/{codicon.ttf,loading*.svg,opacity-background.png}',
   'out/vs/code/browser/workbench/workbench.css',
   'out/vs/editor/common/services/editorWebWorkerMain.js',
   'out/vs/platform/accessibilitySignal/browser/media/*.mp3',
-  'out/vs/workbench/api/worker/extensionHostWorkerMain.js',
   'out/vs/workbench/contrib/output/common/outputLinkComputerMain.js',
   'out/vs/workbench/contrib/webview/browser/pre/*',
   'out/vs/workbench/services/keybinding/browser/keyboardLayouts/*.js',
-  'out/vs/workbench/services/textMate/browser/backgroundTokenization/worker/*.js',
   'node_modules/@vscode/iconv-lite-umd/lib/iconv-lite-umd.js',
   'node_modules/@xterm/{xterm,addon-{clipboard,progress,search,serialize,unicode11,webgl}}/lib/*.js',
   'node_modules/vscode-oniguruma/release/{main.js,onig.wasm}',
@@ -33,54 +36,92 @@ const copied = [
   ...extensions.map((name) => `extensions/${name}`),
 ];
 
+/** Cloudflare Pages or a usual .gitignore would drop these folders. An empty name moves the files up. */
+const renamedFolders = new Map([
+  ['out', 'editor'],
+  ['node_modules', 'modules'],
+  ['lib', ''],
+  ['release', ''],
+  ['log', 'log-files'],
+]);
+
+/** For each script that loads packages. */
+const packagePaths: readonly Replacement[] = [
+  { purpose: 'find the packages', pattern: /"vs\/\.\.\/\.\.\/node_modules"/, replace: () => '"vs/../../modules"' },
+  {
+    purpose: "find a package's files",
+    pattern: /(?<=["/])(?:lib|release)\/(?=(?:xterm|addon-\w+|iconv-lite-umd|main)\.js"|onig\.wasm)/,
+    isRepeated: true,
+    replace: () => '',
+  },
+];
+
 /** Their place has our icon. */
 const logos = ['code-icon', 'letterpress-light', 'letterpress-dark', 'letterpress-hcLight', 'letterpress-hcDark'];
 
-/** A change of a copied file. Its pattern must match exactly once. */
+/** A change of a copied file. Its pattern must match exactly once, or at least once if `isRepeated` is set. */
 export interface Replacement {
   readonly purpose: string;
   readonly pattern: RegExp;
+  readonly isRepeated?: true;
   replace(...groups: string[]): string;
 }
 
 /** Copies the browser's part of code-server into a folder. Throws if this version does not fit. */
 export function copyVsCode(codeServer: string, target: string): void {
   const source = path.join(codeServer, 'lib', 'vscode');
+  const targetOf = (file: string) => path.join(target, renameFolders(file));
   for (const pattern of copied) {
     const files = globSync(pattern, { cwd: source });
     if (files.length === 0) throw new Error(`code-server has no ${pattern}`);
-    for (const file of files) cpSync(path.join(source, file), path.join(target, file), { recursive: true });
+    for (const file of files) cpSync(path.join(source, file), targetOf(file), { recursive: true });
   }
 
   const icon = readFileSync(path.join(root, 'media', 'drydock.svg'), 'utf8');
   for (const name of logos) {
     const colour = name === 'code-icon' ? '#3b8eea' : '#8883';
-    writeFileSync(path.join(target, 'out', 'media', `${name}.svg`), icon.replace('currentColor', colour));
+    writeFileSync(targetOf(`out/media/${name}.svg`), icon.replace('currentColor', colour));
   }
 
   for (const [file, replacements] of Object.entries(listReplacements(source)))
-    writeFileSync(path.join(target, file), replaceAll(readFileSync(path.join(source, file), 'utf8'), replacements));
+    writeFileSync(targetOf(file), replaceAll(readFileSync(path.join(source, file), 'utf8'), replacements));
 }
 
-/** Applies replacements to a text. Throws if one does not match exactly once. */
+function renameFolders(file: string): string {
+  return path.join(...file.split(/[\\/]/).map((name) => renamedFolders.get(name) ?? name));
+}
+
+/** Applies replacements to a text. Throws if one does not match as often as it must. */
 export function replaceAll(text: string, replacements: readonly Replacement[]): string {
-  return replacements.reduce((before, { purpose, pattern, replace }) => {
-    const [match, ...others] = before.matchAll(new RegExp(pattern, 'gs'));
-    if (match === undefined || others.length > 0)
+  return replacements.reduce((before, { purpose, pattern, isRepeated, replace }) => {
+    const matches = [...before.matchAll(new RegExp(pattern, 'gs'))];
+    if (matches.length === 0 || (matches.length > 1 && !isRepeated))
       throw new Error(`This replacement does not fit code-server's files: ${purpose}`);
-    return before.slice(0, match.index) + replace(...match.slice(1)) + before.slice(match.index + match[0].length);
+    return matches.reduceRight(
+      (after, match) =>
+        after.slice(0, match.index) + replace(...match.slice(1)) + after.slice(match.index + match[0].length),
+      before,
+    );
   }, text);
 }
 
 function listReplacements(source: string): Readonly<Record<string, readonly Replacement[]>> {
   const readJson = (...names: string[]): unknown => JSON.parse(readFileSync(path.join(source, ...names), 'utf8'));
-  const builtIn = extensions.map((extensionPath) => ({
-    extensionPath,
-    packageJSON: readJson('extensions', extensionPath, 'package.json'),
-    packageNLS: readJson('extensions', extensionPath, 'package.nls.json'),
+  const builtIn = extensions.map((name) => ({
+    extensionPath: renameFolders(name),
+    packageJSON: readJson('extensions', name, 'package.json'),
+    packageNLS: readJson('extensions', name, 'package.nls.json'),
   }));
   return {
+    [hostWorker]: packagePaths,
+    [grammarWorker]: packagePaths,
     [workbench]: [
+      ...packagePaths,
+      {
+        purpose: "find the extension host's page",
+        pattern: /(?<=new URL\(`\$\{[\w$]+\}\/)out(?=\/\$\{)/,
+        replace: () => 'editor',
+      },
       {
         // code-server's start names its server, and takes folders and extensions from the page's address.
         purpose: 'let the page start VS Code',

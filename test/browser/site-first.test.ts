@@ -1,7 +1,7 @@
 // @module-tag rest
 // @module-tag browser-only
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
@@ -11,12 +11,21 @@ import { partsOf } from '../support/window/walk.ts';
 
 const firstAppBytesMax = 10_000_000;
 
+/** Cloudflare Pages drops the first. GitHub's templates of .gitignore for Node.js, Python and Visual Studio drop them all. */
+const droppedName =
+  /^(node_modules|bin|build|coverage|debug|dist|downloads|env|lib|logs?|obj|out|packages|parts|releases?|target|var)$/i;
+
 it('a Korean learner runs a first app on the site', async ({ browser, scratch, steps }) => {
   const { step } = steps;
   const site = await startSite(scratch);
   const { context, problems, files } = await createVisitor(browser, site, { locale: 'ko-KR' });
   const page = await context.newPage();
 
+  await step('no file is in a folder that a host or a usual .gitignore drops', async () => {
+    const paths = readdirSync(site.folder, { recursive: true, encoding: 'utf8' });
+    const dropped = paths.filter((name) => droppedName.test(path.basename(name)));
+    assert.deepEqual(dropped, []);
+  });
   await step('the welcome page is in the browser’s language, and its button starts an app', async () => {
     await startFirstApp(page, site);
     await partsOf(page).picture('site-first-app');

@@ -3,7 +3,7 @@ import type { Runtime } from '../extension/runtime/runtime.ts';
 import { availableInTab } from './available.ts';
 import { callPage } from './call-page.ts';
 import { loadLab, startTabLab } from './lab/tab-labs.ts';
-import { tabScheme } from './page/page-commands.ts';
+import { panelFolder, tabScheme } from './page/page-commands.ts';
 import { startTabShell } from './tab-shell.ts';
 import { uploadFile } from './upload.ts';
 
@@ -12,6 +12,7 @@ export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
   const loadShell = async () => (await import('./shell-in-process.ts')).startShellInProcess;
   return {
     fileScheme: tabScheme,
+    panelFolder,
     available: availableInTab,
     download: (name, content) => callPage('download', name, Buffer.from(content).toString('base64')),
     upload: uploadFile,

@@ -9,6 +9,8 @@ import { startShellProcess } from './shell-process.ts';
 export interface Runtime {
   /** The scheme of the URIs whose files `node:fs` can read. */
   readonly fileScheme: string;
+  /** Where the panels' scripts are, below the extension's URI. */
+  readonly panelFolder: string;
   /** What it has of the things that commands and lessons need. */
   readonly available: readonly Need[];
   /** Gives the user a file as a browser's download. Undefined if a save dialog reaches the user's disk. */
@@ -26,6 +28,7 @@ export interface Runtime {
 
 const desktop: Runtime = {
   fileScheme: 'file',
+  panelFolder: 'dist/webview',
   available: allNeeds,
   download: undefined,
   upload: undefined,

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import * as vscode from 'vscode';
 import { DisposableStore, escapeHtml } from '../../../base/index.ts';
 import { ProtocolError } from '../../../formats/messages/index.ts';
+import { runtime } from '../runtime/runtime.ts';
 import { tabsOfPanel } from './editor-column.ts';
 import { currentLanguage } from './l10n.ts';
 
@@ -124,7 +125,7 @@ export function connectPage<In extends { readonly type: string }, Out>(
     isReady: false,
     load() {
       page.isReady = false;
-      const script = vscode.Uri.joinPath(context.extensionUri, 'dist', 'webview', `${name}.js`);
+      const script = vscode.Uri.joinPath(context.extensionUri, runtime().panelFolder, `${name}.js`);
       webview.html = htmlOf(webview, script, panel.title);
       scheduleRetry();
     },
@@ -158,7 +159,7 @@ export function connectPage<In extends { readonly type: string }, Out>(
 const webviewOptions = ({ extensionUri }: vscode.ExtensionContext): vscode.WebviewOptions => ({
   enableScripts: true,
   localResourceRoots: [
-    vscode.Uri.joinPath(extensionUri, 'dist', 'webview'),
+    vscode.Uri.joinPath(extensionUri, runtime().panelFolder),
     vscode.Uri.joinPath(extensionUri, 'media'),
   ],
 });

@@ -4,6 +4,8 @@ import type { Language } from '../../../base/index.ts';
 export const tabScheme = 'lab';
 /** The folder that the window has open. */
 export const workFolder = '/home/learner/work';
+/** Where the site has the panels' scripts. It is not in `dist`, which a usual .gitignore drops. */
+export const panelFolder = 'panels';
 /** The name of the database and of the Web Lock. */
 export const storageName = 'drydock';
 

@@ -62,12 +62,12 @@ const firstState = {
 
 /** Downloads VS Code. It calls `onProgress` with the share of its files that have arrived. */
 export async function loadWorkbench({ vscode }: Folders, onProgress: (share: number) => void): Promise<Workbench> {
-  const main = `${vscode}/out/vs/code/browser/workbench/workbench`;
-  Object.assign(globalThis, { _VSCODE_FILE_ROOT: `${vscode}/out/` });
+  const main = `${vscode}/editor/vs/code/browser/workbench/workbench`;
+  Object.assign(globalThis, { _VSCODE_FILE_ROOT: `${vscode}/editor/` });
   const loads = [
     addLink('stylesheet', `${main}.css`),
     addLink('modulepreload', `${main}.js`),
-    import(`${vscode}/out/nls.messages.js`), // workbench.js reads its texts when it runs
+    import(`${vscode}/editor/nls.messages.js`), // workbench.js reads its texts when it runs
   ];
   let doneCount = 0;
   await Promise.all(loads.map((load) => load.then(() => onProgress(++doneCount / loads.length))));
@@ -105,7 +105,7 @@ export function startWorkbench(
       return resolved === undefined ? uri : URI.parse(resolved);
     },
     additionalTrustedDomains: [new URL(vscode).origin],
-    webviewEndpoint: `${vscode}/out/vs/workbench/contrib/webview/browser/pre`,
+    webviewEndpoint: `${vscode}/editor/vs/workbench/contrib/webview/browser/pre`,
     productConfiguration: {
       nameShort: 'Drydock',
       nameLong: 'Drydock',
