@@ -61,7 +61,7 @@ inFirefox('a learner takes the first minute and a lesson in Firefox', async ({ b
     await page.reload();
     await untilEditor(page);
     await webviewWith(page, '.lesson-summary, h1:has-text("돌아보기")');
-    await webviewWith(page, '.pod:has-text("typo"):has-text("실행 중")');
+    await webviewWith(page, '.pod:has-text("typo"):has-text("Running")');
     await picture(page, 'firefox-reloaded');
   });
   await step('no request has left the site or failed, and nothing has thrown', async () => {

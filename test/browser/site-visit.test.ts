@@ -62,7 +62,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     assert.equal(await asked, 'beforeunload');
     await untilEditor(page);
     await webviewWith(page, 'h1:has-text("포트 포워딩으로 접속하기")');
-    await webviewWith(page, '.pod:has-text("kubia"):has-text("실행 중")');
+    await webviewWith(page, '.pod:has-text("kubia"):has-text("Running")');
     await picture('site-reloaded');
     await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).locator('.label-name').click();
     await page.locator('.view-line', { hasText: 'beside-2' }).waitFor();
