@@ -60,6 +60,9 @@ export {
   desktopOnlyCode,
   desktopOnlyExitCode,
   desktopOnlyText,
+  labFullCode,
+  notStartedCode,
+  notStartedText,
   programHeldCode,
   runtimeNotLoadedCode,
 } from './desktop-only.ts';

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { messageOf, serverText } from '../../base/index.ts';
+import { labFullCode, messageOf, serverText } from '../../base/index.ts';
 import type { FromTool, ToTool } from '../../formats/messages/index.ts';
 import type { ChildProcess, Confinement, World } from '../../platform/index.ts';
 import { encodeFrame, readFrames } from '../../platform/real/index.ts';
@@ -29,11 +29,11 @@ export function createToolProgram(name: ToolName, world: World, files: ProcessFi
     if (confinement === 'none' && !isTrusted) return refuseUntrusted(process, name);
     if (!(await takeToolSlot(files, process)))
       return process.complain(
-        serverText(
+        `${serverText(
           "{0}: this lab runs at most {1} kubectl, helm and etcd tools in containers at a time, because each is a process of your computer. Lower replicas or parallelism, or delete pods that you don't need",
           name,
           toolsMax,
-        ),
+        )} (${labFullCode})`,
         126,
       );
     process.use({ cores: 0, memoryBytes: reportedBytes });

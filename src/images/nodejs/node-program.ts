@@ -1,4 +1,4 @@
-import { messageOf, serverText } from '../../base/index.ts';
+import { labFullCode, messageOf, notStartedText, serverText } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
 import { type Process, type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
 import { defineCommand, doWork } from '../../linux/lib/index.ts';
@@ -14,11 +14,10 @@ import { chooseNode } from './node-versions.ts';
 const programsMax = 16;
 /** How many the whole lab may run at a time, in pods and in Docker together. That is over 3 GiB. */
 const labProgramsMax = 64;
-/** src/kubernetes/health knows this case by the words “this lab runs at most”. */
-export const labIsFullText: string = serverText(
+export const labIsFullText: string = `${serverText(
   "node: this lab runs at most {0} Node.js programs at a time, because each takes 50 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count",
   labProgramsMax,
-);
+)} (${labFullCode})`;
 /** All runtimes of a lab share one ProcessFiles. */
 const labPrograms = new WeakMap<ProcessFiles, Set<Process>>();
 /** The running programs, each with the copy of its modules while it has one. */
@@ -50,7 +49,9 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
       if (launcher !== undefined) return launcher(process);
       if (process.system.processes.filter((other) => nodeProcesses.has(other)).length >= programsMax)
         return process.complain(
-          serverText('node: a container of this lab can run {0} Node.js programs at a time', programsMax),
+          notStartedText(
+            serverText('node: a container of this lab can run {0} Node.js programs at a time', programsMax),
+          ),
           126,
         );
       const running = labPrograms.get(files) ?? new Set();
@@ -90,6 +91,6 @@ async function runNode(world: World, files: ProcessFiles, process: Process): Pro
       },
     });
   } catch (error) {
-    return process.complain(`node: can't run here: ${messageOf(error)}`, 126);
+    return process.complain(notStartedText(`node: can't run here: ${messageOf(error)}`), 126);
   }
 }

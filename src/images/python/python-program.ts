@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { lazyLoad, messageOf, serverText } from '../../base/index.ts';
+import { labFullCode, lazyLoad, messageOf, notStartedText, serverText } from '../../base/index.ts';
 import type { NodeBinary, PythonIndex, World } from '../../platform/index.ts';
 import type { PythonCalls } from '../nodejs/call-frames.ts';
 import { ChildRun, type ProcessFiles } from '../nodejs/child-run.ts';
@@ -18,11 +18,10 @@ import { minorVersion, pythonVersion } from './python-version.ts';
 
 /** How many Python programs the whole lab may run at a time, in pods and in Docker together. That is about 3 GiB. */
 const labProgramsMax = 16;
-/** src/kubernetes/health knows this case by the words “this lab runs at most”. */
-export const labIsFullText: string = serverText(
+export const labIsFullText: string = `${serverText(
   "python: this lab runs at most {0} Python programs at a time, because each takes 200 MiB of your computer's memory. Lower replicas or parallelism, or delete pods and containers that you don't need. Images such as nginx and busybox don't count",
   labProgramsMax,
-);
+)} (${labFullCode})`;
 /** What the interpreter's machine code takes, which a real container shares with all others. */
 const ownBytes = 256 * 1024 * 1024;
 /** The Node.js that is downloaded if the lab's own has no stack switching. */
@@ -69,7 +68,7 @@ export function createPythonProgram(world: World, files: ProcessFiles | undefine
       }
       end = await runPython(world, files, lab, process);
     } catch (error) {
-      end = await process.complain(`python: can't run here: ${messageOf(error)}`, 126);
+      end = await process.complain(notStartedText(`python: can't run here: ${messageOf(error)}`), 126);
     } finally {
       lab.running.delete(process);
     }

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod, ReplicaSet } from '../../../src/kubernetes/api/index.ts';
+import { notStartedText } from '../../../src/base/index.ts';
 import { labIsFullText } from '../../../src/images/nodejs/node-program.ts';
+import { labIsFullText as labIsFullOfPython } from '../../../src/images/python/python-program.ts';
 import { type HealthView, logFacts, reasonOf } from '../../../src/kubernetes/health/index.ts';
 import { tell } from './clinic.ts';
 
@@ -135,14 +137,16 @@ Node.js v24.1.0
   expect(port('connected to db:5432')).toBeUndefined();
 });
 
-it('a Node.js program more than the lab runs', () => {
+it.each([
+  ['a Node.js program more than the lab runs', labIsFullText, 126, 'crash-lab-full'],
+  ['a Python program more than the lab runs', labIsFullOfPython, 126, 'crash-lab-full'],
+  ['the same under a script with its own exit code', labIsFullText, 1, 'crash-lab-full'],
+  ['a program that only has the words of a full lab', 'this lab runs at most 3 classes', 126, 'crash-not-executable'],
+  ['a failed start with a long error', notStartedText('EMFILE '.repeat(80)), 126, 'lab-no-start'],
+])('%s', (_, log, exitCode, id) => {
   const pod = waiting('CrashLoopBackOff', '');
-  Object.assign(pod.status?.containerStatuses?.[0] ?? {}, { lastState: { terminated: { exitCode: 126 } } });
-  const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(labIsFullText) });
-  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
-    'crash-lab-full',
-    'The lab cannot run more Node.js or Python programs at a time. Scale down, or delete pods and containers that you do not need.',
-  ]);
+  Object.assign(pod.status?.containerStatuses?.[0] ?? {}, { lastState: { terminated: { exitCode } } });
+  expect(reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(log) })?.id).toBe(id);
 });
 
 it('a ReplicaSet whose pods the full store refuses, like its events', () => {

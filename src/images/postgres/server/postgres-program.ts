@@ -1,4 +1,4 @@
-import { createDeferred, serverText } from '../../../base/index.ts';
+import { labFullCode, createDeferred, serverText } from '../../../base/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
 import {
   acceptConnections,
@@ -57,7 +57,7 @@ Other settings get a warning.`,
         return process.complain(serverText("postgres: this lab can't start child processes"), 126);
       if (locked.size >= postgresServersMax)
         return process.complain(
-          serverText('postgres: this lab runs at most {0} PostgreSQL servers at once', postgresServersMax),
+          `${serverText('postgres: this lab runs at most {0} PostgreSQL servers at once', postgresServersMax)} (${labFullCode})`,
         );
       files.makeFolders(`${data}/global`);
       files.writeFile(`${data}/postmaster.opts`, new Uint8Array(0)); // now the folder is no longer shared with the image

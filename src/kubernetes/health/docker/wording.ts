@@ -9,7 +9,7 @@ const needsShell = message('No shell reads this command. Run it with {0}.', 'sh 
 
 /** The mistakes whose explanations hold in Docker as they are. */
 const sharedMistakes =
-  /^(desktop-only|tab-|write-read-only|script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
+  /^(desktop-only|tab-|lab-no-start|crash-lab-full|write-read-only|script-|server-|database-|postgres-(?!command)|shell-|option-|command-(one-string|no-bash|install|gap)|nginx-(?!upstream))/;
 
 /** Second sentences in place of those that name a field of Kubernetes. */
 const dockerAdvice: ReadonlyMap<string, Message> = new Map([

@@ -1,17 +1,19 @@
 import {
   desktopOnlyCode,
   desktopOnlyExitCode,
+  labFullCode,
   type Message,
   message,
+  notStartedCode,
   programHeldCode,
   runtimeNotLoadedCode,
 } from '../../../base/index.ts';
 import { type ContainerRule, containerRule, type Symptom } from './mistake.ts';
 
-/** A container or a probe that fails because a lab in a browser can't run its program, or has not started it. */
+/** A container or a probe that fails because the lab can't run its program, as in a browser, or has not started it. */
 export const desktopOnly: ContainerRule = containerRule(['exit', 'probe'], ({ path }, symptom) => {
   if (symptom === undefined) return undefined;
-  const { reason } = browserReasons.find(({ code }) => isEndedByBrowser(symptom, code)) ?? {};
+  const { reason } = labReasons.find(({ code }) => isEndedByLab(symptom, code)) ?? {};
   return reason && { ...reason, field: symptom.probe ? [...path, symptom.probe] : path };
 });
 
@@ -22,7 +24,7 @@ export const desktopOnlyWords: Readonly<Record<'sentence' | 'more' | 'short', Me
   short: message('desktop only'),
 };
 
-const browserReasons = [
+const labReasons = [
   {
     code: desktopOnlyCode,
     reason: { id: 'desktop-only', lesson: 'real-clusters/beyond-the-lab', ...desktopOnlyWords },
@@ -47,10 +49,30 @@ const browserReasons = [
       short: message('Node.js not loaded'),
     },
   },
+  {
+    code: labFullCode,
+    reason: {
+      id: 'crash-lab-full',
+      lesson: 'real-clusters/beyond-the-lab',
+      sentence: message('The lab cannot run more programs of this kind at a time.'),
+      more: message('Scale down, or delete pods and containers that you do not need.'),
+      short: message('lab is full'),
+    },
+  },
+  {
+    code: notStartedCode,
+    reason: {
+      id: 'lab-no-start',
+      lesson: 'real-clusters/beyond-the-lab',
+      sentence: message('The lab itself could not start this program.'),
+      more: message('The cause is in the lab or your computer, and the log names it.'),
+      short: message('cannot start'),
+    },
+  },
 ] as const;
 
 /** A script may go on after such a program, and end for another reason. */
-function isEndedByBrowser({ log, error, exitCode, probe }: Symptom, code: string): boolean {
+function isEndedByLab({ log, error, exitCode, probe }: Symptom, code: string): boolean {
   if (error.includes(code)) return true;
   if (probe !== undefined || exitCode === undefined) return false;
   const lastLine = log.trimEnd().split('\n').at(-1) ?? '';

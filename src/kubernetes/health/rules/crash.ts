@@ -140,14 +140,6 @@ function explain(pod: Pod, container: ContainerView, end: ContainerStateTerminat
   if (reason === 'OOMKilled') return outOfMemory(pod, container, view);
   if (exitCode === 128 && end.message !== undefined && end.message !== '')
     return cannotStart(pod, container, end.message, view);
-  if (exitCode === 126 && view.logOf(pod, container.spec.name)?.line?.includes('this lab runs at most'))
-    return {
-      id: 'crash-lab-full',
-      lesson: 'real-clusters/beyond-the-lab',
-      sentence: message('The lab cannot run more Node.js or Python programs at a time.'),
-      more: message('Scale down, or delete pods and containers that you do not need.'),
-      short: message('lab is full'),
-    };
   const lastWords = view.logOf(pod, container.spec.name)?.lastWords ?? '';
   // A program may choose the exit codes of a shell for its own errors.
   const isUsage = exitCode > 0 && exitCode < 128 && usageError.test(lastWords);
