@@ -46,6 +46,20 @@ export async function writeUserFile(
   }
 }
 
+/** Creates a file of the user. Throws if it exists. After a full disk, there is no file. */
+export function createUserFile(
+  file: string,
+  data: string | Uint8Array,
+  options: { readonly mode?: number; readonly flush?: boolean } = {},
+): void {
+  try {
+    fs.writeFileSync(file, data, { ...options, flag: 'wx' });
+  } catch (error) {
+    if (codeOf(error) !== 'EEXIST' && fs.existsSync(file)) removeFileSync(file);
+    throw error;
+  }
+}
+
 /** Windows refuses to rename over a read-only file. */
 async function renameOver(temporary: string, target: string, old: fs.Stats | undefined): Promise<void> {
   if (platform !== 'win32' || old === undefined) return system.replaceFile(temporary, target);

@@ -5,6 +5,7 @@ import type { Clock, Disk } from '../../../platform/index.ts';
 const fileName = 'moments';
 /** New moments are written together after this time. */
 const writeDelayMs = 500;
+const newline = 10;
 
 /** Moments on disk, one a line. A later line replaces an earlier one with the same name. */
 export class Journal {
@@ -76,8 +77,13 @@ export class Journal {
     if (lines === '') return;
     this.next(async () => {
       const file = await this.disk.openAppend(fileName);
-      await file.append(encodeText(lines));
-      await file.close();
+      try {
+        // A full disk or a crash may have cut the last line off.
+        const [last = newline] = await this.disk.readPart(fileName, Math.max(0, file.lengthBytes - 1), 1);
+        await file.append(encodeText(last === newline ? lines : `\n${lines}`));
+      } finally {
+        await file.close();
+      }
     });
   }
 

@@ -40,7 +40,8 @@ export async function openLastPosition(disk: Disk): Promise<LastPosition> {
     }
     writing = undefined;
   };
-  const giveUp = () => {
+  const giveUp = async () => {
+    await file?.close().catch(() => undefined);
     file = undefined;
   };
   return {

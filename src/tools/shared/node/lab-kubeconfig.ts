@@ -1,8 +1,8 @@
-import { closeSync, constants, lstatSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { closeSync, constants, lstatSync, openSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { decodeTextFile, toYaml } from '../../../formats/index.ts';
-import { realClock, writeUserFile } from '../../../platform/real/index.ts';
+import { createUserFile, realClock, writeUserFile } from '../../../platform/real/index.ts';
 import type { Kubeconfig } from '../kubeconfig/kubeconfig.ts';
 import { parseKubeconfig } from '../kubeconfig/load-kubeconfig.ts';
 import { mergeLabEntries } from '../kubeconfig/merge-lab-entries.ts';
@@ -66,7 +66,7 @@ export function writeKubeconfigFile(file: string, config: Kubeconfig, links: Lin
 
 function backUp(file: string, bytes: Uint8Array): string {
   const copy = `${file}.before-drydock-${realClock.nowMs()}`;
-  writeFileSync(copy, bytes, { mode: 0o600, flag: 'wx', flush: true });
+  createUserFile(copy, bytes, { mode: 0o600, flush: true });
   return copy;
 }
 

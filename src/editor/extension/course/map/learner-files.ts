@@ -1,9 +1,11 @@
 /** Collects the learner's files for an export, and writes those of an import. */
 import { existsSync } from 'node:fs';
-import { lstat, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { createUserFile } from '../../../../platform/real/index.ts';
+import { system } from '../../../../platform/real/systems/index.ts';
 import {
   createPathClaims,
   type ExportedFile,
@@ -135,10 +137,16 @@ export async function importFiles(folders: LearnerFolders, files: readonly Expor
   for (const { root, written, replaced } of plans) {
     const backup = await backUp(root, replaced, path.join(root, backupFolder));
     if (backup !== undefined) backups.push(backup);
-    for (const file of written) {
-      const target = path.join(root, file.path);
-      await mkdir(path.dirname(target), { recursive: true });
-      await writeFile(target, file.content, { flag: 'wx' }); // fails for a file that has appeared since the plan
+    try {
+      for (const file of written) {
+        const target = path.join(root, file.path);
+        await mkdir(path.dirname(target), { recursive: true });
+        createUserFile(target, file.content); // fails for a file that has appeared since the plan
+      }
+    } catch (error) {
+      for (const name of replaced.filter((one) => !existsSync(path.join(root, one))))
+        await system.replaceFile(path.join(backup ?? '', name), path.join(root, name));
+      throw error;
     }
   }
   return { count: plans.reduce((sum, { count }) => sum + count, 0), backups };

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { appendFile, readdir, readFile, stat, truncate } from 'node:fs/promises';
+import { readdir, readFile, stat, truncate } from 'node:fs/promises';
 import path from 'node:path';
+import { writeUserFile } from '../../../../platform/real/index.ts';
 import { cp } from '../../../../platform/real/systems/index.ts';
 import { milestoneId } from '../../../lessons/index.ts';
 
@@ -26,7 +27,7 @@ export async function readReference(lessonsFolder: string, milestone: number): P
 /** Writes a reference manifest if the file is missing or has 0 bytes. Resolves with true if it did. */
 export async function supplyFile(file: string, manifest: string): Promise<boolean> {
   if (((await stat(file).catch(() => undefined))?.size ?? 0) > 0) return false;
-  await appendFile(file, suppliedMark + manifest);
+  await writeUserFile(file, suppliedMark + manifest);
   return true;
 }
 

@@ -3,6 +3,8 @@ import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { createMutex, type Disposable, jsonEqual } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
+import { writeUserFile } from '../../../../platform/real/index.ts';
+import { system } from '../../../../platform/real/systems/index.ts';
 import { type FileDamage, filesNeededBy, findFileDamage, type LessonState } from '../../../lessons/index.ts';
 import { backUp, backupFolder, checkpointFile, listShippedFiles, readSmallText } from './lesson-files.ts';
 
@@ -76,10 +78,10 @@ export class FileGuard implements Disposable {
       let backup = await backUp(folder, isThere ? [file] : [], backups);
       await mkdir(path.dirname(target), { recursive: true });
       if (unsavedText !== undefined) {
-        await writeFile(target, unsavedText);
+        await writeUserFile(target, unsavedText);
         backup = await backUp(folder, [file], backups);
       }
-      await writeFile(target, text);
+      await writeUserFile(target, text);
       this.found = this.found.filter((one) => one.path !== file);
       this.lastRestored = { path: file, backup: backup && path.relative(folder, backup) };
       onChange();
@@ -156,10 +158,15 @@ export class FileGuard implements Disposable {
       const now = stored?.stepId === stepId ? undefined : readSmallText(folder, file);
       texts.set(file, now === undefined || findFileDamage(file, before, now) ? before : now);
     }
-    if (texts.size > 0 && this.timer !== undefined)
-      await writeFile(path.join(folder, checkpointFile), JSON.stringify({ stepId, texts: [...texts] }));
+    if (texts.size > 0 && this.timer !== undefined) await writeCheckpoint(folder, { stepId, texts });
     return { stepId, texts };
   }
+}
+
+async function writeCheckpoint(folder: string, { stepId, texts }: Checkpoint): Promise<void> {
+  const file = path.join(folder, checkpointFile);
+  await writeFile(`${file}.tmp`, JSON.stringify({ stepId, texts: [...texts] }));
+  await system.replaceFile(`${file}.tmp`, file);
 }
 
 async function readCheckpoint(folder: string): Promise<Checkpoint | undefined> {

@@ -15,7 +15,7 @@ export const backupFolder = 'drydock-backup';
 export const checkpointFile = '.drydock-checkpoint';
 
 /** Not the learner's own writing. */
-const generated = /^(?:\.kubeconfig-.*|\.drydock-checkpoint|\.?venv|node_modules|__pycache__)$/;
+const generated = /^(?:\.kubeconfig-.*|\.drydock-checkpoint(?:\.tmp)?|\.?venv|node_modules|__pycache__)$/;
 
 const textBytesMax = 64 * 1024;
 

@@ -1,8 +1,9 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { sharedRepositorySetting } from '../../../../base/index.ts';
 import { decodeTextFile } from '../../../../formats/index.ts';
+import { writeUserFile } from '../../../../platform/real/index.ts';
 
 /** In a lesson's application.yaml and in its summary's file, this stands for the repository. */
 const ownPath = '/path/of/this/folder';
@@ -36,11 +37,11 @@ export async function makeLessonRepository(folder: string): Promise<void> {
   const git = (...names: readonly string[]) => path.join(folder, '.git', ...names);
   const application = path.join(folder, 'application.yaml');
   const text = existsSync(application) ? decodeTextFile(await readFile(application), 'application.yaml') : '';
-  if (text.includes(ownPath)) await writeFile(application, withRepositoryPath(text, folder));
+  if (text.includes(ownPath)) await writeUserFile(application, withRepositoryPath(text, folder));
   if (existsSync(git('HEAD'))) return;
   for (const name of ['objects', 'refs', 'info']) await mkdir(git(name), { recursive: true });
-  await writeFile(git('config'), settings);
+  await writeUserFile(git('config'), settings);
   // It has a path of this computer. And a commit of it would come between a release and its revert.
-  await writeFile(git('info', 'exclude'), '/application.yaml\n');
-  await writeFile(git('HEAD'), 'ref: refs/heads/main\n');
+  await writeUserFile(git('info', 'exclude'), '/application.yaml\n');
+  await writeUserFile(git('HEAD'), 'ref: refs/heads/main\n');
 }

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { writeUserFile } from '../../../../platform/real/index.ts';
 import { findMark, type Lesson, type LessonSummary } from '../../../lessons/index.ts';
 import { ProtocolError } from '../../../../formats/messages/index.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
@@ -121,7 +122,7 @@ export async function createSummaryFile(
   { name, content }: NonNullable<LessonSummary['file']>,
 ): Promise<vscode.Uri> {
   const file = path.join(terminalFolderOf(lesson, await library.folderOf(lesson)), name);
-  if (!existsSync(file)) await writeFile(file, withRepositoryPath(`${content}\n`, path.dirname(file)));
+  if (!existsSync(file)) await writeUserFile(file, withRepositoryPath(`${content}\n`, path.dirname(file)));
   return fileUri(file);
 }
 
