@@ -39,7 +39,7 @@ else if (verb === 'handbook' && names.length > 0 && ['en', 'ko', undefined].incl
   const program = await buildProgram();
   const options = {
     program,
-    reloads: verb === 'resume',
+    reloads: verb === 'resume' ? ('atStart' as const) : undefined,
     onlyAdded: verb === 'added',
     onlyRequired: verb === 'skip',
     withAllTrials: names.length > 0,

@@ -42,6 +42,7 @@ steps:
       - { id: half, logs: app=shop, contains: "variable: {{colour}}, file: {{other}}" }
     mistakes:
       - { id: replaced, event: Scheduled, about: pods/shop- }
+      - { id: restarted, logs: app=shop, contains: "variable: {{other}}," }
   - id: variable-or-file
     type: read
   - id: restart

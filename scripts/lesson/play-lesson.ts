@@ -28,6 +28,7 @@ import { assertContents, restingContents } from './cluster-contents.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
 import { findHiddenOutput } from './hidden-output.ts';
+import { type RestartLoss, takeInterruptedStep } from './interrupted-step.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
 import type { LabShellOptions } from '../../src/editor/extension/course/player/lab-shell.ts';
 import { PlayerTerminals } from '../../src/editor/extension/course/player/player-terminals.ts';
@@ -55,8 +56,10 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly time?: LabOptions['time'];
   /** `system`: each command is a program of the computer. Default: the lab's terminal, unless a program is named. */
   readonly terminal?: 'lab' | 'system';
-  /** Restarts the lab, the terminals and the lesson when a step has begun, as a reload of the window does. */
-  readonly reloads?: boolean;
+  /** When in each step the lab, the terminals and the lesson restart, as they do at a reload of the window. */
+  readonly reloads?: 'atStart' | 'afterFirstCommand' | undefined;
+  /** By step, for `afterFirstCommand`. */
+  readonly losses?: Readonly<Record<string, RestartLoss>> | undefined;
   /** Plays as a learner who has finished and cleaned up the lesson before steps were added. */
   readonly onlyAdded?: boolean;
   /** With `onlyAdded`: the steps of earlier revisions are done too. */
@@ -108,7 +111,7 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   await addRuntimesOfLesson(options.program, source);
   const { emptyMachines = false } = await readLessonAt(source, 'en');
   // The terminal needs the lab's folder, and another starter may keep its temporary one anywhere.
-  const isOnDisk = options.start !== undefined || options.reloads === true || killsTheCluster(source);
+  const isOnDisk = options.start !== undefined || options.reloads !== undefined || killsTheCluster(source);
   await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
     const terminals = isLab ? new PlayerTerminals(await shellOptionsOf(lab, options.program)) : undefined;
     const before = emptyMachines ? undefined : await restingContents(lab.session);
@@ -163,6 +166,15 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
     desk = await openDesk(copy, computer, options, stored);
     terminal = desk.terminal;
   };
+  const reload = async (): Promise<Desk> => {
+    const stored = desk.sessions.map(asStored);
+    await desk.close();
+    await terminals?.stop();
+    await lab.session.clock.sleep(1000); // a session tells two starts apart by their time, in whole seconds
+    await lab.restart();
+    await reopen(stored);
+    return desk;
+  };
   const { records = false } = options;
   const output = records || isUsualPlay(options) ? await openLessonOutput(lesson, source, folder, records) : undefined;
   try {
@@ -183,14 +195,11 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
         await desk.close();
         await reopen(stored.map((one) => ({ ...one, baseline: undefined })));
       }
-      if (options.reloads) {
-        const stored = await storedProgress(desk);
-        await desk.close();
-        await terminals?.stop();
-        await lab.session.clock.sleep(1000); // a session tells two starts apart by their time, in whole seconds
-        await lab.restart();
-        await reopen(stored);
+      if (options.reloads === 'afterFirstCommand') {
+        await takeInterruptedStep(desk, script, reload, options.losses?.[desk.sessions[0].state.step.id]);
+        continue;
       }
+      if (options.reloads === 'atStart') await waitForStep(desk).then(reload);
       const play = (at: Desk) =>
         graph
           ? takeStepBesideGraph(at, script, graph, lab)
@@ -256,8 +265,11 @@ function hiddenOutputOf({ sessions, terminal: { printed = [] } }: Desk, index: n
 /** The progress in each language, as it is stored when the open step has begun. */
 export async function storedProgress(desk: Desk): Promise<readonly LessonProgress[]> {
   await waitForStep(desk);
-  return desk.sessions.map(({ state }) => parseProgress(JSON.parse(JSON.stringify(state.progress))));
+  return desk.sessions.map(asStored);
 }
+
+const asStored = ({ state }: LessonSession): LessonProgress =>
+  parseProgress(JSON.parse(JSON.stringify(state.progress)));
 
 /** Opens a lesson as a window does. stored: the progress in each language, if there is any. */
 export async function openDesk(

@@ -27,7 +27,7 @@ const realIds: string[] = [];
 for (const id of allIds) ((await needsRealTime(id)) ? realIds : virtualIds).push(id);
 
 for (const id of virtualIds)
-  it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: true }));
+  it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: 'atStart' }));
 
 for (const { id, steps } of lessons)
   if (steps.some((step) => step.isOptional && [step.commands, step.checks, step.asks, step.objects].flat().length > 0))
@@ -53,7 +53,7 @@ describe('the Python variant', () => {
 
 describe('a lab in real time', () => {
   it.concurrent.each(sampleOf('reloads', realIds, 3))('resumes each step of %s after a reload', (id) =>
-    playLesson(id, { program, reloads: true }),
+    playLesson(id, { program, reloads: 'atStart' }),
   );
 });
 

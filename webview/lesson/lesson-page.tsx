@@ -121,7 +121,9 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
   const isLesson = obstacle === undefined && kind === undefined;
   const isComplete = isLesson && isLastPage && step.isDone;
   const readable = kind === undefined ? lesson.id : undefined;
-  const notice = <Notice {...state} obstacle={obstacle} labWarning={lesson.labWarning} readable={readable} />;
+  const notice = (
+    <Notice {...state} obstacle={obstacle} wait={lesson.wait} labWarning={lesson.labWarning} readable={readable} />
+  );
   return (
     <PostContext.Provider value={post}>
       <LinksContext.Provider value={linksOf(step, post)}>

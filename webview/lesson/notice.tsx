@@ -13,20 +13,21 @@ export interface Surroundings {
   readonly problem?: string | undefined;
 }
 
-interface NoticeProps extends Surroundings, Pick<LessonView, 'obstacle' | 'labWarning'> {
+interface NoticeProps extends Surroundings, Pick<LessonView, 'obstacle' | 'wait' | 'labWarning'> {
   /** The id of the lesson, unless it is an exercise. */
   readonly readable: string | undefined;
 }
 
 /** Says what keeps the lesson from working, and offers the way out. It is empty if all is well. */
 export function Notice(props: NoticeProps): JSX.Element {
-  const { cluster, clusterMessage, trust, problem, obstacle, labWarning, readable } = props;
+  const { cluster, clusterMessage, trust, problem, obstacle, wait, labWarning, readable } = props;
   // Each lesson starts a lab, and its first step must not move when that is done.
   const isWaiting = cluster !== 'running' && cluster !== 'starting';
   return (
     <div class="notice" data-pin={obstacle ? undefined : 'warning'} role="status">
       {problem !== undefined && <p class="error">{problem}</p>}
       {obstacle && <Offer {...obstacle} type="setScene" />}
+      {wait && <Offer {...wait} type="setScene" />}
       {labWarning && <Offer {...labWarning} />}
       {cluster === 'stopped' ? (
         <Offer

@@ -16,7 +16,8 @@ export function areQuestionsWaiting(state: LessonState): boolean {
   return !haveCommandsRun(state);
 }
 
-function haveCommandsRun({ lesson, step, results, terminalLines = [] }: LessonState): boolean {
+function haveCommandsRun({ lesson, step, results, progress }: LessonState): boolean {
+  const { terminalLines = [] } = progress;
   // No shell reports what is typed into a program, such as ssh.
   const wanted = step.commands
     .filter((command) => !isOnlyInput(lesson, command))
@@ -24,7 +25,7 @@ function haveCommandsRun({ lesson, step, results, terminalLines = [] }: LessonSt
   const typed = terminalLines.filter(({ isAwaited }) => !isAwaited).flatMap(({ line }) => splitLine(line));
   if (includesEach(typed, wanted)) return true;
 
-  // The learner has taken another way, the window was reloaded, or the shell reports nothing.
+  // The learner has taken another way, or the shell reports nothing.
   const open = step.checks.filter(({ id }) => !results.get(id)?.passed);
   const isWorkDone = open.length < step.checks.length && open.every(({ kind }) => kind === 'answer');
   return isWorkDone && (terminalLines.length === 0 || typed.length >= wanted.length);

@@ -7,7 +7,8 @@ import type { LessonState } from './session/session-state.ts';
  * The commands whose output the shown step's result describes, and that the learner has not run. There are none if
  * that is unknown: the step was done earlier or by a replay, or the shell reports nothing.
  */
-export function commandsBeforeResult({ step, progress, terminalLines = [] }: LessonState): readonly LessonCommand[] {
+export function commandsBeforeResult({ step, progress }: LessonState): readonly LessonCommand[] {
+  const { terminalLines = [] } = progress;
   if (progress.solvedStep === step.id || terminalLines.every(({ isAfterTick }) => isAfterTick)) return [];
   const typed = terminalLines.flatMap(({ line }) => readTypedLine(line));
   const hasRun = (line: string): boolean =>

@@ -221,6 +221,8 @@ export interface LessonView {
   readonly summary?: LessonSummaryView | undefined;
   /** Why the lesson can't check the cluster yet. Its button sends `setScene`. Without one, the learner only waits. */
   readonly obstacle?: { readonly text: string; readonly button?: string } | undefined;
+  /** What the checks wait for after a restart of the lab. The step stays in sight. Its button sends `setScene`. */
+  readonly wait?: LessonView['obstacle'];
   readonly nextLesson?: { readonly id: string; readonly title: string };
   /** Only if the next lesson is not on the core path. */
   readonly nextCoreLesson?: LessonLink | undefined;

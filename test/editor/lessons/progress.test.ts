@@ -16,6 +16,11 @@ describe('a file with progress', () => {
     expect(parseProgressFile(`\uFEFF${formatProgressFile(lessons)}`)).toEqual(lessons);
   });
 
+  it('leaves out the lines of the terminal, which may hold a password', () => {
+    const terminalLines = [{ line: 'docker login -p hidden', isAwaited: false }];
+    expect(formatProgressFile(new Map([['pods', { ...progress, terminalLines }]]))).not.toContain('hidden');
+  });
+
   it.each(['', 'null', '{"lessons":{}}', '{"kind":"DrydockProgress"}'])('is not %j', (text) =>
     expect(parseProgressFile(text)).toBeUndefined(),
   );

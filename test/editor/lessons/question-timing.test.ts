@@ -5,7 +5,8 @@ import {
   parseLesson,
   stateWithoutCluster,
 } from '../../../src/editor/lessons/index.ts';
-import { reduce, type SessionEvent, type SessionState } from '../../../src/editor/lessons/session/session-state.ts';
+import type { SessionEvent, SessionState } from '../../../src/editor/lessons/session/session-state.ts';
+import { reduceAll } from './reduce-all.ts';
 
 const commands = ['kubectl get pods', 'kubectl delete pod web', 'kubectl get pods'];
 const texts = '# A\n\nA.\n\n## a: A\n\nWhy?\n\n- check gone: A\n- option x: X\n- option y: Y\n- reply y: No.\n';
@@ -15,7 +16,7 @@ function isWaitingAfter(events: readonly SessionEvent[], changes: object = {}): 
   const step = { id: 'a', type: 'do', commands, checks, options: ['x', 'y'], right: 'x', ...changes };
   const lesson = parseLesson(JSON.stringify({ id: 'a', steps: [step] }), texts);
   const start: SessionState = { ...stateWithoutCluster(lesson, noProgress), scene: 'set' };
-  const end = events.reduce((state, event) => reduce(lesson, state, event), start);
+  const end = reduceAll(lesson, start, events);
   return areQuestionsWaiting({ ...end, scene: 'set' });
 }
 

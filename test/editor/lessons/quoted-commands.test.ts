@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { readLessonAt } from '../../../scripts/lesson/course.ts';
 import { commandsBeforeResult, noProgress, stateWithoutCluster } from '../../../src/editor/lessons/index.ts';
-import { reduce, type SessionEvent, type SessionState } from '../../../src/editor/lessons/session/session-state.ts';
+import type { SessionEvent, SessionState } from '../../../src/editor/lessons/session/session-state.ts';
+import { reduceAll } from './reduce-all.ts';
 
 const lesson = await readLessonAt('helm', 'en');
 const open = { ...noProgress, shownStep: 'second' };
@@ -19,7 +20,7 @@ it.each<[string, readonly SessionEvent[], readonly string[]]>([
   ['stays when the learner comes back and types', [tick, ran('ls')], []],
 ])('a result %s', (_, events, awaited) => {
   const start: SessionState = { ...stateWithoutCluster(lesson, open), scene: 'set' };
-  const end = events.reduce((state, event) => reduce(lesson, state, event), start);
+  const end = reduceAll(lesson, start, events);
   expect(commandsBeforeResult({ ...end, scene: 'set' }).map(({ run }) => run)).toEqual(awaited);
 });
 
@@ -27,7 +28,7 @@ it('a result that describes a pipeline appears once all its commands have run', 
   const run = 'helm list | grep web';
   const start: SessionState = { ...stateWithoutCluster(lesson, open), scene: 'set' };
   const awaitedAfter = (line: string) => {
-    const end = [ran(line), tick].reduce((state, event) => reduce(lesson, state, event), start);
+    const end = reduceAll(lesson, start, [ran(line), tick]);
     const commands = end.step.commands.flatMap((command) => (command.isQuoted ? { ...command, run } : []));
     return commandsBeforeResult({ ...end, scene: 'set', step: { ...end.step, commands } }).map((one) => one.run);
   };

@@ -9,6 +9,7 @@ import {
   type LessonSession,
   noProgress,
   parseLesson,
+  parseProgress,
   startLessonSession,
 } from '../../../src/editor/lessons/index.ts';
 import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
@@ -68,15 +69,20 @@ async function createPod(readinessProbe: object = { tcpSocket: { port: 80 } }): 
   await lab.advance(2 * minuteMs);
 }
 
+/** Sends a request as this command of kubectl does. */
+async function getService(command: string, name: string): Promise<void> {
+  const transport = lab.cluster.apiServer.transportFor(admin);
+  const client = createClient({ ...transport, request: (request) => transport.request({ ...request, command }) });
+  await lab.passUntil(Promise.allSettled([client.resource(resourceRefs.Service).get({ namespace, name })]));
+}
+
 describe('a command', () => {
   /** Starts a command line that reads a Service, and lets it run for a minute. */
   async function start(line: string, subcommand: string, name = 'kubernetes', step = {}): Promise<LessonSession> {
     const command = `kubectl ${subcommand}`;
     const session = await open({ request: { command } }, step);
     session.commandStarted(line);
-    const transport = lab.cluster.apiServer.transportFor(admin);
-    const client = createClient({ ...transport, request: (request) => transport.request({ ...request, command }) });
-    await lab.passUntil(Promise.allSettled([client.resource(resourceRefs.Service).get({ namespace, name })]));
+    await getService(command, name);
     await lab.advance(minuteMs);
     return session;
   }
@@ -140,6 +146,31 @@ describe('after a restart of the lab', () => {
     session.resume();
     await lab.passUntil(session.evaluated());
     expect(isDone(session)).toBe(true);
+  });
+
+  it('the step does not wait for earlier results once the learner has typed in it', async () => {
+    const check = { object: 'pods/web' };
+    const first = await open(check);
+    first.commandStarted('kubectl apply -f web.yaml');
+    first.dispose();
+    await createPod();
+    await lab.restart();
+    const session = await open(check, {}, parseProgress(JSON.parse(JSON.stringify(first.state.progress))));
+    await lab.advance(10_000);
+    expect(isDone(session)).toBe(true);
+  });
+
+  it('a command that is typed during a wait counts', async () => {
+    await createPod({ tcpSocket: { port: 80 }, initialDelaySeconds: 90 });
+    const command = 'kubectl get';
+    const session = await reopen({ request: { command } });
+    expect(session.state.wait?.what.values).toEqual(['web']);
+
+    session.commandStarted('kubectl get service kubernetes');
+    await getService(command, 'kubernetes');
+    await lab.passUntil(session.commandEnded('kubectl get service kubernetes', 0));
+    await lab.advance(2 * minuteMs);
+    expect([isDone(session), session.state.wait]).toEqual([true, undefined]);
   });
 
   it('the step waits for the end of its commands, and then for a new scrape', async () => {

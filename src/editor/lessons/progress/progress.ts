@@ -3,6 +3,13 @@ import type { Baseline } from '../lesson-check.ts';
 import { type FoundObject, isFoundObject } from '../found-object.ts';
 import type { Lesson } from '../lesson.ts';
 
+/** A line that a shell has reported. isAwaited: it ends by itself, and has not done so. */
+export interface TerminalLine {
+  readonly line: string;
+  readonly isAwaited: boolean;
+  readonly isAfterTick?: boolean;
+}
+
 /** How far a learner is in one lesson. Plain JSON that is stored between sessions. */
 export interface LessonProgress {
   readonly doneSteps: readonly string[];
@@ -42,6 +49,8 @@ export interface LessonProgress {
   readonly labStartTime: string | undefined;
   /** What the scene and the finished steps have left in the lab. */
   readonly inventory?: Inventory | undefined;
+  /** The latest lines of the terminals since the shown step opened. */
+  readonly terminalLines?: readonly TerminalLine[] | undefined;
   /** The baseline of the shown step. */
   readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
 }
@@ -98,6 +107,7 @@ export function parseProgress(value: unknown): LessonProgress {
     sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
     labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
     ...(isInventory(fields['inventory']) && { inventory: fields['inventory'] }),
+    ...(Array.isArray(fields['terminalLines']) && { terminalLines: fields['terminalLines'].filter(isTerminalLine) }),
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
   };
 }
@@ -145,6 +155,11 @@ function isBaseline(value: unknown): value is { stepId: string; value: Baseline 
   return (
     typeof stepId === 'string' && typeof inner === 'object' && inner !== null && 'seen' in inner && 'logLines' in inner
   );
+}
+
+function isTerminalLine(value: unknown): value is TerminalLine {
+  const { line, isAwaited } = (value ?? {}) as Record<string, unknown>;
+  return isText(line) && typeof isAwaited === 'boolean';
 }
 
 function isInventory(value: unknown): value is Inventory {

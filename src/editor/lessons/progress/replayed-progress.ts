@@ -60,6 +60,7 @@ export function withReplay(
     choices: Object.fromEntries(choices),
     texts: Object.fromEntries(texts),
     shownStep: target.stepId,
+    terminalLines: undefined,
     reopenedSteps: everDone.filter((id) => !doneSteps.includes(id)),
     playedSteps: [...new Set([...own.playedSteps, ...onlyPlayed.map(({ id }) => id)])],
     solvedStep: target.isShown ? target.stepId : undefined,

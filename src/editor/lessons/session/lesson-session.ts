@@ -88,10 +88,11 @@ export function startLessonSession(given: LessonSessionOptions): LessonSession {
     const beginsStep = event.type === 'stepOpened' || event.type === 'sceneSet';
     // Logs were searched for the old values.
     if (beginsStep || state.progress.values !== before.values) evaluator.poller.reset();
+    if (event.type === 'stepOpened' || event.type === 'sceneRequested') resumption.forgetTyping();
     if (beginsStep || event.type === 'commandsAccepted' || event.type === 'sceneRequested') resumption.followStep();
     if (beginsStep) void ports.review();
-    const affectsChecks = !['evaluated', 'lineStarted', 'lineEnded'].includes(event.type);
-    if (affectsChecks || state.progress !== before) evaluator.evaluateSoon();
+    const isOnlyResult = event.type === 'evaluated' && state.progress === before;
+    if (!isOnlyResult && event.type !== 'lineStarted' && event.type !== 'lineEnded') evaluator.evaluateSoon();
     changed.fire(shownState());
   }
 
@@ -142,10 +143,12 @@ export function startLessonSession(given: LessonSessionOptions): LessonSession {
       dispatch({ type: 'textsChanged' });
     },
     commandStarted(command) {
-      const { lesson, progress, results } = state;
+      const { lesson, results } = state;
       const keepsRunning = isEndless(command) || keepsRunningIn(lesson, command);
       evaluator.exitCodes.start(command, keepsRunning);
       dispatch({ type: 'lineStarted', line: command, isAwaited: !keepsRunning });
+      const { progress } = state;
+      resumption.commandStarted(command);
       if (!isAtFinish(lesson, progress)) void evaluator.noteCommands(untracedCommandsOf(command));
       if (!options.keepsValues) save(withTypedValues(options.lesson, progress, results, command));
       ports.commandStarted(command);

@@ -1,6 +1,6 @@
 import { type Disposable, type Message, message } from '../../../base/index.ts';
 import { withPlainToolName } from '../../../formats/index.ts';
-import { controlPlaneName, type Pod, resourceRefs } from '../../../kubernetes/api/index.ts';
+import { controlPlaneName, resourceRefs } from '../../../kubernetes/api/index.ts';
 import { checkKindOf, type LessonCheck } from '../check-table.ts';
 import type { ClusterView } from '../checks/shared/cluster-view.ts';
 import { evaluateStep, takeBaseline } from '../evaluate-step.ts';
@@ -8,8 +8,16 @@ import { findObject } from '../found-object.ts';
 import type { Baseline } from '../lesson-check.ts';
 import { allChecksOf, type Lesson, type LessonStep } from '../lesson.ts';
 import type { LessonProgress } from '../progress/progress.ts';
+import { findPodComingBack } from './returning-pods.ts';
 import type { LessonSessionOptions } from './session-options.ts';
-import { baselineOf, hasRestarted, isResuming, type SessionStore, shownSceneOf } from './session-state.ts';
+import {
+  baselineOf,
+  hasRestarted,
+  isResuming,
+  type SessionState,
+  type SessionStore,
+  shownSceneOf,
+} from './session-state.ts';
 import type { StepEvaluator } from './step-evaluator.ts';
 
 const pollMs = 300;
@@ -18,7 +26,8 @@ const skipAfterMs = 15_000;
 
 /**
  * Takes a lesson over a restart of the lab. It waits for the pods, for the step's `afterRestart` commands and their
- * effect, and until the checks have their earlier results. Then it renews the baseline. No wait has a deadline.
+ * effect, and until the checks have their earlier results. Then it renews the baseline. No wait has a deadline, so it
+ * waits only for what the restart has changed, and never for what the learner may have.
  */
 export class Resumption implements Disposable {
   private readonly options: LessonSessionOptions;
@@ -27,6 +36,9 @@ export class Resumption implements Disposable {
   private readonly endedCommands = new Set<string>();
   private resuming = new AbortController();
   private isWaitSkipped = false;
+  /** The shown step's latest baseline from before the learner has typed. What they do during a wait is new. */
+  private beforeTyping: Baseline | undefined;
+  private hasTyped = false;
 
   constructor(options: LessonSessionOptions, store: SessionStore, evaluator: StepEvaluator) {
     this.options = options;
@@ -36,13 +48,13 @@ export class Resumption implements Disposable {
 
   /** Resolves with the time of the lab's start. After a restart, it first waits for the pods. */
   async waitForLab(isApiDown: boolean, signal: AbortSignal): Promise<string | undefined> {
-    const { client, lesson } = this.options;
+    const { client } = this.options;
     const { metadata, status } = await client.resource(resourceRefs.ControlPlane).get({ name: controlPlaneName });
     const startTime = metadata.creationTimestamp;
     if (!hasRestarted(this.store.state().progress, startTime) || !status.hasQuorum || isApiDown) return startTime;
     await this.waitFor(signal, async () => {
-      const { items } = await client.resource(resourceRefs.Pod).list({ namespace: lesson.namespace });
-      const pod = items.find((one) => isComingBack(one, startTime ?? ''));
+      await this.lookAtStep();
+      const pod = await findPodComingBack(client, this.options.lesson.namespace, startTime ?? '');
       return pod && message('Waiting until the pod {0} is ready …', pod.metadata.name);
     });
     return startTime;
@@ -61,8 +73,18 @@ export class Resumption implements Disposable {
     );
   }
 
+  /** Call it when another step opens, or the scene is set anew. */
+  forgetTyping(): void {
+    this.beforeTyping = undefined;
+    this.hasTyped = false;
+  }
+
+  commandStarted(command: string): void {
+    if (this.beforeTyping !== undefined && !isForRestart(this.store.state().step, command)) this.hasTyped = true;
+  }
+
   commandEnded(command: string): void {
-    if (isResuming(this.store.state())) this.endedCommands.add(withPlainToolName(command.trim()));
+    if (isResuming(this.store.state())) this.endedCommands.add(plainLine(command));
   }
 
   skipWait(): void {
@@ -74,16 +96,16 @@ export class Resumption implements Disposable {
   }
 
   private async resumeStep(signal: AbortSignal): Promise<void> {
-    const { view, poller } = this.evaluator;
+    const { view } = this.evaluator;
     const { lesson, step, labStartTime } = this.store.state();
     if (step.afterRestart.length > 0) {
       await this.waitForCommands(step, signal);
       await this.waitForScrapes(step, signal);
     }
-    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()));
+    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()), this.beforeTyping);
     await this.waitFor(signal, async () => {
-      await poller.refresh();
-      return isAsBefore(step, view, rebased())
+      await this.lookAtStep();
+      return hasWorkedOnStep(this.store.state()) || isAsBefore(step, view, rebased())
         ? undefined
         : message('Waiting until this step’s checks give the same results as before …');
     });
@@ -94,12 +116,19 @@ export class Resumption implements Disposable {
       baseline: { stepId: step.id, value: rebased() },
     };
     this.store.dispatch({ type: 'progressChanged', progress: { ...progress, ...renewed } });
+    this.store.dispatch({ type: 'waitChanged', wait: undefined });
+  }
+
+  private async lookAtStep(): Promise<void> {
+    const { view, poller } = this.evaluator;
+    await poller.refresh();
+    if (!this.hasTyped) this.beforeTyping = takeBaseline(this.store.state().step, view);
   }
 
   private waitForCommands({ afterRestart }: LessonStep, signal: AbortSignal): Promise<void> {
     return this.waitFor(signal, async () => {
       const open = afterRestart.find(
-        ({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(withPlainToolName(run.trim())),
+        ({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(plainLine(run)),
       );
       return open && message('Waiting for the result of: {0}', open.run);
     });
@@ -127,42 +156,36 @@ export class Resumption implements Disposable {
     for (;;) {
       const what = this.isWaitSkipped ? undefined : await findMissing();
       signal.throwIfAborted();
-      this.store.dispatch({
-        type: 'waitChanged',
-        wait: what && { what, canSkip: clock.elapsedMs() - startMs >= skipAfterMs },
-      });
       if (what === undefined) return;
+      this.store.dispatch({ type: 'waitChanged', wait: { what, canSkip: clock.elapsedMs() - startMs >= skipAfterMs } });
       await clock.sleep(pollMs, signal);
       signal.throwIfAborted();
     }
   }
 }
 
-/** True if a pod's status is from before the lab's start, or a container of it is starting. */
-function isComingBack({ metadata, status }: Pod, labStartTime: string): boolean {
-  if (metadata.deletionTimestamp !== undefined || status?.phase !== 'Running') return false;
-  const readiness = status.conditions?.find(({ type }) => type === 'Ready');
-  const wasUnready = readiness?.status === 'False' && (readiness.lastTransitionTime ?? '') < labStartTime;
-  const containers = status.containerStatuses ?? [];
-  // The node controller has marked it, and no kubelet will report it while its node is down.
-  if (wasUnready && containers.every(({ ready }) => ready)) return false;
-  return containers.some(({ state, ready }) =>
-    state?.running === undefined
-      ? !/BackOff|Err/.test(state?.waiting?.reason ?? '')
-      : (!ready && !wasUnready) || (state.running.startedAt ?? '') < labStartTime,
-  );
+const plainLine = (line: string): string => withPlainToolName(line.trim());
+
+const isForRestart = ({ afterRestart }: LessonStep, line: string): boolean =>
+  afterRestart.some(({ run }) => plainLine(run) === plainLine(line));
+
+/** The learner's work goes on taking effect after a restart, so the checks may rightly have other results than before. */
+function hasWorkedOnStep({ step, progress: { terminalLines = [] } }: SessionState): boolean {
+  return terminalLines.some(({ line }) => !isForRestart(step, line));
 }
 
-/** Volatile checks count from now on. Those that had passed stay passed. */
-function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined): Baseline {
+/** Volatile checks count from now on, or from `early` if no restart can pass them. Those that had passed stay passed. */
+function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined, early: Baseline | undefined): Baseline {
   const fresh = takeBaseline(step, view);
+  const ofLearner = step.checks.flatMap((check) => (checkKindOf(check).onRestart === 'reset' ? check.id : []));
+  const seenEarly = Object.entries(early?.seen ?? {}).filter(([id]) => ofLearner.includes(id));
   const volatile = allChecksOf(step).flatMap((check) => (checkKindOf(check).onRestart ? check.id : []));
   // In a step that has not begun, an invariant with `after` is not due yet.
   const passed = old?.passed ?? step.invariants.flatMap(({ id, after }) => (after === undefined ? id : []));
   const awaited = step.checks.flatMap((check) => (isAwaited(check, passed) ? check.id : []));
   const lasting = Object.entries(old?.seen ?? {}).filter(([id]) => !volatile.includes(id) || awaited.includes(id));
   return {
-    seen: { ...fresh.seen, ...Object.fromEntries(lasting) },
+    seen: { ...fresh.seen, ...Object.fromEntries([...seenEarly, ...lasting]) },
     logLines: fresh.logLines,
     passed,
     carriedOver: step.checks.flatMap(({ id }) => (volatile.includes(id) && passed.includes(id) ? id : [])),

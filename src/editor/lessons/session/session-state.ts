@@ -33,13 +33,9 @@ export interface LessonState {
   readonly damage?: Damage | undefined;
   /** The first added step that has lost its tick, because its objects are gone. */
   readonly reopenedStep?: string | undefined;
+  /** The step in which the learner had begun to type when the lab restarted. The restart may have undone that work. */
+  readonly interruptedStep?: string | undefined;
   readonly project?: ProjectState | undefined;
-  /** The latest lines that shells have reported since the step opened. isAwaited: it runs, and will end by itself. */
-  readonly terminalLines?: readonly {
-    readonly line: string;
-    readonly isAwaited: boolean;
-    readonly isAfterTick?: boolean;
-  }[];
   /** True while the ports of the computer in the step's commands may still change. */
   readonly isChoosingPorts?: boolean;
   /** A port that was taken during this step, and the one that the lesson offers in its place. */
@@ -104,10 +100,13 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
     case 'sceneSet': {
       const { sceneId, labStartTime } = event;
       const entered = enterScene(state.lesson, state.progress, sceneId, labStartTime);
-      return { results: new Map(), labStartTime, reopenedStep: undefined, ...entered };
+      const changes = { results: new Map(), labStartTime, reopenedStep: undefined, ...entered };
+      if (!isResuming({ ...state, ...changes })) return { ...changes, wait: undefined, interruptedStep: undefined };
+      // The wait stays until the step's own follow, or the panel would hide the step for a moment.
+      return { ...changes, interruptedStep: entered.progress.terminalLines?.length ? state.step.id : undefined };
     }
     case 'sceneFailed':
-      return { results: new Map(), scene: event.error };
+      return { results: new Map(), scene: event.error, wait: undefined };
     case 'waitChanged':
       return { wait: event.wait };
     case 'damageChanged':
@@ -119,10 +118,10 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       const isUnused = state.scene === 'lost' && isAtFinish(state.lesson, event.progress);
       return {
         results: new Map(),
-        progress: event.progress,
+        progress: event.progress.terminalLines ? { ...event.progress, terminalLines: undefined } : event.progress,
         replacedPort: undefined,
-        terminalLines: [],
         damage: undefined,
+        ...(state.scene === 'set' && { wait: undefined }),
         ...(isUnused && { scene: 'unused' }),
       };
     }
@@ -130,13 +129,14 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { progress: event.progress };
     case 'lineStarted': {
       const started = { line: event.line, isAwaited: event.isAwaited, isAfterTick: isShownStepDone(state) };
-      return { terminalLines: [...(state.terminalLines ?? []), started].slice(-terminalLinesMax) };
+      const terminalLines = [...(state.progress.terminalLines ?? []), started].slice(-terminalLinesMax);
+      return { progress: { ...state.progress, terminalLines } };
     }
     case 'lineEnded': {
-      const { terminalLines = [] } = state;
-      return {
-        terminalLines: terminalLines.map((one) => (one.line === event.line ? { ...one, isAwaited: false } : one)),
-      };
+      const terminalLines = state.progress.terminalLines?.map((one) =>
+        one.line === event.line ? { ...one, isAwaited: false } : one,
+      );
+      return terminalLines ? { progress: { ...state.progress, terminalLines } } : {};
     }
     case 'commandFailed':
       return { progress: withoutRequests(state, event.check, event.requestKeys) };
@@ -212,6 +212,7 @@ function enterScene(
         labStartTime,
         baseline: undefined,
         inventory: undefined,
+        terminalLines: undefined,
         solvedStep: undefined,
       },
       reopenedStep: reopened === progress ? undefined : reopened.shownStep,

@@ -132,8 +132,23 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     corePath: isAtEnd && course && progressOf ? toCorePathView(lesson.id, course, lessons, progressOf) : undefined,
     nextCoreLesson: nextCore && nextCore !== next ? { id: nextCore.id, title: nextCore.title } : undefined,
     obstacle: obstacleOf(state, options),
+    wait: waitOf(state),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
+}
+
+function waitOf({ scene, step, wait }: LessonState): LessonView['wait'] {
+  if (scene === 'restarted')
+    return {
+      text: t(
+        'The cluster has restarted. This step needs earlier work again: {0}',
+        step.afterRestart.map(({ run }) => run).join('; '),
+      ),
+      button: t('Run it and go on'),
+    };
+  if (scene !== 'setting' || wait === undefined || step.type === 'read') return undefined;
+  const text = t('The cluster has restarted. {0}', say(wait.what, t));
+  return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
 }
 
 function obstacleOf(
@@ -147,27 +162,16 @@ function obstacleOf(
         missingPackages.join(', '),
       ),
     };
-  if (scene === 'set' || (scene === 'setting' && step.type === 'read')) return undefined;
+  if (scene === 'set' || scene === 'restarted') return undefined;
+  if (scene === 'setting' && (step.type === 'read' || wait !== undefined)) return undefined;
   if (damage !== undefined && scene === 'lost')
     return { text: sayDeleted(damage), button: canReplay ? t('Retry this step') : t('Start over') };
-  if (scene === 'setting' && wait !== undefined) {
-    const text = t('The cluster has restarted. {0}', say(wait.what, t));
-    return wait.canSkip ? { text, button: t('Go on without waiting') } : { text };
-  }
   if (scene === 'setting')
     return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
   if (scene === 'lost')
     return {
       text: t('The cluster no longer has what you made in the earlier steps.'),
       button: canReplay ? t('Rebuild the lab') : t('Start over'),
-    };
-  if (scene === 'restarted')
-    return {
-      text: t(
-        'The cluster has restarted. This step needs earlier work again: {0}',
-        step.afterRestart.map(({ run }) => run).join('; '),
-      ),
-      button: t('Run it and go on'),
     };
   const button = t('Try again');
   if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
@@ -230,7 +234,7 @@ function toStepView(state: LessonState, options: LessonViewOptions): LessonStepV
     type: step.type,
     ...(step.isOptional && { isOptional: true, isHalfway: isHalfway(state) }),
     title: step.title,
-    body: [...(isDone ? [] : noticesOf(state)).map((notice) => `> ${notice}`), body].join('\n\n'),
+    body: [...(isDone ? [] : noticesOf(state, options)).map((notice) => `> ${notice}`), body].join('\n\n'),
     task: text.slice(taskAt).trim() || undefined,
     examples: examplesOf(lesson, step, lessons),
     figures: step.figures.map(toPictureView),
@@ -342,8 +346,17 @@ const driftNotice = ({ file, object, field }: DriftedFile): string =>
   );
 
 /** What the learner reads before the text of an open step. */
-function noticesOf({ step, reopenedStep, replacedPort }: LessonState): readonly string[] {
+function noticesOf(
+  { step, reopenedStep, interruptedStep, replacedPort }: LessonState,
+  { canReplay }: LessonViewOptions,
+): readonly string[] {
   const notices: string[] = [];
+  if (interruptedStep === step.id && step.commands.length > 0 && canReplay)
+    notices.push(
+      t(
+        'The cluster has restarted during this step. If a goal stays open or an output differs from the text, run the commands again, or press “Retry this step”.',
+      ),
+    );
   if (reopenedStep === step.id)
     notices.push(t('This step is open again: the next one needs its objects, and they were deleted.'));
   if (replacedPort !== undefined)
@@ -374,9 +387,11 @@ function splitQuestion({ body, commands, files, questions }: LessonStep): {
 }
 
 function checkViews({ step, progress, results, damage }: LessonState, isDone: boolean): readonly LessonCheckView[] {
+  // After a restart, the ticks stay until the checks have results again.
+  const stored = progress.baseline?.stepId === step.id ? progress.baseline.value.passed : undefined;
   return step.checks.map((check): LessonCheckView => {
     const result = results.get(check.id);
-    const isPassed = isDone || result?.passed === true;
+    const isPassed = isDone || (result?.passed ?? stored?.includes(check.id) === true);
     return {
       id: check.id,
       text: check.text,

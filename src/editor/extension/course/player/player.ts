@@ -75,10 +75,20 @@ export interface Desk {
 }
 
 /** Enters the author's values, and answers the open step's questions, so that only its checks are left. */
-export function answerStep(desk: Desk, { values }: StepScript): void {
-  const { step } = desk.sessions[0].state;
+export function answerStep(desk: Desk, script: StepScript): void {
+  enterValues(desk, script);
+  answerQuestions(desk);
+}
+
+/** Enters the author's values for the open step. */
+export function enterValues(desk: Desk, { values }: StepScript): void {
   desk.unwritten?.clear();
   for (const [id, value] of values) chooseValue(desk, id, value);
+}
+
+/** Answers the open step's questions, and writes its sentence. */
+export function answerQuestions(desk: Desk): void {
+  const { step } = desk.sessions[0].state;
   for (const session of desk.sessions) {
     // Every guess counts, also a wrong one.
     for (const { id, options } of step.questions)
@@ -90,13 +100,24 @@ export function answerStep(desk: Desk, { values }: StepScript): void {
 
 /** Plays the solution of the open step until the step is done. Rejects with what did not hold. */
 export async function solveStep(desk: Desk, script: StepScript): Promise<void> {
-  // Still with their {{names}}: a command may name what the one before it has made.
-  const actions = [...script.first, ...(script.instead ?? writtenStep(desk).commands), ...script.more];
+  const actions = solutionOf(desk, script);
   for (const action of actions) {
     if (desk.pauseMs && ('run' in action || 'file' in action)) await desk.waiter.sleep(desk.pauseMs);
     await act(desk, [action], script.sees);
   }
-  await lookUntilSeen(desk, actions, script.sees);
+  await finishStep(desk, actions, script.sees);
+}
+
+/** The actions that solve the open step. They still have their {{names}}: a command may name what an earlier one makes. */
+export const solutionOf = (desk: Desk, { first, instead, more }: StepScript): readonly Action[] => [
+  ...first,
+  ...(instead ?? writtenStep(desk).commands),
+  ...more,
+];
+
+/** After the actions of a solution, waits until the terminal has shown `sees` and the step is done. */
+export async function finishStep(desk: Desk, actions: readonly Action[], sees: readonly string[]): Promise<void> {
+  await lookUntilSeen(desk, actions, sees);
   await waitFor(desk, 'the step does not pass', (now) => {
     writeAnswers(desk);
     return isDone(now);
@@ -110,8 +131,8 @@ export async function reportCommand(session: LessonSession, event: ShellEvent): 
   if (event.type === 'ended') await session.commandEnded(event.command, event.exitCode);
 }
 
-/** Waits until the scene is set, and the open step has its first results. */
-export async function waitForStep(desk: Desk): Promise<void> {
+/** Waits until the scene is set, and the open step has its first results. `expected` is as for `act`. */
+export async function waitForStep(desk: Desk, expected: readonly string[] = []): Promise<void> {
   // Building the project's images can take longer than any other wait.
   if (desk.lesson.milestone && desk.sessions[0].state.scene === 'setting') await desk.scene.set();
   await waitFor(desk, 'the scene is not set', (now) => now.scene !== 'setting' && !now.isChoosingPorts);
@@ -119,7 +140,7 @@ export async function waitForStep(desk: Desk): Promise<void> {
   if (scene === 'restarted') {
     // The panel has a button for this. It does not wait for the commands either.
     for (const session of desk.sessions) session.resume();
-    await act(desk, step.afterRestart, []);
+    await act(desk, step.afterRestart, expected);
   }
   await waitFor(desk, 'the step does not begin', (now) => {
     if (now.scene instanceof Error) throw now.scene;
@@ -137,12 +158,13 @@ export function waitFor(
   holds: (state: LessonState) => boolean,
 ): Promise<void> {
   const why = () => {
-    const { step, results } = (sessions.find(({ state }) => !holds(state)) ?? sessions[0]).state;
+    const { step, results, wait } = (sessions.find(({ state }) => !holds(state)) ?? sessions[0]).state;
     const unmet = step.checks.flatMap(({ id }) => {
       const missing = results.get(id)?.missing;
       return missing ? `${id}: ${say(missing, inEnglish)}` : [];
     });
-    return [what, ...unmet, ...adviceOf(step, results).map(({ id, text }) => `${id}: ${text}`)].join('\n');
+    const advice = adviceOf(step, results).map(({ id, text }) => `${id}: ${text}`);
+    return [what, ...(wait ? [say(wait.what, inEnglish)] : []), ...unmet, ...advice].join('\n');
   };
   return waiter.until(why, () => sessions.every(({ state }) => holds(state)));
 }

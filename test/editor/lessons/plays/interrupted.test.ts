@@ -1,0 +1,58 @@
+// @module-tag rest
+// @module-tag also-long
+// @module-tag isolated
+import { it, vi } from 'vitest';
+import { usualLessonIds } from '../../../../scripts/lesson/course.ts';
+import type { RestartLoss } from '../../../../scripts/lesson/interrupted-step.ts';
+import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
+import { isSampled } from '../../../support/gate-sample.ts';
+import { buildProgram } from '../../../support/program.ts';
+
+/** A node that is switched off, and a question that waits for commands. */
+const sample = ['node-down', 'service-types'];
+
+const isRepeated = true;
+
+/** By lesson and step. All other steps must pass without a repeated command. */
+const losses: Readonly<Record<string, Readonly<Record<string, RestartLoss>>>> = {
+  // Traces of requests and packets.
+  'cluster-tour': { 'who-talks': { unseen: ['system:kube-scheduler', 'pods/binding'] } },
+  admission: { added: { unseen: ['DefaultTolerationSeconds'] } },
+  'network-policy': { names: { isRepeated } },
+  'kube-proxy': { walk: { isRepeated } },
+  // The clock's speed, and the states and recent entries of etcd's members.
+  'node-down': { moved: { isRepeated } },
+  raft: {
+    election: { isRepeated },
+    replicate: { unseen: ['configmaps/note'] },
+    back: { isRepeated },
+    'four-properties': { isRepeated },
+  },
+  quorum: { 'one-down': { isRepeated }, 'two-down': { isRepeated }, heal: { isRepeated } },
+  // Containers start anew, and the logs of those that have ended are gone.
+  pods: { restart: { isRepeated } },
+  jobs: {
+    failing: { unseen: ['No such file or directory'] },
+    write: { isRepeated, repair: [{ run: 'kubectl delete job mail' }] },
+  },
+  monitoring: { mend: { error: 'NotFound' } },
+  configuration: {
+    change: {
+      isRepeated,
+      repair: [
+        { passed: 'restarted' },
+        { run: `kubectl patch configmap settings -p '{"data": {"color": "{{colour}}"}}'` },
+        { run: 'kubectl rollout restart deployment/shop' },
+        { run: 'kubectl rollout status deployment/shop' },
+      ],
+    },
+  },
+};
+
+vi.setConfig({ testTimeout: 900_000 });
+const program = await buildProgram();
+
+for (const id of await usualLessonIds())
+  if (isSampled(id, sample))
+    it(`finishes ${id} with a reload after each step’s first command`, () =>
+      playLesson(id, { program, reloads: 'afterFirstCommand', losses: losses[id] }));
