@@ -95,13 +95,9 @@ export function openIndexedDb(name: string): RecordStore {
       epoch = await startEpoch().catch((error: FileError) =>
         error.code === 'ENOSPC' ? undefined : Promise.reject(error),
       );
-      const { keys, values } = await transact('readonly', (transaction) => {
-        const records = transaction.objectStore('records');
-        return { keys: records.getAllKeys(), values: records.getAll() };
-      });
+      const read = await transact('readonly', requestRecords);
       hasRead = true;
-      const names = keys.result;
-      return new Map(values.result.map((value, index) => [names[index] as string, value]));
+      return read();
     },
 
     async write(batch) {
@@ -116,6 +112,25 @@ export function openIndexedDb(name: string): RecordStore {
         transaction.commit();
       });
     },
+  };
+}
+
+/** Reads all records without a claim, so a tab that has the database goes on storing. */
+export async function readIndexedDb(name: string): Promise<ReadonlyMap<string, RecordValue>> {
+  const connection = await connect(name, true);
+  const transaction = connection.transaction(['records'], 'readonly', { durability: 'strict' });
+  const read = await completionOf(transaction, requestRecords).finally(() => connection.close());
+  return read();
+}
+
+/** Returns a function that gives the records, once the transaction is complete. */
+function requestRecords(transaction: Transaction): () => Map<string, RecordValue> {
+  const records = transaction.objectStore('records');
+  const keys = records.getAllKeys();
+  const values = records.getAll();
+  return () => {
+    const names = keys.result;
+    return new Map(values.result.map((value, index) => [names[index] as string, value]));
   };
 }
 

@@ -29,4 +29,6 @@ export async function storeTree(
   return writer;
 }
 
-const isNewer = (version: RecordValue | undefined): boolean => version !== undefined && version !== formatVersion;
+/** True for the version record of a store that this release must not read. */
+export const isNewer = (version: RecordValue | undefined): boolean =>
+  version !== undefined && version !== formatVersion;

@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import type { Course, Lesson } from '../../../lessons/index.ts';
 import { type Pupil, pupilNameOf, readPupil } from '../../../practice/index.ts';
 import type { ClassView } from '../../../protocol/index.ts';
-import { progressFileBytesMax } from './course-progress.ts';
+import { progressFileBytesMax } from './learner-files.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { readUserText, sayReadError } from '../../ui/user-text.ts';

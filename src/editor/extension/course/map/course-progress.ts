@@ -5,7 +5,6 @@ import * as vscode from 'vscode';
 import { escapeHtml } from '../../../../base/index.ts';
 import {
   beginsLikeProgressFile,
-  formatProgressFile,
   isFinished,
   isSecondCopy,
   keyOf,
@@ -41,12 +40,14 @@ import { tryDownload } from '../../ui/download.ts';
 import { terminalHomeOf } from '../../views/terminal/own-folder.ts';
 import { canTake } from '../library/lesson-needs.ts';
 import { listSome, offerToSave, warnOfGaps } from './export-gaps.ts';
-import { collectFiles, findLearnerFolders, importFiles, sayRefusedPath } from './learner-files.ts';
+import {
+  findLearnerFolders,
+  formatExport,
+  importFiles,
+  progressFileBytesMax,
+  sayRefusedPath,
+} from './learner-files.ts';
 
-/** The progress of the whole course is about a twentieth of this. Earlier releases refuse a larger export. */
-export const progressFileBytesMax = 2 * 1024 * 1024;
-/** What the field `files` of an export takes besides its records. */
-const filesFieldBytes = 32;
 const printStyles =
   'body{font:11pt/1.5 system-ui,sans-serif;max-width:44em;margin:2em auto;word-break:keep-all}section{break-inside:avoid;border-top:1px solid #999}h2{font-size:13pt;margin-bottom:0}h3{font-size:10pt;margin:.6em 0 0}p,ul{margin:0 0 .6em}';
 
@@ -107,11 +108,9 @@ export async function exportProgress(
   store.update({ pupilName });
 
   const progress = await library.allProgress();
-  const { record } = store.get();
-  const freeBytes = progressFileBytesMax - Buffer.byteLength(formatProgressFile(progress, record)) - filesFieldBytes;
   const folders = hasFiles ? await findLearnerFolders(library) : new Map();
-  const { files, leftOut } = await collectFiles(folders, freeBytes);
-  await saveAs(exportFileName(pupilName), formatProgressFile(progress, record, files));
+  const { text, leftOut } = await formatExport(progress, store.get().record, folders);
+  await saveAs(exportFileName(pupilName), text);
   if (hasFiles) await warnOfGaps(folders, leftOut, terminalHomeOf(context));
 }
 

@@ -1,6 +1,7 @@
 /** Tells the learner what an export with files does not have. */
 import path from 'node:path';
 import * as vscode from 'vscode';
+import type { Translate } from '../../../../base/index.ts';
 import { ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { isLocalFile } from '../../ui/local-files.ts';
@@ -40,10 +41,17 @@ export async function warnOfGaps(
   leftOut: readonly string[],
   terminalHome: string,
 ): Promise<void> {
-  const elsewhere = await listUnexportedFiles(folders, terminalHome);
+  for (const sentence of describeLackingFiles(leftOut, await listUnexportedFiles(folders, terminalHome), t))
+    warn(sentence);
   const unsaved = unsavedDocuments().map(nameOf);
+  if (unsaved.length > 0) warn(t('The export lacks the unsaved text in these tabs: {0}', listSome(unsaved)));
+}
+
+/** A sentence for each of the two lists that has files. `elsewhere` comes from listUnexportedFiles. */
+export function describeLackingFiles(leftOut: readonly string[], elsewhere: readonly string[], t: Translate): string[] {
+  const sentences: string[] = [];
   if (leftOut.length > 0)
-    warn(
+    sentences.push(
       t(
         'The export lacks {0} of your files, because they exceed its limits, are links, or have a name that not every system allows: {1}',
         leftOut.length,
@@ -51,12 +59,12 @@ export async function warnOfGaps(
       ),
     );
   if (elsewhere.length > 0)
-    warn(
+    sentences.push(
       t(
         'The export lacks {0} of your files, because they are hidden or outside the work folder: {1}',
         elsewhere.length,
         listSome(elsewhere),
       ),
     );
-  if (unsaved.length > 0) warn(t('The export lacks the unsaved text in these tabs: {0}', listSome(unsaved)));
+  return sentences;
 }

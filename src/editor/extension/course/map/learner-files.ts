@@ -11,8 +11,11 @@ import {
   type ExportedFile,
   exportedFileBytesMax,
   exportedFilesMax,
+  formatProgressFile,
   isHiddenName,
   isPortablePath,
+  type Lesson,
+  type LessonProgress,
   toFileRecord,
 } from '../../../lessons/index.ts';
 import { isAvailable } from '../../runtime/runtime.ts';
@@ -30,29 +33,53 @@ export interface LearnerFolder {
 /** The folders by their name in an export. */
 export type LearnerFolders = ReadonlyMap<string, LearnerFolder>;
 
+/** The progress of the whole course is about a twentieth of this. Earlier releases refuse a larger export. */
+export const progressFileBytesMax = 2 * 1024 * 1024;
+/** What the field `files` of an export takes besides its records. */
+const filesFieldBytes = 32;
 /** The indentation and line ends that a record gains in the export. */
 const recordLayoutBytes = 64;
 
-/** The folders of the project, the lessons and the site's workspace. The first ones come first into a full export. */
+/** The folders of the project, the lessons and the site's workspace. */
 export async function findLearnerFolders(library: LessonLibrary): Promise<LearnerFolders> {
-  const lessons = await library.lessons();
+  // On the computer, the open folder is the user's own project, which an import must not change.
+  const workspace = isAvailable('folders') ? undefined : vscode.workspace.workspaceFolders?.[0]?.uri.fsPath;
+  return nameLearnerFolders(
+    await library.lessons(),
+    (lesson) => ({ path: library.folderPathOf(lesson), source: library.sourceOf(lesson) }),
+    workspace ?? path.join(homedir(), 'drydock-playground'),
+  );
+}
+
+/** Gives each folder its name in an export. The first ones come first into a full export. */
+export function nameLearnerFolders<Named extends Pick<Lesson, 'id' | 'milestone'>>(
+  lessons: readonly Named[],
+  folderOf: (lesson: Named) => LearnerFolder,
+  workspace: string,
+): LearnerFolders {
   const project = lessons.find(({ milestone }) => milestone === 1);
   const folders = new Map<string, LearnerFolder>();
   for (const lesson of [...(project ? [project] : []), ...lessons.filter(({ milestone }) => !milestone)])
-    folders.set(lesson === project ? 'project' : `lessons/${lesson.id}`, {
-      path: library.folderPathOf(lesson),
-      source: library.sourceOf(lesson),
-    });
-  // On the computer, the open folder is the user's own project, which an import must not change.
-  const workspace = isAvailable('folders') ? undefined : vscode.workspace.workspaceFolders?.[0]?.uri.fsPath;
-  return folders.set('workspace', { path: workspace ?? path.join(homedir(), 'drydock-playground') });
+    folders.set(lesson === project ? 'project' : `lessons/${lesson.id}`, folderOf(lesson));
+  return folders.set('workspace', { path: workspace });
+}
+
+/** The text of an export, with as many of the folders' files as fit. `leftOut` has the paths of the others. */
+export async function formatExport(
+  progress: ReadonlyMap<string, LessonProgress>,
+  practice: object,
+  folders: LearnerFolders,
+): Promise<{ readonly text: string; readonly leftOut: readonly string[] }> {
+  const freeBytes = progressFileBytesMax - Buffer.byteLength(formatProgressFile(progress, practice)) - filesFieldBytes;
+  const { files, leftOut } = await collectFiles(folders, freeBytes);
+  return { text: formatProgressFile(progress, practice, files), leftOut };
 }
 
 /**
  * The files that the learner has made or changed, as far as their records fit into `bytesMax`. `leftOut` has the paths
  * of the others. Hidden files, backups and installed packages are in neither list.
  */
-export async function collectFiles(
+async function collectFiles(
   folders: LearnerFolders,
   bytesMax: number,
 ): Promise<{ readonly files: readonly ExportedFile[]; readonly leftOut: readonly string[] }> {

@@ -3,11 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import path from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { createPracticeStore } from '../../../../../src/editor/extension/course/library/practice-store.ts';
-import {
-  exportProgress,
-  importProgress,
-  progressFileBytesMax,
-} from '../../../../../src/editor/extension/course/map/course-progress.ts';
+import { exportProgress, importProgress } from '../../../../../src/editor/extension/course/map/course-progress.ts';
+import { progressFileBytesMax } from '../../../../../src/editor/extension/course/map/learner-files.ts';
 import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
 import { formatProgressFile, noProgress, parseProgressFile } from '../../../../../src/editor/lessons/index.ts';
 import { screen, workspace } from '../../../../support/fake-vscode.ts';
