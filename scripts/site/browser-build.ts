@@ -40,7 +40,7 @@ export function browserOptions({ entryPoints, outdir, swaps: ownSwaps, plugins =
     outdir,
     bundle: true,
     platform: 'browser',
-    target: ['safari17', 'firefox128', 'chrome120'],
+    target: ['safari17', 'firefox122', 'chrome120'],
     format: 'esm',
     splitting: true,
     chunkNames: 'chunk-[hash]',

@@ -26,7 +26,13 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   const programs = await buildPrograms();
   await makePart('vscode', async (folder) => {
     copyVsCode(codeServer, folder);
-    return ['scripts/site/vscode-files.ts', 'scripts/code-server.ts', 'media/drydock.svg'];
+    return [
+      'scripts/site/vscode-files.ts',
+      'scripts/site/vscode-labels.ts',
+      'scripts/site/vscode-labels.ko.json',
+      'scripts/code-server.ts',
+      'media/drydock.svg',
+    ];
   });
   await makePart('handbooks', writeHandbooks);
 

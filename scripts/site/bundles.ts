@@ -11,6 +11,8 @@ const siteEntries = {
   language: { 'language-server': 'src/editor/web/language/server.ts' },
   node: { 'node-worker': 'src/editor/web/node-worker/main.ts' },
   jq: { jq: 'src/lab/jq/jq-worker.ts' },
+  /** The page loads this in a browser that it refuses. */
+  export: { 'stored-export': 'src/editor/web/stored-export.ts' },
   /** These run without the replacements of Node.js' modules. */
   plain: {
     loader: 'src/editor/web/loader.ts',
@@ -73,6 +75,7 @@ export function listSiteBuilds(folder: string): Readonly<Record<keyof typeof sit
     language: optionsOf('language', languageSwaps),
     node: optionsOf('node'),
     jq: optionsOf('jq'),
+    export: { ...optionsOf('export', extensionSwaps), splitting: false, target: 'es2020' },
     plain: {
       absWorkingDir: root,
       entryPoints: siteEntries.plain,

@@ -2,6 +2,7 @@ import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { root } from '../root.ts';
+import { formatKoreanLabels } from './vscode-labels.ts';
 
 /** VS Code's extensions that the site has: grammars and themes. None of them runs code. */
 const extensions = [
@@ -83,6 +84,8 @@ export function copyVsCode(codeServer: string, target: string): void {
     writeFileSync(targetOf(`out/media/${name}.svg`), icon.replace('currentColor', colour));
   }
 
+  writeFileSync(targetOf('out/nls.ko.js'), formatKoreanLabels(path.join(source, 'out')));
+
   for (const [file, replacements] of Object.entries(listReplacements(source)))
     writeFileSync(targetOf(file), replaceAll(readFileSync(path.join(source, file), 'utf8'), replacements));
 }
@@ -163,6 +166,13 @@ function listReplacements(source: string): Readonly<Record<string, readonly Repl
         purpose: "show panels without VS Code's service worker",
         pattern: /this\._options\.disableServiceWorker(?=&&\([\w$]+\.disableServiceWorker="true"\))/,
         replace: () => 'true',
+      },
+      {
+        // src/editor/web/page/place-panels.ts has the function. The clipping needs anchors too, and would hide all.
+        purpose: 'place panels without CSS anchors',
+        pattern: /this\._updateClipping\(([\w$]+\?\.clippingContainer)\)(?=,this\._updateZIndex\(([\w$]+)\))/,
+        replace: (container, anchor) =>
+          `globalThis.drydockPlacePanel?drydockPlacePanel(this.content,${anchor}):this._updateClipping(${container})`,
       },
       {
         // The library for it is under the LGPL, and is not copied. Drydock's messages name the encoding to choose.

@@ -16,6 +16,7 @@ import {
   saveFile,
   startSite,
   untilEditor,
+  untilShown,
 } from '../support/site/site-tab.ts';
 import { outputOf, visitWithTerminal } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
@@ -25,6 +26,10 @@ import { partsOf } from '../support/window/walk.ts';
 const lessonId = 'first-app';
 const stateFile = '/home/learner/.drydock/state.json';
 const note = '안녕 from the tab';
+const lackingInOldBrowser = [
+  ...['Navigator.prototype.locks', 'Navigator.prototype.serviceWorker', 'URL.canParse', 'window.Worker'],
+  ...['toSorted', 'toReversed', 'toSpliced', 'with'].map((name) => `Array.prototype.${name}`),
+];
 
 it('work leaves the site as downloads, and comes back as uploads', async ({ browser, scratch, steps: { step } }) => {
   const site = await startSite(scratch);
@@ -52,6 +57,8 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     const panel = await openLesson(page, lesson.title);
     await panel.locator('.option').first().click();
     await goOn(panel);
+    await untilShown(page, `${lessonId} $`);
+    await runInTerminal(page, 'echo mine > mine.txt; echo wri""tten', 'written');
     const map = await openMap(page, 'What I have done');
     const file = await download(page, scratch, () => map.getByText('Save for printing…').click());
     assert.ok(readFileSync(file, 'utf8').includes(lesson.title));
@@ -76,7 +83,25 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     assert.equal(JSON.parse(stdout).doneSteps[lessonId][0], lesson.steps[0]?.id);
     const lines = readFileSync(path.join(home, 'drydock-playground', 'note.txt'), 'utf8').split('\n');
     assert.deepEqual(lines.filter(Boolean), [note, 'unsaved']);
+    assert.match(readFileSync(file, 'utf8'), /mine\.txt/);
   });
+  await step(
+    'a browser that the site refuses downloads the same export, and leaves the store to the open tab',
+    async () => {
+      const refused = await context.newPage();
+      await refused.addInitScript(lackingInOldBrowser.map((name) => `delete ${name};`).join(''));
+      await refused.goto(site.url);
+      const file = await download(refused, scratch, () => refused.getByText('Export my stored work').click());
+      await refused.locator('.detail:visible', { hasText: /lacks 1 of your files.*~.aside.txt/ }).waitFor();
+      await partsOf(refused).picture('site-refused-export');
+      await refused.close();
+      assert.equal(path.basename(file), 'Mina-drydock.json');
+      assert.equal(readFileSync(file, 'utf8'), readFileSync(exported, 'utf8'));
+      await openFile(page, 'note.txt', '/home/learner/work/note.txt');
+      await appendLine(page, 'later');
+      await saveFile(page);
+    },
+  );
   await step('a damaged state is reported and kept, and the export brings the progress back', async () => {
     await damageStateAndReload(page);
     await toast(`${stateFile}.damaged`).waitFor();

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { webviewWith } from '../../scripts/browser.ts';
-import { findFirefox, launchFirefox } from '../support/site/firefox.ts';
+import { findFirefox, fitsDriver, launchFirefox } from '../support/site/firefox.ts';
 import {
   beginFirstLesson,
   finishFirstLesson,
@@ -21,7 +21,9 @@ const screenshotStyleHash = hash('sha256', 'body {}', 'base64');
 
 const inFirefox = it.extend<{ browser: Browser }>({
   async browser({ scratch, skip }, use) {
-    const browser = await launchFirefox(findFirefox() ?? skip('there is no Firefox: name one in FIREFOX'), scratch);
+    const program = findFirefox() ?? skip('there is no Firefox: name one in FIREFOX');
+    skip(!fitsDriver(program), 'this Firefox is too old for Playwright: site-web-driver tests it');
+    const browser = await launchFirefox(program, scratch);
     console.log(`    Firefox ${browser.version()}`);
     await use(browser);
     await browser.close();
@@ -37,8 +39,12 @@ inFirefox('a learner takes the first minute and a lesson in Firefox', async ({ b
     await startFirstApp(page, site);
     await picture(page, 'firefox-first-app');
   });
-  await step('no panel waits for a service worker, which Firefox may never give it', async () => {
-    assert.deepEqual(await page.evaluate('navigator.serviceWorker.getRegistrations().then((all) => all.length)'), 0);
+  await step('no panel waits for a service worker of VS Code, which Firefox may never give it', async () => {
+    const scopes = await page.evaluate<string[]>(
+      'navigator.serviceWorker.getRegistrations().then((all) => all.map(({ scope }) => scope))',
+    );
+    const others = scopes.filter((scope) => scope !== site.url && scope !== `${site.url}page/`);
+    assert.deepEqual(others, []);
   });
   await step('the app’s page opens in another tab', async () => {
     const welcome = await webviewWith(page, 'button.start');

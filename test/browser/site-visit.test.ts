@@ -36,6 +36,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     await listFirstPods(page);
   });
   await step('the editor checks kustomizations and charts against the files around them', () => checkToolFiles(page));
+  await step('VS Code’s titles and dialogs are Korean too', () => readLabels(page));
   await step('an endless loop in the shell or in a pod stops neither a save nor Ctrl-C', () => saveBesideLoops(page));
   await step('exit closes the terminal', async () => {
     await typeInTerminal(page, 'exit');
@@ -94,6 +95,25 @@ async function checkToolFiles(page: Page): Promise<void> {
   assert.match(ofChart, /nofunction/);
   assert.deepEqual(others, []);
   await page.keyboard.press('Control+Backquote');
+}
+
+async function readLabels(page: Page): Promise<void> {
+  const textsOf = async (selector: string): Promise<string[]> =>
+    (await page.locator(selector).allTextContents()).map((text) => text.trim());
+  assert.deepEqual(await textsOf('.part.sidebar .title-label h2'), ['탐색기']);
+  assert.deepEqual(await textsOf('.part.panel .composite-bar [role=tab]:visible .action-label'), [
+    '문제',
+    '출력',
+    '터미널',
+  ]);
+
+  await appendLine(page, '# unsaved');
+  await page.locator('.tab.dirty').click({ button: 'middle' });
+  await page.locator('.monaco-dialog-box', { hasText: '고친 내용을 저장할까요?' }).waitFor();
+  await partsOf(page).picture('site-korean-dialog');
+  assert.deepEqual((await textsOf('.monaco-dialog-box .monaco-button')).sort(), ['저장', '저장하지 않기', '취소']);
+  await page.getByRole('button', { name: '저장하지 않기' }).click();
+  await page.locator('.tab.dirty').waitFor({ state: 'detached' });
 }
 
 async function saveBesideLoops(page: Page): Promise<void> {

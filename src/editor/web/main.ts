@@ -1,6 +1,4 @@
 /** The extension's entry in a browser tab. It prepares the files and the `Runtime`, and then activates the extension. */
-import { homedir } from 'node:os';
-import path from 'node:path';
 import * as vscode from 'vscode';
 import { registerBundle } from '../../platform/browser/bundles.ts';
 import { activate as activateExtension, deactivate } from '../extension/extension.ts';
@@ -16,6 +14,7 @@ import { registerFileProvider } from './files/file-provider.ts';
 import { registerFileSearch } from './files/file-search.ts';
 import { openFileState, putDamagedStateAside } from './files/file-state.ts';
 import { createWorkFolder, extensionPath, unpackOwnFiles } from './files/own-files.ts';
+import { stateFile, storageFolder } from './files/stored-paths.ts';
 import { followLanguage, followLink } from './follow-link.ts';
 import { guardAgainstCrashes } from './lab/crash-guard.ts';
 import { stopTabLabs } from './lab/tab-labs.ts';
@@ -33,8 +32,6 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   if (!isOpen) return undefined;
   await createWorkFolder();
 
-  const storageFolder = path.join(homedir(), '.drydock');
-  const stateFile = path.join(storageFolder, 'state.json');
   const damagedState = putDamagedStateAside(stateFile);
   const globalState = openFileState(stateFile);
   const storage = watchStorage(globalState);
@@ -47,7 +44,7 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   // VS Code's own places depend on the build's address, and it stores its state only now and then.
   const context: vscode.ExtensionContext = Object.create(given, {
     extensionPath: { value: extensionPath },
-    globalStorageUri: { value: fileUri(path.join(storageFolder, 'storage')) },
+    globalStorageUri: { value: fileUri(storageFolder) },
     globalState: { value: globalState },
   });
   const { link, wasClosed } = await callPage('begin');

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
+import siteLabels from '../../../scripts/site/vscode-labels.ko.json' with { type: 'json' };
 import { isServerKey } from '../../../src/base/index.ts';
 import { messageKeys } from '../../support/message-keys.ts';
 import { readSourceFiles } from '../../support/source-files.ts';
@@ -37,9 +38,9 @@ const english = new Set(
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
   Prometheus Grafana Loki GitOps PV PVC Liveness Readiness Startup
   Flannel Calico openssl pods s conntrack cron dockershim keep-alive seccomp systemd tar veth
-  Chrome Edge Firefox JavaScript RE2
+  Chrome Edge Firefox Safari JavaScript RE2
   Go linux amd64 cpus memory plain v
-  GitHub AWS GCP Enter Ctrl-C A B MB KiB Gi Mi m
+  GitHub AWS GCP Enter Esc Ctrl-C A B MB KiB Gi Mi m
   `
     .split(/\s+/)
     .filter((word) => word !== ''),
@@ -91,6 +92,9 @@ describe('in Korean, no English is left', () => {
     expect(texts.length).toBeGreaterThan(3000);
     expect(left(texts)).toEqual([]);
   });
+
+  it('in the labels that the site gives VS Code', () =>
+    expect(left(Object.values(siteLabels).flatMap((labels) => Object.entries(labels)))).toEqual([]));
 
   it('in the lessons and the list of lessons', () => {
     const files = readdirSync(path.join(root, 'lessons'), { recursive: true, encoding: 'utf8' });

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -7,9 +8,10 @@ import { root } from '../../../scripts/root.ts';
 
 /** The last Playwright that drives Firefox ESR 153. Later ones send `emulation.setMediaFeaturesOverride`, which it lacks. */
 const driverVersion = '1.64.1';
+const firefoxVersionMin = 153;
 
 /** Playwright turns off updates, telemetry and Safe Browsing. These turn off Firefox's other background services. */
-const quietPreferences = {
+export const quietPreferences = {
   'app.normandy.enabled': false,
   'browser.region.network.url': '',
   'browser.region.update.enabled': false,
@@ -32,6 +34,12 @@ export function findFirefox(): string | undefined {
     '/Applications/Firefox.app/Contents/MacOS/firefox',
     env['ProgramFiles'] && path.join(env['ProgramFiles'], 'Mozilla Firefox', 'firefox.exe'),
   ].find((file) => file !== undefined && existsSync(file));
+}
+
+/** False for a Firefox that is older than the one with which the driver is known to work. */
+export function fitsDriver(executablePath: string): boolean {
+  const printed = execFileSync(executablePath, ['--version'], { encoding: 'utf8' }); // Mozilla Firefox 140.9.0esr
+  return Number(/\d+/.exec(printed)?.[0] ?? firefoxVersionMin) >= firefoxVersionMin;
 }
 
 /** Starts a stock Firefox without a window, and drives it over WebDriver BiDi. `home` replaces the user's folder. */

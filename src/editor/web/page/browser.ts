@@ -27,6 +27,7 @@ interface PageScope {
   readonly navigator: {
     readonly languages: readonly string[];
     readonly userActivation?: { readonly isActive: boolean };
+    readonly serviceWorker?: object;
     readonly storage?: { persist?(): Promise<boolean> };
   };
   readonly location: { readonly href: string; readonly search: string; readonly pathname: string; reload(): void };
@@ -37,6 +38,7 @@ interface PageScope {
     setItem(key: string, value: string): void;
     removeItem(key: string): void;
   };
+  readonly CSS: { supports(condition: string): boolean };
   readonly isSecureContext: boolean;
   matchMedia(query: string): { readonly matches: boolean };
   addEventListener(name: string, listener: (event: Event) => void): void;
@@ -48,29 +50,34 @@ export const browser = globalThis as unknown as PageScope;
 /** Short sides of tablets are longer. */
 const phoneWidthPxMax = 600;
 
-/** What VS Code or the lab needs, by the path of a global. A private window may lack some. */
+/**
+ * What each lesson needs, by the path of a global. notices.ts names the browsers' versions. Service workers
+ * serve only offline use and the lab's pages, and WebAssembly only jq and the colours of a file.
+ */
 const neededFeatures = [
   'navigator.locks',
-  'navigator.serviceWorker',
   'indexedDB',
   'localStorage',
   'crypto.subtle',
   'BroadcastChannel',
   'Worker',
-  'WebAssembly',
   'URL.canParse',
   'Array.prototype.toSorted',
 ];
 
+/** The panels' styles use it. In a Firefox without it, VS Code also starts no panel. */
+const neededSelector = ':has(*)';
+
 /** The names of the needed features that this browser lacks or refuses. */
 export function listMissingFeatures(): readonly string[] {
-  return neededFeatures.filter((name) => {
+  const missing = neededFeatures.filter((name) => {
     try {
       return !name.split('.').reduce<unknown>((owner, key) => Reflect.get(Object(owner), key), globalThis);
     } catch {
       return true; // reading localStorage throws if the user has blocked the site's data
     }
   });
+  return browser.CSS.supports(`selector(${neededSelector})`) ? missing : [...missing, neededSelector];
 }
 
 /** True for a small screen with a touch pointer. */

@@ -35,7 +35,7 @@ if (link.lesson !== undefined)
   for (const anchor of document.querySelectorAll('#notices .handbook')) anchor.href += `#${link.lesson}/`;
 // It comes before VS Code's listener, which would ask before a tab closes that has nothing left to lose.
 browser.addEventListener('beforeunload', (event) => {
-  if (shown !== undefined && shown !== 'new-tab') event.stopImmediatePropagation();
+  if (shown !== undefined && shown !== 'new-tab' && shown !== 'no-pages') event.stopImmediatePropagation();
 });
 browser.addEventListener('pagehide', () => hasBegun && !hasEnded && remember('closed', 'true'));
 start().catch((error: unknown) => end('failed', messageOf(error)));
@@ -45,18 +45,31 @@ async function start(): Promise<void> {
   // A file counts as secure, but can load no modules.
   if (!browser.isSecureContext || site.startsWith('file:')) return show('insecure');
   const missing = listMissingFeatures();
-  if (missing.length > 0) return show('lacking', missing.join(', '));
+  if (missing.length > 0) return refuse(missing.join(', '));
 
   void show('loading');
   await waitForOtherTab();
 
   const folders = readFolders();
-  const workbench = await loadWorkbench(folders, (share) => {
+  const workbench = await loadWorkbench(folders, language, (share) => {
     for (const bar of document.querySelectorAll('#notices progress')) bar.value = share * editorShare;
   });
   void show(link.lesson === undefined ? 'starting' : 'opening');
-  startWorkbench(workbench, folders, language, createCommands(), (url) => resolveLabLink(url, site, askForClick));
+  startWorkbench(workbench, folders, language, createCommands(), resolveLink);
   realClock.schedule(startMsMax, () => hasBegun || hasEnded || show('failed').then(() => location.reload()));
+}
+
+/** Says that this browser can't run the site. Each press of the button exports the work that it has stored. */
+async function refuse(missing: string): Promise<never> {
+  for (let detail = missing; ; detail = await downloadStoredWork().catch(messageOf)) await show('lacking', detail);
+}
+
+async function downloadStoredWork(): Promise<string> {
+  const bundle = `${site}${document.documentElement.dataset['drydock']}/bundles/stored-export.js`;
+  const { exportStoredWork } = (await import(bundle)) as typeof import('../stored-export.ts');
+  const { file, note } = await exportStoredWork(language);
+  if (file !== undefined) download(file.name, file.text);
+  return note;
 }
 
 /** Resolves when no other tab has the lock. So VS Code starts with all that the other tab has saved. */
@@ -102,20 +115,33 @@ function createCommands(): PageCommands {
     end,
     persist: async () => (await navigator.storage?.persist?.()) ?? false,
     rememberLanguage: (chosen) => remember('language', chosen),
-    download(name, base64) {
-      const bytes = Uint8Array.from(atob(base64), (character) => character.charCodeAt(0));
-      const href = URL.createObjectURL(new Blob([bytes], { type: 'application/octet-stream' }));
-      Object.assign(document.createElement('a'), { href, download: name }).click();
-      realClock.schedule(downloadKeptMs, () => URL.revokeObjectURL(href));
-    },
+    download: (name, base64) =>
+      download(
+        name,
+        Uint8Array.from(atob(base64), (character) => character.charCodeAt(0)),
+      ),
     upload: chooseUpload,
   };
 }
 
-async function askForClick(address: string): Promise<void> {
+function download(name: string, content: string | Uint8Array<ArrayBuffer>): void {
+  const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  realClock.schedule(downloadKeptMs, () => URL.revokeObjectURL(href));
+}
+
+async function resolveLink(url: string): Promise<string | undefined> {
+  const pageUrl = await resolveLabLink(url, site, (address) => interrupt('new-tab', address));
+  if (pageUrl === undefined || navigator.serviceWorker !== undefined) return pageUrl;
+  await interrupt('no-pages', url);
+  return new Promise(() => {}); // VS Code would open a tab after any answer
+}
+
+/** Covers the editor until the notice's button is pressed. */
+async function interrupt(name: NoticeName, address: string): Promise<void> {
   if (hasEnded) return;
   const focused = document.activeElement;
-  await show('new-tab', address);
+  await show(name, address);
   void show(undefined);
   focused?.focus();
 }

@@ -3,7 +3,16 @@ import type { FinalNotice } from './page-commands.ts';
 
 /** What the page can show in place of the editor. */
 export type NoticeName =
-  FinalNotice | 'loading' | 'starting' | 'opening' | 'insecure' | 'lacking' | 'phone' | 'elsewhere' | 'new-tab';
+  | FinalNotice
+  | 'loading'
+  | 'starting'
+  | 'opening'
+  | 'insecure'
+  | 'lacking'
+  | 'phone'
+  | 'elsewhere'
+  | 'new-tab'
+  | 'no-pages';
 
 /** A notice's texts. All but those that come while the site loads also link to the handbook. */
 export interface Notice {
@@ -11,6 +20,9 @@ export interface Notice {
   readonly button?: string;
   readonly isProgress?: true;
 }
+
+/** Chrome and Safari got `URL.canParse` in these versions. Firefox 120 starts no panel, and 121 is untried. */
+const oldest = { chromium: 120, firefox: 122, safari: 17 } as const;
 
 /** All notices in one language. The build writes them into index.html. */
 export function listNotices(t: Translate): Readonly<Record<NoticeName, Notice>> {
@@ -22,8 +34,12 @@ export function listNotices(t: Translate): Readonly<Record<NoticeName, Notice>> 
     insecure: { text: t('Drydock needs an address that begins with https://, or one on localhost.') },
     lacking: {
       text: t(
-        'This browser lacks something that Drydock needs. Use a current Chrome, Edge or Firefox, outside a private window.',
+        'This browser lacks something that Drydock needs. Use Chrome {0}, Edge {0}, Firefox {1} or Safari {2}, or a later version.',
+        oldest.chromium,
+        oldest.firefox,
+        oldest.safari,
       ),
+      button: t('Export my stored work'),
     },
     phone: {
       text: t('The lab needs a keyboard and a wide screen. On a phone, you can read all lessons in the handbook.'),
@@ -34,6 +50,12 @@ export function listNotices(t: Translate): Readonly<Record<NoticeName, Notice>> 
       button: t('Continue here'),
     },
     'new-tab': { text: t('The browser opens a new tab only after a click.'), button: t('Open the page') },
+    'no-pages': {
+      text: t(
+        'This window has no service workers, so it can’t show the lab’s pages. Use curl in the terminal instead.',
+      ),
+      button: t('Close'),
+    },
     'handed-over': {
       text: t('This tab has stopped, because Drydock was opened in another tab. Your saved work is there.'),
       button: reload,

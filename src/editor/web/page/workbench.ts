@@ -1,6 +1,7 @@
 import type { Language } from '../../../base/index.ts';
 import { browser } from './browser.ts';
 import { type PageCommands, pageCommandId, tabScheme, workFolder } from './page-commands.ts';
+import { replaceMissingAnchors } from './place-panels.ts';
 
 /** The exports that scripts/site/vscode-files.ts gives to workbench.js. */
 interface Workbench {
@@ -61,17 +62,30 @@ const firstState = {
 };
 
 /** Downloads VS Code. It calls `onProgress` with the share of its files that have arrived. */
-export async function loadWorkbench({ vscode }: Folders, onProgress: (share: number) => void): Promise<Workbench> {
+export async function loadWorkbench(
+  { vscode }: Folders,
+  language: Language,
+  onProgress: (share: number) => void,
+): Promise<Workbench> {
   const main = `${vscode}/editor/vs/code/browser/workbench/workbench`;
   Object.assign(globalThis, { _VSCODE_FILE_ROOT: `${vscode}/editor/` });
   const loads = [
     addLink('stylesheet', `${main}.css`),
     addLink('modulepreload', `${main}.js`),
-    import(`${vscode}/editor/nls.messages.js`), // workbench.js reads its texts when it runs
+    loadTexts(vscode, language), // workbench.js reads its texts when it runs
   ];
   let doneCount = 0;
   await Promise.all(loads.map((load) => load.then(() => onProgress(++doneCount / loads.length))));
   return import(`${main}.js`);
+}
+
+/** VS Code's texts are English. scripts/site/vscode-labels.ts has the few that a Korean page replaces. */
+async function loadTexts(vscode: string, language: Language): Promise<void> {
+  const [labels] = await Promise.all([
+    language === 'ko' ? (import(`${vscode}/editor/nls.ko.js`) as Promise<{ readonly default: object }>) : undefined,
+    import(`${vscode}/editor/nls.messages.js`),
+  ]);
+  Object.assign(Reflect.get(globalThis, '_VSCODE_NLS_MESSAGES'), labels?.default);
 }
 
 function addLink(rel: string, href: string): Promise<unknown> {
@@ -89,6 +103,7 @@ export function startWorkbench(
   commands: PageCommands,
   resolveLink: (url: string) => Promise<string | undefined>,
 ): void {
+  replaceMissingAnchors();
   create(browser.document.body, {
     additionalBuiltinExtensions: [URI.parse(`${drydock}/${language}`)],
     workspaceProvider: {

@@ -1,0 +1,114 @@
+// @module-tag browser-only
+import assert from 'node:assert/strict';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { findOnPath } from '../../src/platform/real/systems/index.ts';
+import { findFirefox, quietPreferences } from '../support/site/firefox.ts';
+import { startSite } from '../support/site/site-tab.ts';
+import { type Driver, eventually, keys, openSession, type Session } from '../support/site/web-driver.ts';
+import { it } from '../support/window/fixture.ts';
+import { screens, type Walk } from '../support/window/walk.ts';
+
+const terminal = '.terminal-wrapper.active .xterm-rows';
+
+// Firefox 140 has no CSS anchors, and refuses Playwright's clicks under the site's policy.
+it('a learner takes the first minute in Firefox, also in an old one', async ({ scratch, steps, skip }) => {
+  const binary = findFirefox() ?? skip('there is no Firefox: name one in FIREFOX');
+  const driver: Driver = {
+    command: [findOnPath('geckodriver') ?? skip('there is no geckodriver on the PATH'), '--websocket-port=0'],
+    capabilities: { 'moz:firefoxOptions': { binary, args: ['-headless'], prefs: quietPreferences } },
+  };
+  await takeFirstMinute('gecko', driver, scratch, steps.step);
+});
+
+it('a learner takes the first minute in WebKitGTK', async ({ scratch, steps, skip }) => {
+  const program = findOnPath('WebKitWebDriver') ?? skip('there is no WebKitWebDriver: install webkit2gtk-driver');
+  const display = findOnPath('xvfb-run') ?? skip('there is no xvfb-run: install xvfb');
+  const driver: Driver = { command: [display, '-a', '-s', '-screen 0 1600x1000x24', program], capabilities: {} };
+  await takeFirstMinute('webkit', driver, scratch, steps.step);
+});
+
+async function takeFirstMinute(name: string, driver: Driver, scratch: string, step: Walk['step']): Promise<void> {
+  const site = await startSite(scratch);
+  const tab = await openSession(driver, scratch);
+  mkdirSync(screens, { recursive: true });
+  const pictured = (title: string, picture: string, run: () => Promise<unknown>): Promise<void> =>
+    step(title, async () => {
+      await run().finally(() => tab.saveScreenshot(path.join(screens, `${name}-${picture}.png`)));
+    });
+
+  await pictured('the welcome page’s button starts an app', 'first-app', async () => {
+    await resize(tab, 1366, 850);
+    await tab.send('POST', '/url', { url: `${site.url}?lang=ko` });
+    await tab.find('html[data-notice=none]');
+    await tab.click('button.start', '첫 번째 앱 실행하기');
+    await tab.find('.summary', '파드 2개 중 2개 준비됨');
+  });
+  await pictured('the app’s page opens in another tab', 'page', () => openApp(tab, site.url));
+  await pictured('kubectl answers in a terminal, for which the panels make room', 'terminal', async () => {
+    await tab.click('.tab.active .label-name');
+    await expectPanelsToFollow(tab, () => tab.press(keys.control, '`'));
+    await tab.find(terminal, 'work $');
+    await tab.type(`kubectl get pods${keys.enter}`);
+    await tab.find(terminal, /(hello-\S+\s+1\/1\s+Running.*){2}/);
+  });
+  await pictured('the panels follow the window’s size, a move and a split', 'layout', () => changeLayout(tab));
+  await pictured('a reload keeps the pods', 'reloaded', async () => {
+    await tab.send('POST', '/refresh', {});
+    await tab.find('html[data-notice=none]');
+    await tab.find('.summary', '파드 2개 중 2개 준비됨');
+  });
+  await tab.send('DELETE', '');
+}
+
+const resize = (tab: Session, width: number, height: number): Promise<void> =>
+  tab.send('POST', '/window/rect', { width, height });
+
+async function openApp(tab: Session, site: string): Promise<void> {
+  const lab = await tab.send<string>('GET', '/window');
+  const findOther = async (): Promise<string | undefined> =>
+    (await tab.send<string[]>('GET', '/window/handles')).find((handle) => handle !== lab);
+  // The site asks for another click after a slow start. VS Code does in WebKit, which blocks a tab sooner.
+  const button = '#notices .new-tab button, .monaco-dialog-box .monaco-button:not(.secondary)';
+  await tab.click('button', '내 앱 열기');
+  await eventually(async () => (await findOther()) ?? (await tab.listShown(button))[0]).toBeDefined();
+  if ((await findOther()) === undefined) await tab.click(button);
+  await eventually(findOther).toBeDefined();
+
+  await tab.send('POST', '/window', { handle: await findOther() });
+  try {
+    await tab.find('body', /hello-\w+-\w+/);
+    const url = await tab.send<string>('GET', '/url');
+    assert.ok(url.startsWith(`${site}page/`), url);
+  } finally {
+    await tab.send('DELETE', '/window');
+    await tab.send('POST', '/window', { handle: lab });
+  }
+}
+
+async function changeLayout(tab: Session): Promise<void> {
+  await expectPanelsToFollow(tab, () => resize(tab, 1200, 780));
+  await tab.click('.tab.active .label-name');
+  // The first moves the panels, and leaves their sizes as they are.
+  for (const title of ['Toggle Primary Side Bar Position', 'Move Editor Group Right', 'New Editor Group Above'])
+    await expectPanelsToFollow(tab, async () => {
+      await tab.press(keys.f1);
+      await tab.find('.quick-input-widget input:focus');
+      await tab.type(title);
+      await tab.click('.quick-input-list .monaco-list-row.focused', title);
+    });
+}
+
+/** Waits until the change has moved an editor, and both panels lie on their editors. */
+async function expectPanelsToFollow(tab: Session, change: () => Promise<void>): Promise<void> {
+  const boxesOf = async (selector: string): Promise<string[]> =>
+    (await tab.listShown(selector)).map(({ box }) => box.join(' ')).sort();
+  const editors = '.editor-instance:has(> [id^=webview-editor-element])';
+  const before = await boxesOf(editors);
+  await change();
+  await eventually(() => boxesOf(editors)).not.toEqual(before);
+  await eventually(async () => ({
+    panels: await boxesOf('iframe.webview'),
+    editors: await boxesOf(editors),
+  })).toSatisfy(({ panels, editors }) => panels.length === 2 && String(panels) === String(editors));
+}
