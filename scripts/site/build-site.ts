@@ -1,12 +1,15 @@
 import { createHash } from 'node:crypto';
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { downloadListFile, offlineWorkerFile } from '../../src/editor/web/offline/protocol.ts';
+import type { Folders } from '../../src/editor/web/page/workbench.ts';
 import { openBuildCache, type StepFiles } from '../build-cache.ts';
 import { buildBundle, buildLessonsAndPages } from '../build.ts';
 import { ensureCodeServer } from '../code-server.ts';
 import { noticeOf } from '../notice.ts';
 import { root } from '../root.ts';
-import { listSiteBuilds } from './bundles.ts';
+import { listSiteBuilds, startBundlesFile } from './bundles.ts';
+import { listDownloads, listFilesBelow, packLargeFile } from './download-list.ts';
 import { packOwnFiles, writeExtension } from './extension-files.ts';
 import { formatIndexPage, handbookFileOf } from './index-page.ts';
 import { writePageScripts } from './lab-pages.ts';
@@ -26,7 +29,9 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   const programs = await buildPrograms();
   await makePart('vscode', async (folder) => {
     copyVsCode(codeServer, folder);
+    packLargeFile(folder);
     return [
+      'scripts/site/download-list.ts',
       'scripts/site/vscode-files.ts',
       'scripts/site/vscode-labels.ts',
       'scripts/site/vscode-labels.ko.json',
@@ -38,10 +43,14 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
 
   rmSync(site, { recursive: true, force: true });
   cpSync(path.join(parts, 'handbooks'), site, { recursive: true });
-  const folders = { vscode: addFolder(site, 'vscode'), drydock: addFolder(site, assembleDrydock()) };
+  const vscode = addFolder(site, 'vscode');
+  const folders = { vscode, drydock: addFolder(site, assembleDrydock(), vscode) };
   const script = readFileSync(path.join(parts, 'plain', 'page.js'), 'utf8');
   writeFileSync(path.join(site, 'index.html'), formatIndexPage(folders, script));
   writePageScripts(path.join(parts, 'plain'), site);
+  cpSync(path.join(parts, 'plain', offlineWorkerFile), path.join(site, offlineWorkerFile));
+  const downloads = listDownloads(site, Object.values(folders), listStartFiles(folders));
+  writeFileSync(path.join(site, folders.drydock, downloadListFile), JSON.stringify(downloads));
 
   const notices = [noticeOf([...pages, ...programs].flatMap(({ inputs }) => inputs)), formatVsCodeNotice(codeServer)];
   // A host may name no encoding for a text file.
@@ -96,20 +105,32 @@ function assembleDrydock(): string {
   const bundles = path.join(folder, 'bundles');
   for (const name of Object.keys(listSiteBuilds(parts)))
     if (name !== 'plain') cpSync(path.join(parts, name), bundles, { recursive: true });
+  rmSync(path.join(bundles, startBundlesFile));
   writeFileSync(path.join(bundles, 'files.json'), packOwnFiles());
   for (const language of languages)
     writeExtension(path.join(folder, language), language, path.join(parts, 'plain', 'loader.js'));
   return 'drydock';
 }
 
-/** Copies a part into a folder that is named by its content. So no cache can mix the files of two builds. */
-function addFolder(site: string, part: string): string {
+/** What a visit asks for after VS Code's window, in that order, as paths below the site. */
+function listStartFiles({ vscode, drydock }: Folders): string[] {
+  const text = readFileSync(path.join(parts, 'extension', startBundlesFile), 'utf8');
+  const [extension = [], lab = []] = JSON.parse(text) as string[][];
+  return [
+    `${drydock}/en/media/icon.png`, // index.html has loaded it before the service worker ran
+    `${vscode}/editor/vs/workbench/api/worker/extensionHostWorkerMain.js`,
+    ...[...new Set([...extension, 'files.json', ...lab])].map((name) => `${drydock}/bundles/${name}`),
+  ];
+}
+
+/**
+ * Copies a part into a folder that is named by its content. So no cache can mix the files of two builds. `salt` stands
+ * for what the folder gets later.
+ */
+function addFolder(site: string, part: string, salt = ''): string {
   const source = path.join(parts, part);
-  const digest = createHash('sha256');
-  const files = readdirSync(source, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.join(entry.parentPath, entry.name));
-  for (const file of files.sort()) digest.update(path.relative(source, file)).update(readFileSync(file));
+  const digest = createHash('sha256').update(salt);
+  for (const file of listFilesBelow(source)) digest.update(file).update(readFileSync(path.join(source, file)));
 
   const name = `${part}-${digest.digest('hex').slice(0, 12)}`;
   cpSync(source, path.join(site, name), { recursive: true });

@@ -1,4 +1,5 @@
 import type { BuildOptions, Plugin } from 'esbuild';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../root.ts';
 import { browserOptions, type Swaps } from './browser-build.ts';
@@ -17,6 +18,7 @@ const siteEntries = {
   plain: {
     loader: 'src/editor/web/loader.ts',
     page: 'src/editor/web/page/main.ts',
+    'offline-worker': 'src/editor/web/offline/worker.ts',
     'page-worker': 'src/editor/web/lab-pages/worker.ts',
     'page-links': 'src/editor/web/lab-pages/links.ts',
   },
@@ -55,6 +57,29 @@ const refuseCommonJsChunks: Plugin = {
   },
 };
 
+/** Every visit loads these: the extension, and then the lab. */
+const startEntries = [siteEntries.extension.main, 'src/editor/web/lab/start-host.ts'];
+
+/** A file in the extension's part. For each of `startEntries`, it lists the names of the bundles that it loads. */
+export const startBundlesFile = 'start-bundles.json';
+
+const listStartBundles: Plugin = {
+  name: 'list-start-bundles',
+  setup({ onEnd, initialOptions: { outdir = '' } }) {
+    onEnd(({ metafile }) => {
+      const outputs = new Map(Object.entries(metafile?.outputs ?? {}));
+      const lists = startEntries.map((entry) => {
+        const files = new Set([...outputs.keys()].filter((file) => outputs.get(file)?.entryPoint === entry));
+        for (const file of files)
+          for (const { path: imported, kind } of outputs.get(file)?.imports ?? [])
+            if (kind === 'import-statement') files.add(imported);
+        return [...files].map((file) => path.basename(file));
+      });
+      writeFileSync(path.join(outdir, startBundlesFile), JSON.stringify(lists));
+    });
+  },
+};
+
 /** The bundles that `registerBundle` provides. */
 const registered = ['./extension-main.js', './extension-terminal.js', './handbook.js', './chart-language.js'];
 
@@ -65,7 +90,7 @@ export function listSiteBuilds(folder: string): Readonly<Record<keyof typeof sit
       entryPoints: siteEntries[name],
       outdir: path.join(folder, name),
       swaps,
-      plugins: [vscodeApi, refuseCommonJsChunks],
+      plugins: [vscodeApi, refuseCommonJsChunks, ...(name === 'extension' ? [listStartBundles] : [])],
     }),
     chunkNames: `${name}-[hash]`,
     external: registered,

@@ -152,7 +152,8 @@ function listReplacements(source: string): Readonly<Record<string, readonly Repl
         // VS Code may have listed the profiles before the extension was known. The first terminal then has no shell.
         purpose: 'list the profiles again before the default one is chosen',
         pattern: /(?<=async getContributedDefaultProfile\([\w$]+\)\{)if/,
-        replace: () => 'await this._refreshAvailableProfilesNow();if',
+        replace: () =>
+          'await this._extensionService.whenInstalledExtensionsRegistered();await this._refreshAvailableProfilesNow();if',
       },
       {
         // Without a server, VS Code ignores the setting chat.disableAIFeatures here.

@@ -136,6 +136,8 @@ export class SocketError extends Error {
 export interface Processes {
   /** The programs of containers that this driver can't run, such as `python`. Default: none. */
   readonly desktopOnlyPrograms?: ReadonlySet<string>;
+  /** For a driver that downloads the programs' code: a container waits for the result, if there is one. Never rejects. */
+  readonly untilProgramsLoadable?: () => Promise<unknown> | undefined;
   /**
    * The strictest confinement that works with the Node.js of this process. Pass it to `fork`. In Electron, the first
    * call tries it out, and rejects if no child process starts.

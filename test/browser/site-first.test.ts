@@ -1,9 +1,10 @@
 // @module-tag rest
 // @module-tag browser-only
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { type DownloadList, downloadListFile } from '../../src/editor/web/offline/protocol.ts';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
 import { createVisitor, startSite } from '../support/site/site-tab.ts';
 import { it } from '../support/window/fixture.ts';
@@ -35,6 +36,15 @@ it('a Korean learner runs a first app on the site', async ({ browser, scratch, s
     const bytes = sizes.reduce((sum, size) => sum + size);
     console.log(`    ${bytes} bytes in ${files.size} files`);
     assert.ok(bytes <= firstAppBytesMax, `${bytes} bytes`);
+  });
+  await step('the page has preloaded only what was needed', async () => {
+    const list = globSync(`*/${downloadListFile}`, { cwd: site.folder })[0] ?? assert.fail('there is no list');
+    const { start }: DownloadList = JSON.parse(readFileSync(path.join(site.folder, list), 'utf8'));
+    assert.ok(start.length > 0);
+    assert.deepEqual(
+      start.filter((file) => !files.has(file)),
+      [],
+    );
   });
   await step('the key for a terminal opens the lab’s, and kubectl answers', () => listFirstPods(page));
   await step('no request has left the site or failed, and nothing has thrown', async () =>

@@ -1,6 +1,6 @@
 // @module-tag browser-only
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { webviewWith } from '../../scripts/browser.ts';
@@ -14,12 +14,9 @@ import {
   untilEditor,
   untilShown,
 } from '../support/site/site-tab.ts';
-import { outputOf } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
 import { agree } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
-
-const newBuild = 'drydock-000000000000';
 
 it('the site says why it does not start, and a second tab can take over', async ({ browser, scratch, steps }) => {
   const { step } = steps;
@@ -76,34 +73,7 @@ it('the site follows a link, and outlasts a crash and a full quota', async ({ br
     await partsOf(page).picture('site-after-crash');
   });
   await step('a full quota is an error, until there is room again', () => fillQuota(page, site));
-  await step('a tab whose build is gone asks for a reload', async () => {
-    await runInTerminal(page, 'clear; kubectl create configmap kept', 'kept created');
-    renameBuild(site, newBuild);
-    await runInTerminal(page, 'clear; minikube status; echo do""ne', 'done'); // its chunk is not loaded yet
-    await partsOf(page).toast('new version of Drydock').waitFor();
-  });
-  await step('the new version has the files, the lab and the progress', async () => {
-    page.on('dialog', (dialog) => void dialog.accept());
-    const reload = partsOf(page).toast('new version of Drydock').getByRole('button', { name: 'Reload the page' });
-    await Promise.all([page.waitForEvent('domcontentloaded'), reload.click()]);
-    await untilEditor(page);
-    assert.equal(await page.locator('html').getAttribute('data-drydock'), newBuild);
-    await webviewWith(page, 'h1:has-text("kubectl exec")');
-    await webviewWith(page, '.pod:has-text("kubia")');
-    await untilShown(page, '$');
-    const found = await outputOf(page, 'cat kept.txt; kubectl get configmap/kept pod/kubia -o name');
-    assert.equal(found, 'last-words configmap/kept pod/kubia');
-    await partsOf(page).picture('site-new-version');
-  });
 });
-
-/** Gives the extension's folder another name, as a new version of the site does. */
-function renameBuild({ folder }: Site, name: string): void {
-  const build = readdirSync(folder).find((entry) => entry.startsWith('drydock-')) ?? '';
-  renameSync(path.join(folder, build), path.join(folder, name));
-  const index = path.join(folder, 'index.html');
-  writeFileSync(index, readFileSync(index, 'utf8').replaceAll(build, name));
-}
 
 async function takeOver(browser: Browser, site: Site): Promise<void> {
   const { context } = await createVisitor(browser, site, { locale: 'en-US' });

@@ -1,8 +1,9 @@
 // @module-tag browser-only
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { webviewWith } from '../../scripts/browser.ts';
+import { createDeferred } from '../../src/base/index.ts';
 import {
   createVisitor,
   focusFirstGroup,
@@ -16,6 +17,7 @@ import {
 } from '../support/site/site-tab.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { it } from '../support/window/fixture.ts';
+import { partsOf } from '../support/window/walk.ts';
 
 const formApp = readFileSync(new URL('testdata/form-app.yaml', import.meta.url), 'base64');
 
@@ -90,6 +92,21 @@ it("the lab's pages open in other tabs of the browser", async ({ browser, scratc
     await untilShown(lab, 'ended');
     await app.reload();
     await app.getByRole('heading', { name: 'Nothing answers at 127.0.0.1:8888' }).waitFor();
+  });
+  await step("a page says that the lab's tab does not answer, and works once it does", async () => {
+    // This suspends the lab's thread without using a core.
+    const paused = createDeferred<Route>();
+    await context.route('**/paused', (route) => paused.resolve(route));
+    const hang = `{ const request = new XMLHttpRequest(); request.open('GET', '${site.url}paused', false); request.send(); }`;
+    for (const worker of lab.workers())
+      if (await worker.evaluate("'drydockVsCode' in self")) worker.evaluate(hang).catch(() => undefined);
+    const route = await paused.promise;
+    await app.reload();
+    await app.getByRole('heading', { name: 'Drydock’s tab does not answer' }).waitFor();
+    await partsOf(app).picture('site-page-paused');
+    await route.fulfill({ body: '' });
+    await app.reload();
+    await app.getByRole('heading', { name: 'Nothing answers at' }).waitFor();
   });
   await step("a page says that the lab's tab is closed", async () => {
     await lab.close();

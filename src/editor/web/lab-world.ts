@@ -1,6 +1,7 @@
 import { startBundleWorker } from '../../platform/browser/bundles.ts';
 import type { World } from '../../platform/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
+import { untilProgramsLoadable } from './offline/downloads.ts';
 import { createTabProcesses } from './processes/tab-processes.ts';
 
 /**
@@ -8,5 +9,5 @@ import { createTabProcesses } from './processes/tab-processes.ts';
  * build must have `node-worker/main.ts` as its entry `node-worker`.
  */
 export function createLabWorld(folder: string, startWorker = () => startBundleWorker('node-worker.js')): World {
-  return { ...createRealWorld(folder), processes: createTabProcesses(startWorker) };
+  return { ...createRealWorld(folder), processes: { ...createTabProcesses(startWorker), untilProgramsLoadable } };
 }

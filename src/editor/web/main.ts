@@ -19,10 +19,11 @@ import { followLanguage, followLink } from './follow-link.ts';
 import { guardAgainstCrashes } from './lab/crash-guard.ts';
 import { stopTabLabs } from './lab/tab-labs.ts';
 import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
+import { fillCacheWhenIdle } from './offline/fill-cache.ts';
+import { watchDownloads } from './offline/watch-downloads.ts';
 import { tabScheme } from './page/page-commands.ts';
 import { openStorage, reportDamagedState, watchStorage } from './storage.ts';
 import { createTabRuntime } from './tab-runtime.ts';
-import { watchBuild } from './watch-build.ts';
 
 export { deactivate };
 
@@ -39,7 +40,7 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   addLocalScheme(tabScheme);
   registerBundle('extension-main.js', extensionMain);
   registerBundle('extension-terminal.js', pseudoterminal);
-  given.subscriptions.push(storage, registerFileProvider(storage.saveWork), registerFileSearch(), watchBuild());
+  given.subscriptions.push(storage, registerFileProvider(storage.saveWork), registerFileSearch());
 
   // VS Code's own places depend on the build's address, and it stores its state only now and then.
   const context: vscode.ExtensionContext = Object.create(given, {
@@ -47,9 +48,10 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
     globalStorageUri: { value: fileUri(storageFolder) },
     globalState: { value: globalState },
   });
-  const { link, wasClosed } = await callPage('begin');
+  const { link, wasClosed, site, cache } = await callPage('begin');
   initialiseLanguage(extensionPath, link.language ?? readSettings().language);
   given.subscriptions.push(followLanguage(), servePages(), linkBareAddresses());
+  given.subscriptions.push(watchDownloads(site), fillCacheWhenIdle(cache));
   if (damagedState !== undefined) reportDamagedState(damagedState);
   guardAgainstCrashes(globalState, wasClosed);
   const api = activateExtension(context);

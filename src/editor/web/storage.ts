@@ -5,6 +5,7 @@ import type { CommandId } from '../extension/command-ids.ts';
 import { t } from '../extension/ui/l10n.ts';
 import { showError, showInformation, showWarning } from '../extension/ui/notifications.ts';
 import { callPage } from './call-page.ts';
+import { dropCache } from './offline/fill-cache.ts';
 import { storageName } from './page/page-commands.ts';
 
 /** A key of the global state: the user was told that the browser may delete the work. */
@@ -21,7 +22,7 @@ export interface WorkStorage extends Disposable {
 export async function openStorage(beforeHandOver: () => Promise<void>): Promise<boolean> {
   onStorageState((state) => state === 'stopped' && callPage('end', isTakenOver() ? 'handed-over' : 'data-deleted', ''));
   try {
-    const options = { roots: ['/home'], name: storageName, beforeHandOver };
+    const options = { roots: ['/home'], name: storageName, beforeHandOver, makeRoom: dropCache };
     let result = await openTabStorage(options);
     // The page has seen the lock free. So this thread was too busy to get it in time, or a tab has started meanwhile.
     if (result === 'open-elsewhere') result = await openTabStorage({ ...options, takeOver: true });

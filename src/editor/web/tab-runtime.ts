@@ -1,11 +1,24 @@
+import { realClock } from '../../platform/real/clock.ts';
 import { createHttp2Client } from '../extension/runtime/http2-client.ts';
 import type { Runtime } from '../extension/runtime/runtime.ts';
+import { t } from '../extension/ui/l10n.ts';
 import { availableInTab } from './available.ts';
 import { callPage } from './call-page.ts';
 import { loadLab, startTabLab } from './lab/tab-labs.ts';
+import { onDownloadNews } from './offline/downloads.ts';
+import { stopWaitingCommands, type WaitWatch } from './offline/stop-waiting-command.ts';
 import { panelFolder, tabScheme } from './page/page-commands.ts';
 import { startTabShell } from './tab-shell.ts';
 import { uploadFile } from './upload.ts';
+
+const waitWatch: WaitWatch = {
+  clock: realClock,
+  onNews: onDownloadNews,
+  describeStop: () =>
+    t(
+      'Stopped, because there is no connection and Drydock is not fully downloaded yet. Try again with a connection.',
+    ),
+};
 
 /** The extension's runtime in a tab. Each part is loaded at its first use. A shell's next prompt waits for `saveWork`. */
 export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
@@ -20,7 +33,7 @@ export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
     connectToLab: createHttp2Client,
     readFolderKubeconfig: async (_, dataDir, folder) => (await loadLab()).readFolderKubeconfig(dataDir, folder),
     runTool: async (...args) => (await import('./run-tool.ts')).runToolInThread(...args),
-    startShell: (options) => startTabShell(options, loadShell, saveWork),
+    startShell: (options) => stopWaitingCommands(options, (own) => startTabShell(own, loadShell, saveWork), waitWatch),
     createLanguageClient: async (_, options) => (await import('./language/client.ts')).createWorkerClient(options),
   };
 }

@@ -76,6 +76,7 @@ export interface KubeletOptions {
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   readonly heldMessage?: NodeContext['heldMessage'];
+  readonly untilProgramsLoadable?: NodeContext['untilProgramsLoadable'];
   readonly askNfsServer?: NodeStorage['askNfsServer'];
   /** Why the runtime has no pod network. The Node is not Ready then. Call reportStatus() after a change. */
   readonly networkProblem?: () => string | undefined;
@@ -181,6 +182,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     allocatable,
     images: createImageManager(options.images, clock, imageCollector.noteUse, () => nodeManager.reportSoon()),
     heldMessage: options.heldMessage,
+    untilProgramsLoadable: options.untilProgramsLoadable,
     dialer: options.dialer,
     tls: world.tls,
     configMaps: store.add(createObjectCache(client, retryClock, configMaps)),

@@ -6,6 +6,7 @@ import { systemKeys } from '../../../scripts/browser.ts';
 import { buildSite } from '../../../scripts/site/build-site.ts';
 import { serveSite } from '../../../scripts/site/serve.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
+import { backgroundHeader } from '../../../src/editor/web/offline/protocol.ts';
 import { waitMsMax } from '../window/walk.ts';
 
 /** A built site that is served below a path. */
@@ -48,11 +49,12 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
   const files = new Set<string>();
   context.on('request', (request) => {
     const url = request.url();
+    if (request.serviceWorker() !== null || backgroundHeader in request.headers()) return; // no tab needs it now
     if (url.startsWith(site.url)) files.add(url.slice(site.url.length).replace(/[?#].*/, '') || 'index.html');
     else if (!/^(blob|data):/.test(url)) problems.push(`outside the site: ${url}`);
   });
   context.on('response', (answer) => answer.status() >= 400 && problems.push(`${answer.status()}: ${answer.url()}`));
-  context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack}`));
+  context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack || error.error()}`));
   context.on('console', (line) => {
     const isKnown = [reloadNotes, logFileRace].some((note) => note.test(line.text()));
     if (line.type() === 'error' && !isKnown) problems.push(`console: ${line.text()}`);
@@ -63,6 +65,12 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
 /** Waits until the page has uncovered the editor. A busy machine starts slowly. */
 export const untilEditor = (page: Page): Promise<void> =>
   page.locator('html[data-notice=none]').waitFor({ timeout: 3 * waitMsMax * waitFactor() });
+
+/** Waits until the status bar says that the cache is complete, in either language. */
+export const untilOffline = (page: Page): Promise<void> =>
+  page
+    .locator('[id$="drydock.offline"]:has(.codicon-check)')
+    .waitFor({ state: 'attached', timeout: 3 * waitMsMax * waitFactor() });
 
 /** Opens the terminal of the user's lab with its key. */
 export async function openTerminal(page: Page): Promise<void> {

@@ -15,7 +15,12 @@ export interface PageRequest {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
+  /** True if the tab shall post `receipt` before the answer. An older service worker would take that for the answer. */
+  readonly wantsReceipt?: boolean;
 }
+
+/** Says that the tab runs, and has the request. */
+export const receipt = 'received';
 
 /** A part of the answer. The first one comes unasked, and each further one after a message of the service worker. */
 export type AnswerPart =

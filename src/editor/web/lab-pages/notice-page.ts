@@ -12,6 +12,20 @@ export const describeClosedLab = (t: Translate): PageNotice => ({
   advice: t('This page comes from the lab in Drydock’s tab. Open Drydock in this browser, and then reload this page.'),
 });
 
+/** What a page of the lab says if Drydock's tab is open, but does not answer. */
+export const describePausedLab = (t: Translate): PageNotice => ({
+  title: t('Drydock’s tab does not answer'),
+  advice: t(
+    'The browser may have paused it, as an iPad does with a tab that is out of sight. Put both tabs side by side, and then reload this page.',
+  ),
+});
+
+/** What the host says for a file that it lacks. The lab's pages end here in a browser that has no lab. */
+export const describeMissingPage = (t: Translate): PageNotice => ({
+  title: t('This site has no such page'),
+  advice: t('Check the address. A page of a lab opens only in the browser in which that lab runs.'),
+});
+
 /** The page that stands in for one that the lab can't give. Each notice is the same one in another language. */
 export function formatNoticePage(notices: readonly PageNotice[]): string {
   const sections = notices.map(({ title, advice }) => `<h1>${escapeHtml(title)}</h1>\n<p>${escapeHtml(advice)}</p>`);

@@ -5,10 +5,15 @@ interface PageWorker {
   addEventListener(name: 'statechange', listener: () => void): void;
 }
 
-type Registration = Readonly<Record<'active' | 'waiting' | 'installing', PageWorker | null>>;
+interface Registration extends Readonly<Record<'active' | 'waiting' | 'installing', PageWorker | null>> {
+  readonly scope: string;
+}
 
 declare const navigator: {
-  readonly serviceWorker: { register(url: string, options: { scope: string }): Promise<Registration> };
+  readonly serviceWorker: {
+    register(url: string, options: { scope: string }): Promise<Registration>;
+    getRegistration(url: string): Promise<Registration | undefined>;
+  };
   readonly userActivation?: { readonly isActive: boolean };
 };
 
@@ -23,14 +28,19 @@ export async function resolveLabLink(
 ): Promise<string | undefined> {
   if (!URL.canParse(link) || !isLabUrl(new URL(link), site)) return undefined;
   // Without a network, the new tab says so. After an error, VS Code would open the link on the real localhost.
-  await startWorker(site).catch((error: unknown) => console.error(error));
+  await startPageWorker(site).catch((error: unknown) => console.error(error));
   if (navigator.userActivation?.isActive === false) await askForClick(link);
   return toPageUrl(new URL(link), site);
 }
 
-/** `serviceWorker.ready` never resolves here, because the editor's page is outside the scope. */
-async function startWorker(site: string): Promise<void> {
-  const registration = await navigator.serviceWorker.register(site + workerFile, { scope: site + pagesFolder });
+/** Registers the service worker of the lab's pages, and resolves when it is active. */
+export async function startPageWorker(site: string): Promise<void> {
+  const scope = site + pagesFolder;
+  // `register` would wait behind the browser's check for an update, which hangs on a silent network.
+  const known = await navigator.serviceWorker.getRegistration(scope);
+  if (known?.scope === scope && known.active !== null) return;
+
+  const registration = await navigator.serviceWorker.register(site + workerFile, { scope });
   const worker = registration.waiting ?? registration.installing;
   if (registration.active !== null || worker === null) return;
   await new Promise<void>((resolve) =>

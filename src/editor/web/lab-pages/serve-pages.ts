@@ -4,7 +4,7 @@ import { t } from '../../extension/ui/l10n.ts';
 import { openLabPage } from '../../extension/ui/open-lab-page.ts';
 import { findBareAddresses } from './addresses.ts';
 import { CookieJar } from './cookie-jar.ts';
-import { listen, locks, type PageRequest, serverName } from './exchange.ts';
+import { listen, locks, type PageRequest, receipt, serverName } from './exchange.ts';
 
 /** Answers the service worker's requests from the labs of this thread, until another tab takes over. */
 export function servePages(): Disposable {
@@ -43,10 +43,11 @@ export function linkBareAddresses(): Disposable {
 }
 
 async function serveRequest(request: PageRequest, cookies: CookieJar): Promise<void> {
+  const channel = new BroadcastChannel(request.id);
+  if (request.wantsReceipt === true) channel.postMessage(receipt);
   const { answerRequest } = await import('./answer-request.ts');
   const unwanted = new AbortController();
   const parts = answerRequest(request, cookies, t, unwanted.signal);
-  const channel = new BroadcastChannel(request.id);
   const sendNext = async () => {
     const { value, done } = await parts.next();
     if (!done && !unwanted.signal.aborted) channel.postMessage(value);

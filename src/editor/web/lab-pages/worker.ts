@@ -2,8 +2,10 @@
  * The service worker for the lab's pages. It passes their requests to the lab's tab. It has no state between two
  * requests, so the browser may stop it at any time.
  */
+import { realClock } from '../../../platform/real/clock.ts';
+import { fetchPage } from '../offline/fetch-page.ts';
 import { findLabUrl, isLabUrl, linksFile, mapRedirect, toPageUrl } from './addresses.ts';
-import { type AnswerPart, listen, locks, type PageRequest, serverName } from './exchange.ts';
+import { type AnswerPart, listen, locks, type PageRequest, receipt, serverName } from './exchange.ts';
 
 interface FetchEvent {
   readonly request: Request;
@@ -14,6 +16,8 @@ interface FetchEvent {
 interface WorkerScope {
   /** The page for a closed lab, in both languages. The build sets it. */
   readonly closedPage: string;
+  /** The same for a lab whose tab does not answer. */
+  readonly pausedPage: string;
   readonly location: { readonly href: string };
   readonly navigator: { readonly languages: readonly string[]; readonly userAgent: string };
   readonly clients: { get(id: string): Promise<{ readonly url: string } | undefined> };
@@ -31,12 +35,15 @@ interface Exchange {
 const scope = globalThis as unknown as WorkerScope;
 const site = new URL('.', scope.location.href).href;
 const statusesWithoutBody = [204, 205, 304];
+/** An iPad suspends a tab that is out of sight, which then keeps its lock. The app itself may take longer. */
+const receiptMsMax = 10_000;
 
 scope.addEventListener('install', () => void scope.skipWaiting());
 scope.addEventListener('fetch', (event) => {
   const url = new URL(event.request.url);
   const mayBeForLab = isLabUrl(url, site) || url.origin === new URL(site).origin;
-  if (mayBeForLab && url.href !== site + linksFile) event.respondWith(answer(event));
+  if (url.href === site + linksFile) event.respondWith(fetchPage(event.request, [url.href], site));
+  else if (mayBeForLab) event.respondWith(answer(event));
 });
 
 async function answer({ request, clientId }: FetchEvent): Promise<Response> {
@@ -79,7 +86,8 @@ async function describeRequest(request: Request, url: URL): Promise<PageRequest>
   else headers['referer'] = referrer.href;
 
   const body = new Uint8Array(await request.arrayBuffer());
-  return { id: `${serverName}-${crypto.randomUUID()}`, url: url.href, method: request.method, headers, body };
+  const id = `${serverName}-${crypto.randomUUID()}`;
+  return { id, url: url.href, method: request.method, headers, body, wantsReceipt: true };
 }
 
 async function startExchange(request: PageRequest): Promise<Exchange> {
@@ -92,7 +100,11 @@ async function startExchange(request: PageRequest): Promise<Exchange> {
   let labEnd: AnswerPart | undefined;
   const receive = () => new Promise<AnswerPart>((resolve) => (labEnd ? resolve(labEnd) : (deliver = resolve)));
   const first = receive();
-  listen<AnswerPart>(channel, (part) => deliver(part));
+  const deadline = realClock.schedule(receiptMsMax, () => deliver({ kind: 'failed', html: scope.pausedPage }));
+  listen<AnswerPart | typeof receipt>(channel, (part) => {
+    deadline.dispose();
+    if (part !== receipt) deliver(part);
+  });
   locks()
     .request(serverName, { mode: 'shared', signal: closing.signal }, () => {
       labEnd = { kind: 'failed', html: scope.closedPage };
@@ -110,6 +122,7 @@ async function startExchange(request: PageRequest): Promise<Exchange> {
       return receive();
     },
     close() {
+      deadline.dispose();
       closing.abort();
       channel.close();
       unlock();

@@ -2,7 +2,11 @@
 import { messageOf } from '../../../base/index.ts';
 import { acquireTabLock, takeOverTabLock } from '../../../platform/browser/storage/tab-lock.ts';
 import { realClock } from '../../../platform/real/clock.ts';
-import { resolveLabLink } from '../lab-pages/resolve-link.ts';
+import { listen } from '../lab-pages/exchange.ts';
+import { resolveLabLink, startPageWorker } from '../lab-pages/resolve-link.ts';
+import { BuildCache } from '../offline/build-cache.ts';
+import { type DownloadNews, newsChannelOf } from '../offline/protocol.ts';
+import { startOfflineWorker } from '../offline/start-worker.ts';
 import { browser, isPhone, listMissingFeatures, recall, remember } from './browser.ts';
 import { chooseUpload } from './choose-upload.ts';
 import { chooseLanguage, parseLink } from './link.ts';
@@ -25,6 +29,8 @@ const { document, location, navigator } = browser;
 const site = new URL('.', location.href).href;
 const link = parseLink(location.search);
 const language = link.language ?? chooseLanguage([recall('language'), ...navigator.languages]) ?? 'en';
+const folderNameOf = (name: keyof Folders): string => document.documentElement.dataset[name] ?? '';
+const cache = new BuildCache(site, [folderNameOf('vscode'), folderNameOf('drydock')]);
 let shown: NoticeName | undefined;
 let hasBegun = false;
 let hasEnded = false;
@@ -48,15 +54,23 @@ async function start(): Promise<void> {
   if (missing.length > 0) return refuse(missing.join(', '));
 
   void show('loading');
-  await waitForOtherTab();
+  const [hasWorker] = await Promise.all([startOfflineWorker(site), waitForOtherTab()]);
+  if (hasWorker) await cache.open();
+  listen<DownloadNews>(new BroadcastChannel(newsChannelOf(site)), (news) => news !== 'arrived' && showFailedStart());
 
-  const folders = readFolders();
+  const folders: Folders = { vscode: site + folderNameOf('vscode'), drydock: site + folderNameOf('drydock') };
   const workbench = await loadWorkbench(folders, language, (share) => {
     for (const bar of document.querySelectorAll('#notices progress')) bar.value = share * editorShare;
   });
+  cache.preload().catch(() => undefined); // each file is asked for again when it is needed
   void show(link.lesson === undefined ? 'starting' : 'opening');
   startWorkbench(workbench, folders, language, createCommands(), resolveLink);
-  realClock.schedule(startMsMax, () => hasBegun || hasEnded || show('failed').then(() => location.reload()));
+  realClock.schedule(startMsMax, showFailedStart);
+}
+
+/** The start goes on behind this notice, and may still end well. */
+function showFailedStart(): void {
+  if (!hasBegun && !hasEnded && shown !== 'failed') void show('failed').then(() => location.reload());
 }
 
 /** Says that this browser can't run the site. Each press of the button exports the work that it has stored. */
@@ -65,7 +79,7 @@ async function refuse(missing: string): Promise<never> {
 }
 
 async function downloadStoredWork(): Promise<string> {
-  const bundle = `${site}${document.documentElement.dataset['drydock']}/bundles/stored-export.js`;
+  const bundle = `${site}${folderNameOf('drydock')}/bundles/stored-export.js`;
   const { exportStoredWork } = (await import(bundle)) as typeof import('../stored-export.ts');
   const { file, note } = await exportStoredWork(language);
   if (file !== undefined) download(file.name, file.text);
@@ -91,11 +105,6 @@ function announceTakeover(): void {
   pages.postMessage('taken-over');
 }
 
-function readFolders(): Folders {
-  const urlOf = (name: string) => new URL(document.documentElement.dataset[name] ?? '', location.href).href;
-  return { vscode: urlOf('vscode'), drydock: urlOf('drydock') };
-}
-
 function createCommands(): PageCommands {
   return {
     begin() {
@@ -109,12 +118,18 @@ function createCommands(): PageCommands {
       browser.history.replaceState(null, '', location.pathname);
       const wasClosed = recall('closed') !== undefined;
       remember('closed', undefined);
-      return { link, wasClosed };
+      return { link, wasClosed, site, cache: cache.state };
     },
     endOpening,
     end,
     persist: async () => (await navigator.storage?.persist?.()) ?? false,
     rememberLanguage: (chosen) => remember('language', chosen),
+    async fillCache() {
+      await startPageWorker(site); // it can't be registered without the host
+      return cache.fill();
+    },
+    dropCache: () => cache.drop(),
+    isOutdated: () => cache.isOutdated(),
     download: (name, base64) =>
       download(
         name,

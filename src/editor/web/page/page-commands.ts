@@ -1,4 +1,5 @@
 import type { Language } from '../../../base/index.ts';
+import type { CacheState } from '../offline/protocol.ts';
 
 /** The scheme of the user's files. VS Code keeps `file` for itself. */
 export const tabScheme = 'lab';
@@ -23,6 +24,9 @@ export interface Visit {
   readonly link: Link;
   /** True if the last tab was closed or reloaded. After a shutdown it may be false, although nothing has crashed. */
   readonly wasClosed: boolean;
+  /** The URL of the site's folder, with a slash at the end. */
+  readonly site: string;
+  readonly cache: CacheState;
 }
 
 /** A notice that covers the editor for good, because the tab can't store its files. */
@@ -46,6 +50,12 @@ export interface PageCommands {
   persist(): Promise<boolean>;
   /** The next visit begins in this language. */
   rememberLanguage(language: Language): void;
+  /** Downloads the rest of the site for offline use. Rejects without a connection. */
+  fillCache(): Promise<CacheState>;
+  /** Gives the cache's room to the user's work. Resolves with false if there was no cache. */
+  dropCache(): Promise<boolean>;
+  /** True if the host has another build by now. Rejects without a connection. */
+  isOutdated(): Promise<boolean>;
   download(name: string, base64: string): void;
   upload(endings: readonly string[], bytesMax: number): Promise<Upload>;
 }

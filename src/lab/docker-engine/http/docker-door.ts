@@ -44,7 +44,10 @@ export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
       const call = new ApiCall(request, response, folders ?? [], socket);
       if (folders === undefined)
         return call.send(403, { message: serverText("only the lab's administrator may use its Docker") });
-      await (await import('./answer-call.ts')).answerCall(options.engine, call);
+      await import('./answer-call.ts').then(
+        ({ answerCall }) => answerCall(options.engine, call),
+        (error: unknown) => call.send(500, { message: messageOf(error) }), // a tab could not download it
+      );
     };
     server.maxConnections = connectionsMax;
     server.on('connection', (socket: Socket) =>

@@ -1,7 +1,7 @@
 import type { ConfigMap, Pod, Secret } from '../../../kubernetes/api/index.ts';
 import type { ClusterDialer, EventRecorder, FolderTrust } from '../../../kubernetes/client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
-import type { Clock, Tls } from '../../../platform/index.ts';
+import type { Clock, Processes, Tls } from '../../../platform/index.ts';
 import type { ImageManager } from '../image-manager.ts';
 import type { ObjectCache } from '../object-cache.ts';
 import type { NodeStorage } from '../volumes/stored-volumes.ts';
@@ -18,6 +18,7 @@ export interface NodeContext {
   readonly images: ImageManager;
   /** Resolves with a message if the lab keeps this image of the pod from starting. Never rejects. */
   readonly heldMessage?: ((pod: Pod, image: string) => Promise<string | undefined> | undefined) | undefined;
+  readonly untilProgramsLoadable?: Processes['untilProgramsLoadable'] | undefined;
   readonly recorder: EventRecorder;
   readonly dialer: ClusterDialer;
   readonly tls: Tls;

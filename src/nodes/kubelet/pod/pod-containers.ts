@@ -51,6 +51,9 @@ export class PodContainers {
     const held = holding && (await holding);
     if (held !== undefined) return fail(addOnHeldReason, held, clock.nowMs() + syncBackoffMs);
 
+    const loadable = this.owner.context.untilProgramsLoadable?.();
+    if (loadable !== undefined) await this.unlessTerminating(loadable);
+
     const pull = (container: Container) =>
       this.unlessTerminating(
         images.ensure(this.owner.pod, container, (type, reason, message) => {

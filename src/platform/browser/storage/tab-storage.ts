@@ -1,8 +1,9 @@
-import { Emitter, type Listen } from '../../../base/index.ts';
+import { codeOf, Emitter, type Listen } from '../../../base/index.ts';
 import { realClock } from '../../real/clock.ts';
 import { tabFiles } from '../files/tab-files.ts';
 import type { StorageState } from './batch-writer.ts';
 import { openIndexedDb } from './indexed-db.ts';
+import type { RecordStore } from './records.ts';
 import { storeTree, type TreeStorage } from './store-tree.ts';
 import { acquireTabLock, type TabLockOptions, takeOverTabLock } from './tab-lock.ts';
 
@@ -18,6 +19,8 @@ export interface TabStorageOptions {
   readonly handOverMs?: number;
   /** Runs when another tab takes over, before the last flush. It can save editors and stop the lab. */
   readonly beforeHandOver?: () => Promise<void>;
+  /** Runs when the quota is full. If it resolves with true, it has deleted something, and the write is tried again. */
+  readonly makeRoom?: () => Promise<boolean>;
 }
 
 const states = new Emitter<StorageState>();
@@ -38,7 +41,7 @@ export async function openTabStorage(
   options: TabStorageOptions,
 ): Promise<'opened' | 'open-elsewhere' | 'newer-format'> {
   if (storage !== undefined) throw new Error('the storage of this tab was opened before');
-  const { roots, name = 'drydock', takeOver = false, handOverMs = 5000, beforeHandOver } = options;
+  const { roots, name = 'drydock', takeOver = false, handOverMs = 5000, beforeHandOver, makeRoom } = options;
   let opening: Promise<unknown> | undefined;
   const lockOptions: TabLockOptions = {
     name,
@@ -61,7 +64,8 @@ export async function openTabStorage(
   const lock = await (takeOver ? takeOverTabLock(lockOptions, handOverMs) : acquireTabLock(lockOptions));
   if (lock === undefined) return 'open-elsewhere';
 
-  const opened = storeTree(tabFiles, roots, openIndexedDb(name), realClock).then((result) => {
+  const store = retryWithRoom(openIndexedDb(name), makeRoom);
+  const opened = storeTree(tabFiles, roots, store, realClock).then((result) => {
     if (result === 'newer-format') return result;
     storage = result;
     storage.onState((state) => states.fire(state));
@@ -73,6 +77,17 @@ export async function openTabStorage(
   } finally {
     if (storage === undefined) lock.dispose();
   }
+}
+
+function retryWithRoom(store: RecordStore, makeRoom: TabStorageOptions['makeRoom']): RecordStore {
+  return {
+    ...store,
+    write: (batch) =>
+      store.write(batch).catch(async (error: unknown) => {
+        if (codeOf(error) !== 'ENOSPC' || (await makeRoom?.().catch(() => false)) !== true) throw error;
+        await store.write(batch);
+      }),
+  };
 }
 
 /**
