@@ -15,9 +15,7 @@ const waitWatch: WaitWatch = {
   clock: realClock,
   onNews: onDownloadNews,
   describeStop: () =>
-    t(
-      'Stopped, because there is no connection and Drydock is not fully downloaded yet. Try again with a connection.',
-    ),
+    t('Stopped, because there is no connection and Drydock is not fully downloaded yet. Try again with a connection.'),
 };
 
 /** The extension's runtime in a tab. Each part is loaded at its first use. A shell's next prompt waits for `saveWork`. */
