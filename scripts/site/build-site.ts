@@ -8,18 +8,19 @@ import { buildBundle, buildLessonsAndPages } from '../build.ts';
 import { ensureCodeServer } from '../code-server.ts';
 import { noticeOf } from '../notice.ts';
 import { root } from '../root.ts';
-import { listSiteBuilds, startBundlesFile } from './bundles.ts';
+import { listSiteBuilds } from './bundles.ts';
 import { listDownloads, listFilesBelow, packLargeFile } from './download-list.ts';
 import { packOwnFiles, writeExtension } from './extension-files.ts';
 import { formatIndexPage, handbookFileOf } from './index-page.ts';
 import { writePageScripts } from './lab-pages.ts';
+import { startBundlesFile } from './start-chunks.ts';
 import { copyVsCode, formatVsCodeNotice } from './vscode-files.ts';
 
 const languages = ['en', 'ko'] as const;
 /** Each step of the build has a folder here, from which the site is put together. */
 const parts = path.join(root, '.vscode-test', 'site-parts');
 const step = openBuildCache(root, ['package.json', 'package-lock.json', 'tsconfig.json', 'scripts/site/build-site.ts']);
-const bundlerSources = ['bundles', 'browser-build', 'node-modules', 'check-members'].map(
+const bundlerSources = ['bundles', 'browser-build', 'node-modules', 'check-members', 'start-chunks'].map(
   (name) => `scripts/site/${name}.ts`,
 );
 

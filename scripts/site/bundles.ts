@@ -1,8 +1,8 @@
 import type { BuildOptions, Plugin } from 'esbuild';
-import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../root.ts';
 import { browserOptions, type Swaps } from './browser-build.ts';
+import { joinStartChunks } from './start-chunks.ts';
 
 /** The site's programs, by the name of their file. */
 const siteEntries = {
@@ -60,26 +60,6 @@ const refuseCommonJsChunks: Plugin = {
 /** Every visit loads these: the extension, and then the lab. */
 const startEntries = [siteEntries.extension.main, 'src/editor/web/lab/start-host.ts'];
 
-/** A file in the extension's part. For each of `startEntries`, it lists the names of the bundles that it loads. */
-export const startBundlesFile = 'start-bundles.json';
-
-const listStartBundles: Plugin = {
-  name: 'list-start-bundles',
-  setup({ onEnd, initialOptions: { outdir = '' } }) {
-    onEnd(({ metafile }) => {
-      const outputs = new Map(Object.entries(metafile?.outputs ?? {}));
-      const lists = startEntries.map((entry) => {
-        const files = new Set([...outputs.keys()].filter((file) => outputs.get(file)?.entryPoint === entry));
-        for (const file of files)
-          for (const { path: imported, kind } of outputs.get(file)?.imports ?? [])
-            if (kind === 'import-statement') files.add(imported);
-        return [...files].map((file) => path.basename(file));
-      });
-      writeFileSync(path.join(outdir, startBundlesFile), JSON.stringify(lists));
-    });
-  },
-};
-
 /** The bundles that `registerBundle` provides. */
 const registered = ['./extension-main.js', './extension-terminal.js', './handbook.js', './chart-language.js'];
 
@@ -90,7 +70,7 @@ export function listSiteBuilds(folder: string): Readonly<Record<keyof typeof sit
       entryPoints: siteEntries[name],
       outdir: path.join(folder, name),
       swaps,
-      plugins: [vscodeApi, refuseCommonJsChunks, ...(name === 'extension' ? [listStartBundles] : [])],
+      plugins: [vscodeApi, refuseCommonJsChunks, ...(name === 'extension' ? [joinStartChunks(startEntries)] : [])],
     }),
     chunkNames: `${name}-[hash]`,
     external: registered,

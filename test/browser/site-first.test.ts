@@ -37,10 +37,10 @@ it('a Korean learner runs a first app on the site', async ({ browser, scratch, s
     console.log(`    ${bytes} bytes in ${files.size} files`);
     assert.ok(bytes <= firstAppBytesMax, `${bytes} bytes`);
   });
-  await step('the page has preloaded only what was needed', async () => {
+  await step('the page has preloaded few files, and only those that were needed', async () => {
     const list = globSync(`*/${downloadListFile}`, { cwd: site.folder })[0] ?? assert.fail('there is no list');
     const { start }: DownloadList = JSON.parse(readFileSync(path.join(site.folder, list), 'utf8'));
-    assert.ok(start.length > 0);
+    assert.ok(start.length > 0 && start.length < 25, `${start.length} files`);
     assert.deepEqual(
       start.filter((file) => !files.has(file)),
       [],
