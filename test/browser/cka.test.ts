@@ -113,6 +113,7 @@ async function exam(page: Page, step: Step, exercises: string): Promise<void> {
     await map.getByText('CNI').scrollIntoViewIfNeeded();
     await picture('cka-4-offer');
     await startShortExam(map, 'CKA');
+    await agree(page, 'Start the exam');
     await press(await webviewWith(page, '.exam-tasks'), 'End the exam');
     await agree(page, 'End the exam');
     const score = await webviewWith(page, '.score:has-text("CNI")');

@@ -212,7 +212,7 @@ function createTeaching(parts: Core & Actions & Views) {
   const { keep } = parts;
   const lessonPanel = keep(createLessonPanel(parts, realClock));
   const practice = keep(
-    createPractice({ ...parts, lessonPanel, showPractice: (atScore) => course.open('practice', atScore) }),
+    createPractice({ ...parts, lessonPanel, showPractice: (atScore) => course.open('practice', atScore) }, realClock),
   );
   const course: CoursePanel = keep(createCoursePanel({ ...parts, lessonPanel, practice }));
   const welcome = keep(createWelcomePanel({ ...parts, lessonPanel }));

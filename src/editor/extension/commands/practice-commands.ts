@@ -48,7 +48,7 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
         return [size, `${curriculum}: ${t('{0} tasks in {1} minutes', taskCount, minutes)}`] as const;
       });
       const size = await pick(t('Not affiliated with the CNCF or the Linux Foundation.'), sizes, given);
-      if (size !== undefined) await practice.exam.start(size);
+      if (size !== undefined) await practice.exam.start(size, { skipsRules: size === given });
     },
     'drydock.endExam': () => practice.exam.end(),
     'drydock.openClass': ([folder]) => course.openClass(folder instanceof vscode.Uri ? folder : undefined),

@@ -21,6 +21,7 @@ import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Reporter } from '../../ui/report-errors.ts';
 import { tell } from '../../ui/short-notices.ts';
+import { confirmExam } from './confirm-opening.ts';
 import { followExamClock } from './exam-clock.ts';
 import type { ExerciseCleaner } from './exercise-cleaner.ts';
 import { isSolved } from '../library/exercise-view.ts';
@@ -38,8 +39,11 @@ export interface PracticeTools extends Workplace, Reporter {
 
 /** The mock exam. Its end is a stored time of day, so its clock also runs while VS Code is closed. */
 export interface MockExam extends Disposable {
-  /** If one runs already, it goes on with that, or throws if the plan is another. Asks before it deletes work. */
-  start(wanted: ExamSize | ExamPlan): Promise<void>;
+  /**
+   * Says the rules, and asks before the clock starts. With `skipsRules`, it asks only before it deletes work. If an exam
+   * runs already, it goes on with that, or throws if the plan is another.
+   */
+  start(wanted: ExamSize | ExamPlan, options?: { readonly skipsRules: boolean }): Promise<void>;
   /** Opens a task. Default: the first that is not solved. */
   open(lessonId?: string): Promise<void>;
   /** Asks first, if a task is not solved. */
@@ -94,11 +98,12 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
   };
   disposables.add(followExamClock(store, realClock, () => void tools.report(() => mutex(finish))));
   return {
-    start: (wanted) =>
+    start: (wanted, { skipsRules } = { skipsRules: false }) =>
       mutex(async () => {
         const { exam } = store.get();
         if (exam === undefined) {
-          if (!(await confirmStart(tools, cleaner, wanted))) return;
+          const planned = { ...sizeOf(wanted), taskIds: taskIdsOf(wanted), skipsRules };
+          if (!(await confirmExam({ ...tools, cleaner }, planned))) return;
           await begin(wanted);
         } else if (typeof wanted !== 'string' && exam.code !== codeOf(wanted))
           throw new Error(t('Another exam is running. End it first.'));
@@ -124,29 +129,6 @@ const taskIdsOf = (wanted: ExamSize | ExamPlan): readonly string[] =>
   typeof wanted === 'string' ? [] : recipesOfExam(wanted).map(lessonIdOf);
 const sizeOf = (wanted: ExamSize | ExamPlan): { readonly taskCount: number; readonly minutes: number } =>
   typeof wanted === 'string' ? examSizes[wanted] : { taskCount: wanted.tasks.length, minutes: wanted.minutes };
-
-/** Asks if an unsolved exercise would be lost. Also for a code, which does not show that it starts a clock. */
-async function confirmStart(
-  { library, practiceStore: store }: PracticeTools,
-  { hasLab }: ExerciseCleaner,
-  wanted: ExamSize | ExamPlan,
-): Promise<boolean> {
-  const { latest } = store.get();
-  const isLost = latest !== undefined && !isSolved(library, latest.lessonId) && !hasLab(latest.lessonId);
-  const unsolved = isLost ? await library.exercises.open(latest.lessonId) : undefined;
-  if (unsolved === undefined && typeof wanted === 'string') return true;
-  const { taskCount, minutes } = sizeOf(wanted);
-  const loss =
-    unsolved && t('You have not solved “{0}” yet. The exam deletes its objects and files.', unsolved.lesson.title);
-  const labLoss =
-    taskIdsOf(wanted).some(hasLab) &&
-    t('You have worked on these tasks before. The exam deletes their throw-away labs, with all their data.');
-  return agrees({
-    message: t('Start the exam now?'),
-    detail: [t('{0} tasks in {1} minutes', taskCount, minutes), loss, labLoss].filter(Boolean).join('\n\n'),
-    yes: t('Start the exam'),
-  });
-}
 
 async function composeExam(
   { library }: PracticeTools,

@@ -1,4 +1,5 @@
-import { type Disposable, DisposableStore } from '../../../../base/index.ts';
+import { createMutex, type Disposable, DisposableStore } from '../../../../base/index.ts';
+import type { Clock } from '../../../../platform/index.ts';
 import { hasNoOpenStep } from '../../../lessons/index.ts';
 import {
   chooseNext,
@@ -19,11 +20,15 @@ import {
 } from '../../../practice/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
+import { confirmExercise } from './confirm-opening.ts';
 import { readCoverage } from './coverage.ts';
 import { createExerciseCleaner } from './exercise-cleaner.ts';
 import { createMockExam, type MockExam, type PracticeTools } from './mock-exam.ts';
 
-/** Opens puzzles and tasks in the lesson panel, notes how they went, and cleans up after them. */
+/**
+ * Opens puzzles and tasks in the lesson panel, notes how they went, and cleans up after them. Each way into an exercise
+ * asks before it deletes a begun one or interrupts an exam, and does nothing if the learner declines.
+ */
 export interface Practice extends Disposable {
   readonly exam: MockExam;
   /** If the learner's lessons cover no such exercise, it offers to include everything. */
@@ -32,7 +37,7 @@ export interface Practice extends Disposable {
   openNext(): Promise<void>;
   /** Why a code can't be opened, in the user's language. Undefined if it can. */
   checkCode(text: string): Promise<string | undefined>;
-  /** Throws what checkCode says. A code opens whatever lessons are done. */
+  /** Throws what checkCode says. A code opens whatever lessons are done. An exam's asks before its clock starts. */
   openCode(text: string): Promise<void>;
   /** The exercises that the learner has left, and whose throw-away labs are still on the disk. */
   listLeftLabs(): Promise<readonly string[]>;
@@ -43,16 +48,24 @@ export interface Practice extends Disposable {
 }
 
 /** Reads no catalog yet. */
-export function createPractice(tools: PracticeTools): Practice {
+export function createPractice(tools: PracticeTools, clock: Clock): Practice {
   const { library, lessonPanel, chosen, practiceStore: store } = tools;
   const disposables = new DisposableStore();
   const cleaner = createExerciseCleaner(tools, store);
   const exam = disposables.add(createMockExam(tools, cleaner));
-  disposables.add(library.onDidChangeProgress((lessonId) => noteAttempt(tools, lessonId)));
+  disposables.add(library.onDidChangeProgress((lessonId) => noteAttempt(tools, lessonId, clock.nowMs())));
   /** A double click must not draw twice. */
   let isDrawing = false;
+  /** One question at a time, so that its answer is about the exercise that is then replaced. */
+  const mutex = createMutex();
 
-  const open = async (recipe: Recipe, wish: Wish) => {
+  const open = (recipe: Recipe, wish: Wish): Promise<void> =>
+    mutex(async () => {
+      const lessonId = lessonIdOf(recipe);
+      if (store.get().exam?.tasks.some((task) => task.lessonId === lessonId)) return exam.open(lessonId);
+      if (await confirmExercise({ ...tools, cleaner }, lessonId, clock.nowMs())) await replaceLatest(recipe, wish);
+    });
+  const replaceLatest = async (recipe: Recipe, wish: Wish) => {
     const lessonId = lessonIdOf(recipe);
     await cleaner.whenSettled(lessonId);
     const code = formatCode(recipe);
@@ -72,7 +85,7 @@ export function createPractice(tools: PracticeTools): Practice {
     const catalog = await library.exercises.catalog();
     const { record, includesAll } = store.get();
     const offer = offerOf(catalog, includesAll ? undefined : await readCoverage(library));
-    const recipe = chooseNext(wish, { catalog, offer, record, nowMs: Date.now(), random: Math.random });
+    const recipe = chooseNext(wish, { catalog, offer, record, nowMs: clock.nowMs(), random: Math.random });
     if (recipe !== undefined) return open(recipe, wish);
     if (wish.kind === 'review') return tools.showPractice(); // it says when the next one is due
     if (includesAll) throw new Error(t('There is no such exercise.'));
@@ -126,7 +139,7 @@ export function createPractice(tools: PracticeTools): Practice {
 }
 
 /** An exam's tasks are noted at its end. */
-function noteAttempt({ library, practiceStore: store }: PracticeTools, lessonId: string): void {
+function noteAttempt({ library, practiceStore: store }: PracticeTools, lessonId: string, nowMs: number): void {
   const exercise = library.exercises.opened(lessonId);
   if (exercise === undefined) return;
   const { record, exam } = store.get();
@@ -136,6 +149,6 @@ function noteAttempt({ library, practiceStore: store }: PracticeTools, lessonId:
     hintCount: Math.max(0, ...Object.values(progress.hints)),
     isSolved: hasNoOpenStep(exercise.lesson, progress),
   };
-  const next = withAttempt(record, exercise, state, Date.now());
+  const next = withAttempt(record, exercise, state, nowMs);
   if (next !== record) store.update({ record: next });
 }

@@ -1,21 +1,23 @@
 // @module-tag mocks-vscode
-import { mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { readPracticeCatalog } from '../../../../../scripts/lesson/course.ts';
 import type { PracticeTools } from '../../../../../src/editor/extension/course/practice/mock-exam.ts';
-import { createPractice } from '../../../../../src/editor/extension/course/practice/practice.ts';
+import { createPractice, type Practice } from '../../../../../src/editor/extension/course/practice/practice.ts';
 import { createPracticeStore } from '../../../../../src/editor/extension/course/library/practice-store.ts';
 import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
 import { type LessonProgress, noProgress } from '../../../../../src/editor/lessons/index.ts';
 import {
   formatCode,
   formatExamCode,
+  lessonIdOf,
   makeExercise,
   recipeOfLesson,
   taskInExam,
 } from '../../../../../src/editor/practice/index.ts';
+import { realClock } from '../../../../../src/platform/real/index.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
@@ -25,6 +27,7 @@ vi.mock('../../../../../src/editor/extension/course/workplace/start-over.ts', ()
 const catalog = await readPracticeCatalog();
 const examCode = formatExamCode({ tasks: [1, 64], minutes: 45, seed: 7 });
 const taskCode = formatCode(taskInExam(1, 7));
+const otherCode = formatCode(taskInExam(2, 7));
 
 function startPractice() {
   const [stored, progress] = [new Map<string, unknown>(), new Map<string, LessonProgress>()];
@@ -33,34 +36,44 @@ function startPractice() {
     update: stored.set.bind(stored),
   } as unknown as vscode.Memento);
   const labs = temporaryFolder();
+  const files = temporaryFolder();
   const folderOf = (id: string) => path.join(labs, id);
   const user = { agrees: true, asked: [] as (string | undefined)[] };
   answerQuestionsWith(({ detail, choices }) => {
     user.asked.push(detail);
     return user.agrees ? choices[0] : undefined;
   });
-  const practice = createPractice({
-    practiceStore: store,
-    library: {
-      exercises: {
-        catalog: async () => catalog,
-        stored: async () => [...progress.keys()],
-        open: async (id: string) => makeExercise(catalog, recipeOfLesson(id) ?? expect.fail(id), 'en'),
+  const practice = createPractice(
+    {
+      practiceStore: store,
+      library: {
+        exercises: {
+          catalog: async () => catalog,
+          stored: async () => [...progress.keys()],
+          open: async (id: string) => makeExercise(catalog, recipeOfLesson(id) ?? expect.fail(id), 'en'),
+        },
+        find: async () => undefined,
+        course: async () => ({ variants: [] }),
+        lessons: async () => [],
+        sourceOf: () => path.join(labs, 'source'),
+        folderPathOf: () => files,
+        progressOf: (id: string) => progress.get(id) ?? noProgress,
+        discardExercise: async (id: string) =>
+          progress.delete(id) && rmSync(folderOf(id), { recursive: true, force: true }),
+        onDidChangeProgress: () => ({ dispose() {} }),
       },
-      find: async () => undefined,
-      progressOf: (id: string) => progress.get(id) ?? noProgress,
-      discardExercise: async (id: string) =>
-        progress.delete(id) && rmSync(folderOf(id), { recursive: true, force: true }),
-      onDidChangeProgress: () => ({ dispose() {} }),
-    },
-    lessonPanel: { open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress) },
-    cluster: { async start() {}, folderOf },
-    chosen: { chooseLab() {} },
-    log: { warn() {} },
-    showPractice() {},
-  } as unknown as PracticeTools);
+      lessonPanel: { open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress) },
+      cluster: { async start() {}, folderOf },
+      chosen: { chooseLab() {} },
+      log: { warn() {} },
+      showPractice() {},
+    } as unknown as PracticeTools,
+    realClock,
+  );
   onTestFinished(() => practice.dispose());
-  const solve = () => progress.set(store.get().latest?.lessonId ?? '', { ...noProgress, doneSteps: ['solve'] });
+  const work = (done: Partial<LessonProgress>) =>
+    progress.set(store.get().latest?.lessonId ?? '', { ...noProgress, ...done });
+  const solve = () => work({ doneSteps: ['solve'], hints: { solve: 1 } });
   /** Opens a task, gives it a lab, and leaves it for another one. Resolves with its id. */
   const leaveLab = async () => {
     await practice.openCode(taskCode);
@@ -70,27 +83,91 @@ function startPractice() {
     await practice.openCode(formatCode(taskInExam(2, 7)));
     return id;
   };
-  return { practice, store, user, progress, solve, leaveLab };
+  return { practice, store, user, progress, files, folderOf, work, solve, leaveLab };
 }
 
-it('asks before an exam deletes a half-done task, and keeps it if the learner declines', async () => {
-  const { practice, store, user, progress } = startPractice();
+const waysIn: Readonly<Record<string, (practice: Practice) => Promise<void>>> = {
+  'a code': (practice) => practice.openCode(otherCode),
+  'a new puzzle': (practice) => practice.openNew({ kind: 'puzzle', level: 1 }),
+  'a new task': (practice) => practice.openNew({ kind: 'task' }),
+  'the next one': (practice) => practice.openNext(),
+};
+const examsIn: typeof waysIn = {
+  'an exam': (practice) => practice.exam.start('short'),
+  'an exam of a program': (practice) => practice.exam.start('short', { skipsRules: true }),
+  'the code of an exam': (practice) => practice.openCode(examCode),
+};
+
+it.each(Object.entries({ ...waysIn, ...examsIn }))('asks before %s deletes a begun task', async (_, open) => {
+  const { practice, store, user, progress, work } = startPractice();
+  store.update({ includesAll: true });
   await practice.openCode(taskCode);
+  work({ commands: ['kubectl get pods'] });
+  const before = store.get();
   user.agrees = false;
-  await practice.exam.start('short');
+  await open(practice);
   expect(user.asked).toEqual([expect.stringContaining(`“${catalog.tasks[0]?.title.en}”`)]);
-  expect([store.get().exam, store.get().latest?.code, progress.size]).toEqual([undefined, taskCode, 1]);
+  expect([store.get(), progress.size]).toEqual([before, 1]);
   user.agrees = true;
-  await practice.exam.start('short');
-  expect([store.get().exam?.tasks.length, store.get().latest]).toEqual([5, undefined]);
+  await open(practice);
+  expect(store.get().latest?.code).not.toBe(taskCode);
 });
 
-it('does not ask about a solved task', async () => {
-  const { practice, user, solve } = startPractice();
+it.each(Object.entries(waysIn))('asks before %s interrupts an exam, whose clock runs on', async (_, open) => {
+  const { practice, store, user } = startPractice();
+  store.update({ includesAll: true });
+  await practice.openCode(examCode);
+  const { exam } = store.get();
+  Object.assign(user, { agrees: false, asked: [] });
+  await open(practice);
+  expect([user.asked, store.get().latest]).toEqual([[expect.stringContaining('45 min')], undefined]);
+  user.agrees = true;
+  await open(practice);
+  expect(store.get()).toMatchObject({ exam, latest: {} });
+});
+
+it.each<Partial<LessonProgress> | 'a file'>([
+  { hints: { solve: 1 } },
+  { terminalLines: [{ line: 'docker build .', isAwaited: false }] },
+  { texts: { 'solve/answer': 'node-2' } },
+  { note: 'mine' },
+  'a file',
+])('takes %j for the beginning of a task', async (done) => {
+  const { practice, user, files, work } = startPractice();
   await practice.openCode(taskCode);
+  if (done === 'a file') writeFileSync(path.join(files, 'task.yaml'), 'kind: Pod');
+  else work(done);
+  await practice.openCode(otherCode);
+  expect(user.asked).toHaveLength(1);
+});
+
+it('asks nothing if no work is lost, so that a program can open one exercise after another', async () => {
+  const { practice, store, user, folderOf, work, solve } = startPractice();
+  await practice.openCode(otherCode);
+  await practice.openCode(taskCode); // the other one was only read
+  work({ hints: { solve: 1 } });
+  await practice.openCode(taskCode);
+  mkdirSync(folderOf(lessonIdOf(taskInExam(1, 7))));
+  await practice.openCode(otherCode); // an exercise with a lab stays
   solve();
+  await practice.exam.start('short', { skipsRules: true });
+  expect([user.asked, store.get().exam?.tasks.length]).toEqual([[], 5]);
+});
+
+it('goes to a task of the running exam by its code', async () => {
+  const { practice, store, user } = startPractice();
+  await practice.openCode(examCode);
+  await practice.openCode(taskCode);
+  expect([user.asked.length, store.get().latest]).toEqual([1, undefined]);
+});
+
+it('says the rules before the clock starts', async () => {
+  const { practice, store, user } = startPractice();
+  user.agrees = false;
   await practice.exam.start('short');
-  expect(user.asked).toEqual([]);
+  await practice.openCode(examCode);
+  const rules = expect.stringMatching(/cannot be paused.*no hints.*66%/s);
+  expect([user.asked, store.get().exam]).toEqual([[rules, rules], undefined]);
 });
 
 it('starts the exam of a code afresh, even if one of its tasks was solved just before', async () => {
@@ -99,7 +176,10 @@ it('starts the exam of a code afresh, even if one of its tasks was solved just b
   solve();
   await practice.openCode(examCode.toLowerCase());
   const { startedAtMs, endsAtMs } = store.get().exam ?? expect.fail();
-  expect([user.asked, endsAtMs - startedAtMs]).toEqual([['2 tasks in 45 minutes'], 45 * 60_000]);
+  expect([user.asked, endsAtMs - startedAtMs]).toEqual([
+    [expect.stringContaining('2 tasks in 45 minutes')],
+    45 * 60_000,
+  ]);
   await practice.exam.end();
   expect(store.get().record.exams).toMatchObject([
     { code: examCode, tasks: [{ isSolved: false }, { isSolved: false }] },
