@@ -119,6 +119,7 @@ ways:
   - { docker-build: Node.js, docker-build-python: Python }
   - { web-service: Node.js, web-service-python: Python }
 # The question that a recap repeats, as earlier-lesson/question. Learners have stored answers to it, so never change one.
+# If a core lesson recalls one outside the core that the learner has not done, it asks the question that this one recalls.
 # real-clusters has none, because its stored answers are about a lesson that now comes later.
 recalls:
   heal-and-scale: why-containers/shared

@@ -138,6 +138,7 @@ async function tourCourse(browser: Browser, audit: Audit): Promise<void> {
     // axe-core's time grows with the page, and the rest has the same markup.
     const course = {
       ...map,
+      dueCount: 2,
       path: map.path.slice(0, 2),
       glossary: map.glossary.slice(0, 5),
       documents: map.documents.slice(0, 1),
@@ -160,6 +161,9 @@ async function tourOtherPages(browser: Browser, audit: Audit): Promise<void> {
       await post({ type: 'app', state, isClusterEmpty: state === 'none', nodeCount: 3 });
       await audit(page, `welcome, ${state}`);
     }
+    await post({ type: 'course', back: { lesson: { id: 'pods', title: 'Pods', isBegun: true }, dueCount: 2 } });
+    await page.getByRole('button', { name: 'Go on with · Pods' }).waitFor();
+    await audit(page, 'welcome back');
   });
   await visit<PreviewHostMessage>(browser, 'preview', async (page, post) => {
     const manifests = (await shopItems())

@@ -38,7 +38,8 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     await closeWelcome(page);
     const map = await openMap('Recommended order');
     await map.locator('[aria-current=step]', { hasText: 'Containers: why we use them' }).waitFor();
-    await map.getByText(/0 of \d+ lessons and 0 of \d+ broken clusters done. About \d+ hours to go./).waitFor();
+    await map.getByText(/0 of \d+ lessons and 0 of \d+ broken clusters done./).waitFor();
+    await map.locator('section:last-child', { hasText: /About \d+ hours to go./ }).waitFor();
     await picture('60-course-map');
     await map.getByRole('searchbox').fill('축출');
     assert.equal(await map.locator('.lesson strong').first().innerText(), 'Nodes: failure, eviction and taints');

@@ -145,7 +145,7 @@ const Solution = ({ task, post }: Posting & { readonly task: ScoredTask }) => (
     </summary>
     <div>
       <Markdown text={task.text} />
-      <h4>{translate('The shortest solution')}</h4>
+      <h4>{translate('The explanation')}</h4>
       <Markdown text={task.solution} />
       <div class="row">
         <SendButton post={post} message={{ type: 'openCode', code: task.code }}>

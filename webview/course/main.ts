@@ -7,7 +7,7 @@ import { setLanguage, translate } from '../shared/translate.ts';
 import { ClassPage } from './class-page.tsx';
 import { DocumentsPage } from './documents-page.tsx';
 import { PracticePage } from './practice-page.tsx';
-import { renderFound, renderGlossary, renderGroups, renderNext, renderRecords } from './pages.ts';
+import { renderFound, renderGlossary, renderGroups, renderHours, renderNext, renderRecords } from './pages.ts';
 import { StoredLabs } from './stored-labs.tsx';
 import { courseStyles } from './styles.ts';
 
@@ -32,6 +32,7 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
     render: (view) => [
       renderNext(view, post),
       ...renderGroups(view, view.path, (title, index) => `${index + 1}. ${title}`, post),
+      renderHours(view, post),
     ],
   },
   chapters: {

@@ -6,8 +6,9 @@ import type {
   TermView,
 } from '../../src/editor/protocol/index.ts';
 import { button, element } from '../shared/dom.ts';
+import { labelNextLesson, labelReviews } from '../shared/next-labels.ts';
 import { translate } from '../shared/translate.ts';
-import { describeCorePath, describeCourseProgress } from './progress-text.ts';
+import { describeCorePath, describeDone, describeTimeLeft } from './progress-text.ts';
 import { searchCourse, type SearchResult } from './search.ts';
 import type { FoundPassage } from './search-passages.ts';
 
@@ -29,21 +30,38 @@ const opener =
 const coreMark = () => element('span', { class: 'core' }, translate('Core'));
 const desktopMark = () => element('span', { class: 'desktop-only' }, translate('desktop only'));
 
-/** How far the learner is, and the button to go on. */
+/** The one thing to do, with the reviews that are due beside it, and how far the learner is. */
 export function renderNext(course: CourseView, post: Post): HTMLElement {
   const lessons = course.lessons.filter(isThere);
-  const [next, nextCore] = [course.next, course.nextCore].map((id) => lessons.find((lesson) => lesson.id === id));
-  const suggested = next?.state === 'begun' ? next : (nextCore ?? next);
-  const lookOf = (lesson: CourseLessonView): string => (lesson === suggested ? 'button primary' : 'button');
+  const next = lessons.find(({ id }) => id === course.next);
+  const { dueCount = 0 } = course;
   return element(
     'section',
     { class: 'next' },
-    element('p', {}, describeCourseProgress(lessons)),
+    element(
+      'div',
+      { class: 'row' },
+      next && button('button primary', labelNextLesson(next.title, next.state === 'begun'), opener(next, post)),
+      dueCount > 0 &&
+        button(next ? 'button' : 'button primary', labelReviews(dueCount), () => post({ type: 'review' })),
+    ),
     element(
       'div',
       { class: 'bar', 'aria-hidden': 'true' },
       ...lessons.map(({ state }) => element('span', { class: state })),
     ),
+    element('p', { class: 'muted' }, describeDone(lessons)),
+  );
+}
+
+/** How long the course takes, and what else applies to all of it. */
+export function renderHours(course: CourseView, post: Post): HTMLElement {
+  const lessons = course.lessons.filter(isThere);
+  const timeLeft = describeTimeLeft(lessons);
+  return element(
+    'section',
+    { class: 'hours' },
+    timeLeft !== undefined && element('p', {}, timeLeft),
     element('p', {}, coreMark(), ' ', describeCorePath(lessons.filter(({ isCore }) => isCore))),
     course.desktopOnlyCount > 0 &&
       element(
@@ -61,17 +79,6 @@ export function renderNext(course: CourseView, post: Post): HTMLElement {
     element(
       'div',
       { class: 'row' },
-      next &&
-        button(
-          lookOf(next),
-          next.state === 'begun'
-            ? translate('Go on with · {0}', next.title)
-            : translate('Next lesson · {0}', next.title),
-          opener(next, post),
-        ),
-      nextCore &&
-        nextCore !== next &&
-        button(lookOf(nextCore), translate('Next on the core path · {0}', nextCore.title), opener(nextCore, post)),
       button('button', translate('Save as a handbook…'), () => post({ type: 'saveHandbook' })),
     ),
   );

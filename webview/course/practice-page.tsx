@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Assignment, PracticeView } from '../../src/editor/protocol/index.ts';
+import { labelReviews } from '../shared/next-labels.ts';
 import { translate } from '../shared/translate.ts';
 import { AssignmentSection } from './assignment-section.tsx';
 import { ExamOffer, RunningExam, Score } from './exam-sections.tsx';
@@ -33,9 +34,9 @@ export function PracticePage({ view, codeProblem, assignment, post }: PageProps)
       <Puzzles view={view} post={post} />
       <Tasks view={view} post={post} />
       <CodeField problem={codeProblem} post={post} />
-      <AssignmentSection assignment={assignment} sizes={view.examSizes} post={post} />
       <ExamOffer sizes={view.examSizes} post={post} />
       {!view.score?.isNew && score}
+      <AssignmentSection assignment={assignment} sizes={view.examSizes} post={post} />
     </>
   );
 }
@@ -51,7 +52,7 @@ function Waiting({ view: { open, dueCount, nextDue, score }, post }: Props): JSX
       )}
       {dueCount > 0 ? (
         <SendButton post={post} look={open || score?.isNew ? 'button' : 'button primary'} message={{ type: 'review' }}>
-          {translate('Review what needed help ({0})', dueCount)}
+          {labelReviews(dueCount)}
         </SendButton>
       ) : (
         nextDue && <span class="muted">{translate('Next review: {0}', nextDue)}</span>

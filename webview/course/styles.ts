@@ -12,8 +12,10 @@ main { position: relative; flex: 1; overflow: auto; padding: 16px 24px 24px; }
 section { margin-bottom: 22px; }
 h2 { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 10px; font-size: 15px; }
 .muted { font-weight: 400; }
-.next p { margin-bottom: 6px; }
-.bar { display: flex; gap: 2px; margin-bottom: 14px; align-items: center; }
+.next .row { margin-bottom: 12px; }
+.next p, .hours p { margin-bottom: 6px; }
+.hours { padding-top: 14px; border-top: 1px solid var(--line); }
+.bar { display: flex; gap: 2px; margin-bottom: 4px; align-items: center; }
 .bar span { flex: 1; height: 3px; background: var(--line); }
 .bar .done { height: 7px; background: var(--vscode-focusBorder); }
 .way { margin: 0; padding: 0; list-style: none; }

@@ -1,6 +1,6 @@
 /** What the lesson's page has for a puzzle, a task and the mock exam. */
 import type { JSX } from 'preact';
-import type { ExamView, ExerciseView, LessonView } from '../../src/editor/protocol/index.ts';
+import type { ExamView, ExerciseView, LessonPanelMessage, LessonView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import { type ButtonsProps, HintButton, leadLabels } from './footer.tsx';
 import { PostButton, usePost } from './post.tsx';
@@ -81,21 +81,30 @@ export const ExerciseLessons = ({ lessons }: Pick<ExerciseView, 'lessons'>): JSX
 export function ExerciseButtons({ lesson, offersHint, readOn, goOn }: Omit<ButtonsProps, 'showsSummary'>): JSX.Element {
   const { step, exercise, obstacle } = lesson;
   const post = usePost();
-  const next = exercise?.kind === 'task' ? translate('Next task') : translate('Next puzzle');
+  const isFromCourse = exercise?.wayBack !== undefined;
+  const another = exercise?.kind === 'task' ? translate('Next task') : translate('Next puzzle');
+  const leave = isFromCourse ? translate('Back to the course') : step.isDone ? another : translate('Skip');
   return (
-    <div class="slots for-exercise">
+    <div class={isFromCourse ? 'slots for-exercise to-course' : 'slots for-exercise'}>
       <LeadButton readOn={readOn} />
       {obstacle === undefined && <HintButton step={step} isOffered={offersHint} />}
       <button
         type="button"
         class={step.isDone ? 'button primary' : 'button'}
         data-focus="next"
-        onClick={step.isDone ? goOn : () => post({ type: 'nextExercise' })}
+        onClick={step.isDone ? goOn : () => post(messageToLeave(exercise))}
       >
-        {!step.isDone ? translate('Skip') : readOn.below ? leadLabels.rest() : next}
+        {step.isDone && readOn.below ? leadLabels.rest() : leave}
       </button>
     </div>
   );
+}
+
+/** What leaves an exercise: for the course if it came from there, and otherwise for another one. */
+export function messageToLeave(exercise: ExerciseView | undefined): LessonPanelMessage {
+  const wayBack = exercise?.wayBack;
+  if (wayBack === undefined) return { type: 'nextExercise' };
+  return wayBack === 'map' ? { type: 'openCourse' } : { type: 'openLesson', lessonId: wayBack.id };
 }
 
 /** It never takes the place of Skip, where one click too many would leave the exercise. */

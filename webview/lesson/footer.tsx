@@ -87,8 +87,9 @@ export function Buttons({ lesson, offersHint, readOn, showsSummary, goOn }: Butt
   const leadsToWork = !step.isDone && readOn.below !== undefined;
   const isDisabled = !step.isDone && !leadsToWork;
   const isAtEnd = isFinished && !isSummaryNext;
+  const offersExercise = isAtEnd && lesson.offersExercise === true;
   return (
-    <div class={isAtEnd ? 'slots at-end' : 'slots'}>
+    <div class={['slots', isAtEnd && 'at-end', offersExercise && 'with-exercise'].filter(Boolean).join(' ')}>
       {before && (
         <PostButton name="back" message={{ type: 'openStep', stepId: before.id }}>
           {translate('Back')}
@@ -99,6 +100,11 @@ export function Buttons({ lesson, offersHint, readOn, showsSummary, goOn }: Butt
       {offersDemo && (
         <PostButton name="show" message={{ type: 'showStep', stepId: step.id }}>
           {translate('Show me')}
+        </PostButton>
+      )}
+      {offersExercise && (
+        <PostButton name="practise" message={{ type: 'practiseLesson' }}>
+          {translate('Try an exercise')}
         </PostButton>
       )}
       {isAtEnd && !nextLesson ? (

@@ -6,7 +6,7 @@ import { type Links, LinksContext } from '../shared/markdown.tsx';
 import { progressRing } from '../shared/toolkit.ts';
 import { translate } from '../shared/translate.ts';
 import { Checklist, hasPassedAllChecks } from './checklist.tsx';
-import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons } from './exercise.tsx';
+import { ExamButtons, ExerciseButtons, ExerciseHeader, ExerciseLessons, messageToLeave } from './exercise.tsx';
 import { Note } from './fields.tsx';
 import { useFocusRecovery } from './focus.ts';
 import {
@@ -107,7 +107,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
     if (readOn.leadToNext()) return;
     if (!disclosure.isShown && hasPassedAllChecks(step)) return disclosure.request();
     if (!step.isDone) return setTries(tries + 1);
-    if (exercise !== undefined) post({ type: 'nextExercise' });
+    if (exercise !== undefined) post(messageToLeave(exercise));
     else if (step.id !== steps.at(-1)?.id) post({ type: 'next' });
     else if (lesson.summary !== undefined && !showsSummary) setSummaryOpen(true);
     else if (nextLesson !== undefined) post({ type: 'openLesson', lessonId: (lesson.nextCoreLesson ?? nextLesson).id });

@@ -48,7 +48,7 @@ export function Expectation({ guess, isDecided }: ExpectationProps): JSX.Element
 
 /** Holds the result against what the learner expected. */
 export function Result({ step: { guess, result = '', ownCommands } }: { readonly step: LessonStepView }): JSX.Element {
-  if (ownCommands !== undefined) return <Ways shortest={result} own={ownCommands} />;
+  if (ownCommands !== undefined) return <Ways explanation={result} own={ownCommands} />;
   return (
     <div class="result">
       {guess && (
@@ -71,15 +71,15 @@ function questionLinesOf({ title, question }: Guess): readonly string[] {
   return [title.length > question.length ? title : question];
 }
 
-/** The lesson's repair beside the learner's. */
-const Ways = ({ shortest, own }: { readonly shortest: string; readonly own: readonly string[] }) => (
+/** The lesson's explanation beside the learner's commands. */
+const Ways = ({ explanation, own }: { readonly explanation: string; readonly own: readonly string[] }) => (
   <div class="result ways">
     <section>
-      <h2>{translate('The shortest solution')}</h2>
-      <Markdown text={shortest} />
+      <h2>{translate('The explanation')}</h2>
+      <Markdown text={explanation} />
     </section>
     <section>
-      <h2>{translate('Your solution')}</h2>
+      <h2>{translate('Your commands')}</h2>
       <ol>
         {own.map((command, index) => (
           <li key={index}>
@@ -87,11 +87,6 @@ const Ways = ({ shortest, own }: { readonly shortest: string; readonly own: read
           </li>
         ))}
       </ol>
-      <p class="muted">
-        {own.length === 0
-          ? translate('You needed no kubectl command.')
-          : translate('As the API server saw your commands, without their options.')}
-      </p>
     </section>
   </div>
 );

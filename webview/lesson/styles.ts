@@ -205,6 +205,7 @@ footer .space { flex: 1; }
 footer .primary { margin-left: auto; }
 .slots { display: grid; grid-template: "back . skip hint next" minmax(30px, auto) / minmax(0, 4em) 1fr minmax(0, 5.2em) minmax(0, 5.6em) minmax(0, 10.4em); gap: 5px; font-size: 13px; }
 .slots.for-exercise { grid-template: ". lead hint next" minmax(30px, auto) / 1fr minmax(0, 10.4em) minmax(0, 5.6em) minmax(0, 7.4em); }
+.slots.to-course { grid-template-columns: 1fr minmax(0, 10.4em) minmax(0, 5.6em) minmax(0, 10.8em); }
 .slots.for-exam { grid-template: "back . lead next" minmax(30px, auto) / minmax(0, 8.2em) 1fr minmax(0, 10.4em) minmax(0, 7em); }
 .slots .button { grid-area: next; margin: 0; padding-inline: 3px; text-align: center; }
 .slots :is([data-focus=back], [data-focus=end]) { grid-area: back; }
@@ -213,6 +214,9 @@ footer .primary { margin-left: auto; }
 :is(.for-exercise, .for-exam) [data-focus=lead] { grid-area: lead; }
 .slots .offered { box-shadow: 0 0 0 2px var(--vscode-focusBorder); font-weight: 600; }
 .slots.at-end .primary { grid-column: 2 / -1; padding-inline: 8px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.slots.with-exercise { grid-template: "back practise next" minmax(30px, auto) / minmax(0, 4em) auto minmax(0, 1fr); }
+.slots.with-exercise .primary { grid-area: next; }
+.slots [data-focus=practise] { grid-area: practise; padding-inline: 8px; }
 .gaps [data-pin] { padding-block: 2px; border-top: 1px solid var(--line); font-size: 12px; }
 .gaps span { margin-right: 6px; color: var(--vscode-descriptionForeground); }
 .gaps :is(ul, li) { display: inline; margin: 0; padding: 0; }

@@ -1,6 +1,12 @@
-import type { WelcomeApp, WelcomeHostMessage, WelcomePanelMessage } from '../../src/editor/protocol/index.ts';
+import type {
+  WelcomeApp,
+  WelcomeBack,
+  WelcomeHostMessage,
+  WelcomePanelMessage,
+} from '../../src/editor/protocol/index.ts';
 import { openChannel } from '../shared/channel.ts';
 import { addStyles, button, element } from '../shared/dom.ts';
+import { labelNextLesson, labelReviews } from '../shared/next-labels.ts';
 import { progressRing } from '../shared/toolkit.ts';
 import { setLanguage, translate } from '../shared/translate.ts';
 import { DockerTest } from './docker-test.ts';
@@ -8,7 +14,7 @@ import { welcomeStyles } from './styles.ts';
 
 /*
  * The welcome page has one button, which starts a real app. Its text always describes the real state of the cluster,
- * and stays until the learner continues.
+ * and stays until the learner continues. One who has begun the course finds the lesson to go on with instead.
  */
 addStyles(welcomeStyles);
 const post = openChannel<WelcomeHostMessage, WelcomePanelMessage>(onMessage);
@@ -21,6 +27,12 @@ let isPressed = false;
 let wasOpened = false;
 /** Set while the learner takes it. */
 let dockerTest: DockerTest | undefined;
+/** Set for a learner who has begun the course. */
+let back: WelcomeBack | undefined;
+/** True once the learner has asked for the first app. The page then stays with it. */
+let wantsApp = false;
+/** Before `init`, the page knows neither its language nor whom it welcomes. */
+let isInitialized = false;
 
 const heading = element('h1', { tabindex: '-1' });
 const text = element('p', {});
@@ -31,20 +43,27 @@ const inside = element('button', { class: 'link', onclick: () => post({ type: 's
 const more = element('div', { class: 'more' }, inside, skip);
 const ring = progressRing();
 const buttons = element('div', { class: 'begin' }, start, next, ring, more);
+const goOn = element('button', { class: 'start go-on', onclick: continueCourse });
+const review = element('button', { class: 'start secondary', onclick: () => post({ type: 'review' }) });
+const backButtons = element('div', { class: 'begin' });
+const showApp = element('button', { class: 'link', onclick: turnToApp });
+const map = element('button', { class: 'link map', onclick: () => post({ type: 'openCourse' }) });
+const links = element('div', { class: 'links' }, map, showApp);
 const news = element('p', { class: 'small', role: 'status' });
 const english = languageButton('en', 'English');
 const korean = languageButton('ko', '한국어');
 const dot = element('span', { 'aria-hidden': 'true' }, '·');
 const languages = element('div', { class: 'languages', role: 'group' }, english, dot, korean);
-document.body.replaceChildren(element('main', {}, heading, text, buttons, news, languages));
+document.body.replaceChildren(element('main', {}, heading, text, buttons, backButtons, news, links, languages));
 // When VS Code gives the page the focus, it goes to the body. On a slow computer, that happens after `init`.
 addEventListener('focus', () => {
-  if (document.activeElement === document.body) start.focus({ preventScroll: true });
+  if (document.activeElement === document.body) mainButton().focus({ preventScroll: true });
 });
 
 function onMessage(message: WelcomeHostMessage): void {
   switch (message.type) {
     case 'init':
+      isInitialized = true;
       setLanguage(message);
       english.setAttribute('aria-pressed', String(message.language === 'en'));
       korean.setAttribute('aria-pressed', String(message.language === 'ko'));
@@ -52,13 +71,32 @@ function onMessage(message: WelcomeHostMessage): void {
     case 'cluster':
       clusterMessage = message.state === 'running' ? undefined : message.message;
       break;
+    case 'course':
+      back = message.back;
+      break;
     case 'app':
       app = message;
       if (app.state !== 'none') isPressed = false;
       break;
   }
+  if (!isInitialized) return;
   if (dockerTest === undefined || message.type === 'init') render(); // new buttons would take the focus away
-  if (message.type === 'init') start.focus();
+  if (message.type === 'init') mainButton().focus();
+}
+
+function mainButton(): HTMLElement {
+  return buttons.hidden ? goOn : start;
+}
+
+function continueCourse(): void {
+  post(back?.lesson === undefined ? { type: 'openCourse' } : { type: 'openLesson', lessonId: back.lesson.id });
+}
+
+function turnToApp(): void {
+  wantsApp = true;
+  if (app.state === 'running') render();
+  else press();
+  start.focus();
 }
 
 function beginDockerTest(): void {
@@ -76,7 +114,28 @@ function beginDockerTest(): void {
 }
 
 function render(): void {
-  news.hidden = dockerTest !== undefined;
+  const shownBack = wantsApp ? undefined : back;
+  buttons.hidden = shownBack !== undefined;
+  backButtons.hidden = showApp.hidden = shownBack === undefined;
+  news.hidden = dockerTest !== undefined || shownBack !== undefined;
+  map.textContent = translate('All lessons in the course map');
+  if (shownBack === undefined) renderFirstApp();
+  else renderBack(shownBack);
+}
+
+function renderBack({ lesson, dueCount }: WelcomeBack): void {
+  heading.textContent = translate('Welcome back.');
+  text.textContent = lesson
+    ? translate('Your progress is saved. The course goes on here.')
+    : translate('You have finished all the lessons that you can take here.');
+  goOn.textContent = lesson ? labelNextLesson(lesson.title, lesson.isBegun) : translate('Course Map');
+  review.textContent = labelReviews(dueCount);
+  review.hidden = dueCount === 0;
+  showApp.textContent = app.state === 'running' ? translate('Show my first app') : translate('Start my first app');
+  if (!backButtons.hasChildNodes()) backButtons.append(goOn, review);
+}
+
+function renderFirstApp(): void {
   if (dockerTest !== undefined) {
     const view = dockerTest.view();
     heading.textContent = view.heading;
@@ -133,6 +192,7 @@ function newsNow(isBusy: boolean): readonly (Node | string)[] {
 
 function press(): void {
   if (start.getAttribute('aria-disabled') === 'true') return;
+  wantsApp = true;
   if (app.state === 'running') wasOpened = true;
   else isPressed = true;
   post({ type: app.state === 'running' ? 'openApp' : 'startApp' });

@@ -14,8 +14,10 @@ code { display: block; width: fit-content; margin: 6px 0; padding: 2px 8px; bord
 .more { flex-basis: 100%; font-size: 14px; }
 .more .link { display: block; min-height: 26px; text-align: start; }
 .ring { width: 24px; height: 24px; }
-.ring[hidden] { display: none; }
-.start { height: 40px; padding: 0 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }
+.ring[hidden], .begin[hidden] { display: none; }
+.links { display: flex; flex-wrap: wrap; gap: 0 18px; margin-top: 4px; font-size: 13px; }
+.links button { min-height: 24px; }
+.start { min-height: 40px; padding: 6px 22px; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px; font: inherit; line-height: 1.3; color: var(--vscode-button-foreground); background: var(--vscode-button-background); cursor: pointer; }
 .start:hover { background: var(--vscode-button-hoverBackground); }
 .start.secondary { color: var(--vscode-button-secondaryForeground); background: var(--vscode-button-secondaryBackground); border-color: ${secondaryBorder}; }
 .start.secondary:hover { background: var(--vscode-button-secondaryHoverBackground); }

@@ -1,4 +1,4 @@
-import { isBrokenCluster, type Lesson, type LessonStep, recalledQuestionId } from '../lessons/index.ts';
+import { isBrokenCluster, isRecalled, type Lesson, type LessonStep } from '../lessons/index.ts';
 import type { Passage } from '../protocol/index.ts';
 import { standInsFor } from './stand-ins.ts';
 
@@ -36,7 +36,7 @@ export function toPassages(lesson: Lesson, fill = standInsFor(lesson)): readonly
       values: step.asks.map(({ id, text }) => ({ name: fill(`{{${id}}}`), text: fill(text) })),
       commands: commands.map(({ run }) => fill(run)),
       questions: step.questions
-        .filter(({ id }) => id !== recalledQuestionId)
+        .filter((question) => !isRecalled(question))
         .map((question) => ({
           text: fill(question.text),
           options: question.options.map(({ text, isRight, reply }) => ({

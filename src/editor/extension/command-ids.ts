@@ -16,6 +16,7 @@ export const commandIds = [
   'drydock.restoreRevision',
   'drydock.quickMenu',
   'drydock.welcome',
+  'drydock.changeLanguage',
   'drydock.apply',
   'drydock.applyAll',
   'drydock.createNamespace',

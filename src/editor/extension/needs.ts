@@ -35,6 +35,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.restoreRevision': [],
   'drydock.quickMenu': [],
   'drydock.welcome': [],
+  'drydock.changeLanguage': [],
   'drydock.apply': [],
   'drydock.applyAll': [],
   'drydock.createNamespace': [],

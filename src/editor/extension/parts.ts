@@ -214,8 +214,8 @@ function createTeaching(parts: Core & Actions & Views) {
   const practice = keep(
     createPractice({ ...parts, lessonPanel, showPractice: (atScore) => course.open('practice', atScore) }, realClock),
   );
-  const course: CoursePanel = keep(createCoursePanel({ ...parts, lessonPanel, practice }));
-  const welcome = keep(createWelcomePanel({ ...parts, lessonPanel }));
+  const course: CoursePanel = keep(createCoursePanel({ ...parts, lessonPanel, practice }, realClock));
+  const welcome = keep(createWelcomePanel({ ...parts, lessonPanel, practice }, realClock));
   const reader = keep(createReadPanel(parts));
   return { lessonPanel, practice, course, welcome, reader };
 }

@@ -81,3 +81,14 @@ export function onSettingChange(name: keyof Settings, listener: () => void): Dis
     (event) => event.affectsConfiguration(`drydock.${name}`) && listener(),
   );
 }
+
+/** Changes the setting `language`: in the workspace if that has one, because it would hide the user's. */
+export async function setLanguage(language: Settings['language']): Promise<void> {
+  const config = vscode.workspace.getConfiguration('drydock');
+  const { Global, Workspace } = vscode.ConfigurationTarget;
+  await config.update(
+    'language',
+    language,
+    config.inspect('language')?.workspaceValue === undefined ? Global : Workspace,
+  );
+}

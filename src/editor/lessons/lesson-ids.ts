@@ -28,6 +28,9 @@ const laterCourseNames: ReadonlySet<string> = new Set(
 export const teacherLessonId = (name: string): string =>
   teacherPrefix.length + name.length > idLengthMax ? name : teacherPrefix + name;
 
+/** True for the id of a teacher's lesson, unless its name is too long for the prefix. */
+export const isTeachersLesson = (id: string): boolean => id.startsWith(teacherPrefix);
+
 /** The name in a lesson's id or reference. */
 export const lessonNameOf = (id: string): string => id.slice(id.indexOf('.') + 1);
 

@@ -49,7 +49,7 @@ export interface Lesson {
   readonly needsSuccess: boolean;
   /** The tab *Objects* draws labels and selectors in place of containers and images. */
   readonly showsLabels?: boolean;
-  /** The revision of the course that has brought this lesson. See lessonsToContinue. */
+  /** The revision of the course that has brought this lesson. See lessonToContinue. */
   readonly added: number;
   readonly steps: readonly LessonStep[];
   /** Other objects that the lesson can create. A reset deletes them, too. */

@@ -3,53 +3,25 @@ import { type Recipe, seedCount } from './code.ts';
 import { drawPuzzle } from './draw-puzzle.ts';
 import type { Offer } from './offer.ts';
 import { type Level, placeFaults } from './puzzle.ts';
-import { type PracticeRecord, skillId } from './record.ts';
+import { dueReviewsOf, entriesOfLesson, type Entry, isTask, lastSeenAtMs, type Situation } from './reviews.ts';
 import { kindOfTask } from './task.ts';
 
-/** What a learner asks for. review: whatever is due. */
+/** What a learner asks for. review: whatever is due. lesson: a puzzle or a task that this lesson explains. */
 export type Wish =
   | { readonly kind: 'puzzle'; readonly level: Level }
   | { readonly kind: 'task'; readonly domain?: string | undefined }
-  | { readonly kind: 'review' };
-
-/** All that decides the next exercise. */
-export interface Situation {
-  readonly catalog: Catalog;
-  readonly offer: Offer;
-  readonly record: PracticeRecord;
-  readonly nowMs: number;
-  /** A random number in [0, 1). */
-  random(): number;
-}
-
-const isTask = (entry: Fault | Task): entry is Task => 'domain' in entry;
-const idOf = (entry: Fault | Task) => skillId(isTask(entry) ? kindOfTask(entry) : 'puzzle', entry.id);
-
-/** The faults and tasks that come back, each with its time, the earliest first. Also those that came by a code. */
-export function reviewsOf(
-  { faults, tasks }: Catalog,
-  { skills }: PracticeRecord,
-): readonly { readonly entry: Fault | Task; readonly dueAtMs: number }[] {
-  const entries = new Map([...faults, ...tasks].map((entry) => [idOf(entry), entry]));
-  return skills
-    .flatMap(({ id, dueAtMs }) => {
-      const entry = entries.get(id);
-      return entry === undefined || dueAtMs === undefined ? [] : { entry, dueAtMs };
-    })
-    .sort((a, b) => a.dueAtMs - b.dueAtMs);
-}
+  | { readonly kind: 'review' }
+  | { readonly kind: 'lesson'; readonly lessonId: string };
 
 /**
  * Draws an exercise with a fresh seed: what is due if it fits the wish, and otherwise one of those that the learner has
- * not seen for longest. Undefined if the offer has none.
+ * not seen for longest. Undefined if the offer has none. random: a number in [0, 1).
  */
-export function chooseNext(wish: Wish, situation: Situation): Recipe | undefined {
-  const { catalog, offer, record, nowMs, random } = situation;
-  const seenAtMs = (entry: Fault | Task) => record.skills.find(({ id }) => id === idOf(entry))?.seenAtMs ?? 0;
-  const due = reviewsOf(catalog, record)
-    .filter(({ dueAtMs }) => dueAtMs <= nowMs)
-    .sort((a, b) => seenAtMs(a.entry) - seenAtMs(b.entry));
-  const olderHalf = <T extends Fault | Task>(entries: readonly T[]) => {
+export function chooseNext(wish: Wish, situation: Situation, random: () => number): Recipe | undefined {
+  const { catalog, offer, record } = situation;
+  const seenAtMs = (entry: Entry) => lastSeenAtMs(record, entry);
+  const due = dueReviewsOf(situation);
+  const olderHalf = <T extends Entry>(entries: readonly T[]) => {
     const middleMs = entries.map(seenAtMs).sort((a, b) => a - b)[Math.floor((entries.length - 1) / 2)] ?? 0;
     return entries.filter((entry) => seenAtMs(entry) <= middleMs);
   };
@@ -57,13 +29,14 @@ export function chooseNext(wish: Wish, situation: Situation): Recipe | undefined
   const puzzleOf = (level: Level, { apps, faults }: Omit<Offer, 'tasks'>, wanted?: Fault) =>
     drawPuzzle(catalog, { level, apps, faults, wanted }, random);
 
-  if (wish.kind === 'review') {
-    const entry = due[0]?.entry;
+  if (wish.kind === 'review' || wish.kind === 'lesson') {
+    const fresh = olderHalf(wish.kind === 'lesson' ? entriesOfLesson(offer, wish.lessonId) : (due[0]?.entries ?? []));
+    const entry = fresh[Math.floor(random() * fresh.length)];
     if (entry === undefined || isTask(entry)) return taskOf(entry);
     return puzzleOf(1, offer, entry) ?? puzzleOf(1, catalog, entry);
   }
   // One that was skipped stays due. It must not be all that the learner gets.
-  const waiting = due.filter(({ entry, dueAtMs }) => seenAtMs(entry) < dueAtMs).map(({ entry }) => entry);
+  const waiting = due.filter((review) => review.seenAtMs < review.dueAtMs).flatMap(({ entries }) => olderHalf(entries));
   if (wish.kind === 'task') {
     const tasks = offer.tasks.filter((task) =>
       wish.domain === undefined ? kindOfTask(task) === 'task' : task.domain === wish.domain,

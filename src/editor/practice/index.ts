@@ -4,7 +4,15 @@ export { drawPuzzle } from './draw-puzzle.ts';
 export { type Exercise, needsOwnLab } from './exercise.ts';
 export { makeExercise } from './make-exercise.ts';
 export type { Level } from './puzzle.ts';
-export { chooseNext, reviewsOf, type Wish, wishLike } from './choose-next.ts';
+export { chooseNext, type Wish, wishLike } from './choose-next.ts';
+export {
+  dueReviewsOf,
+  entriesOfLesson,
+  type FinishedLesson,
+  mayHaveDueReviews,
+  nextReviewAtMs,
+  type Situation,
+} from './reviews.ts';
 export {
   drawExam,
   type Exam,

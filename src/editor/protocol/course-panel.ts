@@ -79,9 +79,10 @@ export interface CourseGroupView {
 
 export interface CourseView {
   readonly lessons: readonly CourseLessonView[];
-  /** The ids of the lessons to go on with: of all, and of the core path. */
+  /** The id of the lesson to go on with. */
   readonly next: string | undefined;
-  readonly nextCore: string | undefined;
+  /** How many reviews are offered beside it. Default: none. */
+  readonly dueCount?: number;
   /** How many lessons need the desktop. It counts variants too, which have no row on the map. */
   readonly desktopOnlyCount: number;
   readonly path: readonly CourseGroupView[];

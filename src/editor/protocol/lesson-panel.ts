@@ -226,6 +226,8 @@ export interface LessonView {
   readonly nextLesson?: { readonly id: string; readonly title: string };
   /** Only if the next lesson is not on the core path. */
   readonly nextCoreLesson?: LessonLink | undefined;
+  /** A puzzle or a task fits the lesson. Only with the last step, once it is done. */
+  readonly offersExercise?: boolean;
   /** The lesson's part of the course's path. Only with the last step, once it is done. */
   readonly chapter?: LessonChapterView | undefined;
   /** Only at the end of the core path's last lesson. */
@@ -321,6 +323,8 @@ const fromPanel = {
   copySummaryFile: {},
   openPractice: {},
   nextExercise: {},
+  /** Open a puzzle or a task that fits this lesson. */
+  practiseLesson: {},
   copyCode: {},
   /** Open a file in the exercise's folder for the learner's own manifests. */
   openScratchFile: {},

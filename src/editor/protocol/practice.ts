@@ -12,6 +12,8 @@ export interface ExerciseView {
   readonly code: string;
   /** The lessons that explain it. Empty until it is solved or all hints are open. */
   readonly lessons: readonly LessonLink[];
+  /** Only for one that a lesson's end has offered: where the course goes on. After its last lesson, on the map. */
+  readonly wayBack?: LessonLink | 'map' | undefined;
 }
 
 /** A mock exam that runs. */
@@ -63,7 +65,7 @@ export interface PracticeView {
   readonly faults: Share;
   readonly tasks: Share;
   readonly domains: readonly { readonly id: string; readonly name: string; readonly count: number }[];
-  /** How many skills are due. Their names would give the puzzles away. */
+  /** How many reviews are offered. Their names would give the puzzles away. */
   readonly dueCount: number;
   /** When the next one comes back. */
   readonly nextDue: string | undefined;

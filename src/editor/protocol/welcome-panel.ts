@@ -1,5 +1,5 @@
 import { fromEveryPanel, type PanelCluster, type PanelInit } from './panel.ts';
-import { type MessageOf, oneOf, parseMessage } from '../../formats/messages/index.ts';
+import { type MessageOf, oneOf, parseMessage, parseText } from '../../formats/messages/index.ts';
 
 /** The state of the learner's first app. */
 export interface WelcomeApp {
@@ -15,8 +15,21 @@ export interface WelcomeApp {
   readonly message?: string;
 }
 
+/** Where a learner who has begun the course goes on. */
+export interface WelcomeBack {
+  /** Undefined if all lessons are done. */
+  readonly lesson: { readonly id: string; readonly title: string; readonly isBegun: boolean } | undefined;
+  /** How many reviews are offered beside it. */
+  readonly dueCount: number;
+}
+
 /** Extension → welcome page. */
-export type WelcomeHostMessage = PanelInit | PanelCluster | WelcomeApp;
+export type WelcomeHostMessage =
+  | PanelInit
+  | PanelCluster
+  | WelcomeApp
+  /** Comes before `init`. `back` is undefined until the learner has done a step of a lesson. */
+  | { readonly type: 'course'; readonly back: WelcomeBack | undefined };
 
 const fromPanel = {
   ...fromEveryPanel,
@@ -31,6 +44,9 @@ const fromPanel = {
   next: {},
   /** Begin the course after the lessons about Docker. */
   skipDocker: {},
+  openLesson: { lessonId: parseText },
+  review: {},
+  openCourse: {},
   setLanguage: { language: oneOf('en', 'ko') },
 };
 

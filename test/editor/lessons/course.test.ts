@@ -15,6 +15,7 @@ import {
   listedIn,
   prerequisitesOf,
   usualVariantOf,
+  isRecalled,
   withRecall,
 } from '../../../src/editor/lessons/index.ts';
 
@@ -324,6 +325,24 @@ describe('the course', () => {
       const earlier = course.slice(0, index).find(({ id }) => id === earlierId);
       expect(questionOf(course[index], 'recall'), lessonId).toBe(questionOf(earlier, questionId) ?? recalled);
     }
+  });
+
+  it('asks a learner of the core path about an earlier lesson in each recap that has such a question', async () => {
+    const { core, recalls } = readCourse('en');
+    const lessons = await readLessons('en', ({ id }) => core.includes(id));
+    const recalling = lessons.filter(({ id }) => core.includes(id) && recalls.has(id));
+    const recalledIn = ({ steps }: Lesson) => steps.at(-1)?.questions.filter(isRecalled) ?? [];
+    const idsOf = (lesson: Lesson) =>
+      recalledIn(lesson)
+        .map(({ id }) => id)
+        .join();
+    // Another question needs another id, because learners have stored answers.
+    expect(
+      recalling.filter((lesson) => idsOf(lesson) !== 'recall').map((lesson) => [lesson.id, idsOf(lesson)]),
+    ).toEqual([
+      ['rollout', 'recall-core'],
+      ['namespaces', 'recall-core'],
+    ]);
   });
 
   it('asks nothing in a recap about a lesson that the learner has not done, in any order', async () => {

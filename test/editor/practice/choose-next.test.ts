@@ -21,7 +21,7 @@ const hourMs = 3_600_000;
 const random = seededRandom();
 
 function next(wish: Wish, record = noRecord, nowMs = 0, offer = everything) {
-  const recipe = chooseNext(wish, { catalog, offer, record, nowMs, random });
+  const recipe = chooseNext(wish, { catalog, offer, record, nowMs, finished: [] }, random);
   return recipe && makeExercise(catalog, recipe, 'en');
 }
 

@@ -11,7 +11,7 @@ import { formatCode, recipeOfLesson } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import { globalStateOf } from '../global-state.ts';
 import type { Parts } from '../parts.ts';
-import { readSettings } from '../settings.ts';
+import { readSettings, setLanguage } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { welcomedKey } from '../course/welcome/welcomed-key.ts';
 import { exportProgress, saveSummaries } from '../course/map/course-progress.ts';
@@ -75,6 +75,17 @@ export function lessonCommands({
       welcome.open();
       graph.show(undefined, true);
       return readSettings().mayAutoStart ? ready() : undefined;
+    },
+    'drydock.changeLanguage': async ([given]) => {
+      const items = [
+        { language: 'en', label: 'English' },
+        { language: 'ko', label: '한국어' },
+        { language: 'auto', label: t('Same as VS Code') },
+      ] as const;
+      const placeHolder = t('Language of lessons, panels and messages');
+      const picked =
+        items.find(({ language }) => language === given) ?? (await vscode.window.showQuickPick(items, { placeHolder }));
+      if (picked !== undefined) await setLanguage(picked.language);
     },
     'drydock.openLesson': async ([id, stepId]) => {
       const lessonId = typeof id === 'string' ? await library.resolve(id) : await pickLesson();

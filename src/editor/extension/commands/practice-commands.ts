@@ -1,4 +1,5 @@
 import * as vscode from 'vscode';
+import { usualVariantOf } from '../../lessons/index.ts';
 import { examSizes, type Level } from '../../practice/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
@@ -31,7 +32,11 @@ export function practiceCommands({ practice, practiceStore, library, course }: P
       const domain = await pick(t('New task'), [['any', t('Any domain')], ...domains], given);
       if (domain !== undefined) await practice.openNew({ kind: 'task', domain: domain === 'any' ? undefined : domain });
     },
-    'drydock.nextExercise': () => practice.openNext(),
+    'drydock.nextExercise': async ([lesson]) => {
+      if (typeof lesson !== 'string') return practice.openNext();
+      const lessonId = usualVariantOf((await library.course()).variants, await library.resolve(lesson));
+      return practice.openNew({ kind: 'lesson', lessonId });
+    },
     'drydock.openExercise': async ([given]) => {
       const code =
         typeof given === 'string'

@@ -1,4 +1,5 @@
 import type { Course } from '../course.ts';
+import { isTeachersLesson } from '../lesson-ids.ts';
 import type { Lesson } from '../lesson.ts';
 import { isFinished } from './new-steps.ts';
 import type { LessonProgress } from './progress.ts';
@@ -22,12 +23,66 @@ export function isRecapOpen(lesson: Lesson, progress: LessonProgress): boolean {
 export const areTasksDone = (lesson: Lesson, progress: LessonProgress): boolean =>
   isFinished(lesson, progress) || isRecapOpen(lesson, progress);
 
+/** Notes the time if the change from `before` finishes the lesson. A lesson that stays finished keeps its time. */
+export function withFinishTime(
+  lesson: Lesson,
+  before: LessonProgress,
+  after: LessonProgress,
+  nowMs: number,
+): LessonProgress {
+  const timeIfDone = areTasksDone(lesson, before) ? before.finishedAtMs : nowMs;
+  const finishedAtMs = areTasksDone(lesson, after) ? timeIfDone : undefined;
+  return finishedAtMs === after.finishedAtMs ? after : { ...after, finishedAtMs };
+}
+
 /**
- * The lessons with open tasks, in the order to offer them: begun, new, left behind, skipped. A lesson that the course
- * has gained is left behind if the learner has finished or skipped a later one that is older. `lessons` are in the order
- * of the path.
+ * The one lesson to offer: an unfinished one, or else the one after the last finished. After a lesson of the core path,
+ * that is the next of the core path. `lessons` are in the order of the path. Undefined if none is left that `canTake`.
  */
-export function lessonsToContinue(
+export function lessonToContinue(
+  course: Course,
+  lessons: readonly Lesson[],
+  progressOf: (lessonId: string) => LessonProgress,
+  canTake: (lesson: Lesson) => boolean = () => true,
+): Lesson | undefined {
+  const open = rankOpenLessons(course, lessons, progressOf).filter(canTake);
+  const openAfter = (done: Lesson) => open.filter((lesson) => lessons.indexOf(lesson) > lessons.indexOf(done));
+  const finished = listLatestFinished(lessons, progressOf);
+
+  const isUnfinished = (lesson: Lesson) => isBegun(lesson, progressOf(lesson.id));
+  const unfinished = [...finished.slice(0, 1).flatMap(openAfter), ...open].find(isUnfinished);
+  if (unfinished !== undefined) return unfinished;
+
+  for (const done of finished) {
+    const ahead = openAfter(done).filter(({ id }) => !progressOf(id).isSkipped);
+    const nextCore = isCoreLesson(course, done.id) ? ahead.find(({ id }) => isCoreLesson(course, id)) : undefined;
+    if (ahead.length > 0) return nextCore ?? ahead[0];
+  }
+  return open[0];
+}
+
+const isBegun = ({ steps }: Lesson, { doneSteps }: LessonProgress): boolean =>
+  steps.some(({ id }) => doneSteps.includes(id));
+
+/** The latest first. Those without a time follow, from the end of the path, where a teacher's lessons prove nothing. */
+function listLatestFinished(
+  lessons: readonly Lesson[],
+  progressOf: (lessonId: string) => LessonProgress,
+): readonly Lesson[] {
+  const timeOf = ({ id }: Lesson) => progressOf(id).finishedAtMs ?? 0;
+  return lessons
+    .filter(
+      (lesson) => areTasksDone(lesson, progressOf(lesson.id)) && (timeOf(lesson) > 0 || !isTeachersLesson(lesson.id)),
+    )
+    .toReversed()
+    .sort((a, b) => timeOf(b) - timeOf(a));
+}
+
+/**
+ * The lessons with open tasks, in this order: begun, new, left behind, skipped. A lesson that the course has gained is
+ * left behind if the learner has finished or skipped a later one that is older.
+ */
+function rankOpenLessons(
   { chapters, variants }: Course,
   lessons: readonly Lesson[],
   progressOf: (lessonId: string) => LessonProgress,
@@ -37,11 +92,11 @@ export function lessonsToContinue(
   const taught = new Set(chapters.flatMap((chapter) => chapter.lessons).map((id) => usualVariantOf(variants, id)));
   const isPassed = (lesson: Lesson) =>
     taught.has(usualVariantOf(variants, lesson.id)) && (isDone(lesson) || progressOf(lesson.id).isSkipped);
-  const rankOf = ({ id, steps, added }: Lesson, index: number): number => {
-    const { doneSteps, isSkipped } = progressOf(id);
-    if (steps.some((step) => doneSteps.includes(step.id))) return 0;
-    if (isSkipped) return 3;
-    return lessons.slice(index + 1).some((later) => later.added < added && isPassed(later)) ? 2 : 1;
+  const rankOf = (lesson: Lesson, index: number): number => {
+    const progress = progressOf(lesson.id);
+    if (isBegun(lesson, progress)) return 0;
+    if (progress.isSkipped) return 3;
+    return lessons.slice(index + 1).some((later) => later.added < lesson.added && isPassed(later)) ? 2 : 1;
   };
   return lessons
     .flatMap((lesson, index) => (isDone(lesson) ? [] : { lesson, rank: rankOf(lesson, index) }))

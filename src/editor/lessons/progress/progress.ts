@@ -43,6 +43,8 @@ export interface LessonProgress {
   readonly isCleanedUp: boolean;
   /** The learner knows its matter already, so the course goes on after it. */
   readonly isSkipped: boolean;
+  /** When the learner did its last task. Releases up to 0.7 did not note it. */
+  readonly finishedAtMs?: number | undefined;
   /** The scene in which the steps were done. See LessonScene.set. */
   readonly sceneId: string | undefined;
   /** When the lab in which the learner last worked had started. See Resumption. */
@@ -104,6 +106,7 @@ export function parseProgress(value: unknown): LessonProgress {
     note: isText(fields['note']) ? fields['note'] : '',
     isCleanedUp: fields['isCleanedUp'] === true,
     isSkipped: fields['isSkipped'] === true,
+    ...(isNumber(fields['finishedAtMs']) && { finishedAtMs: fields['finishedAtMs'] }),
     sceneId: isText(fields['sceneId']) ? fields['sceneId'] : undefined,
     labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
     ...(isInventory(fields['inventory']) && { inventory: fields['inventory'] }),

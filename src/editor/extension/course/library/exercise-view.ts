@@ -1,6 +1,6 @@
 import type { Explanation, Lesson } from '../../../lessons/index.ts';
 import { type Exam, minutesLeftOf, needsOwnLab } from '../../../practice/index.ts';
-import type { ExamView, LessonLink, LessonView } from '../../../protocol/index.ts';
+import type { ExamView, ExerciseView, LessonLink, LessonView } from '../../../protocol/index.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
 /** An exercise has one step. */
@@ -26,6 +26,7 @@ export function asExercise(
   library: LessonLibrary,
   lessons: readonly Lesson[],
   exam: Exam | undefined,
+  wayBack?: ExerciseView['wayBack'],
 ): LessonView {
   const exercise = library.exercises.opened(view.id);
   if (exercise === undefined) return view;
@@ -35,7 +36,7 @@ export function asExercise(
   if (exam?.tasks.some(({ lessonId }) => lessonId === view.id) !== true) {
     // The name of the lesson is a hint.
     const isTold = step.isDone || step.hints.length === step.hintCount;
-    return { ...rest, step, exercise: { kind, code, lessons: isTold ? linksTo(explainedBy, lessons) : [] } };
+    return { ...rest, step, exercise: { kind, code, lessons: isTold ? linksTo(explainedBy, lessons) : [], wayBack } };
   }
   const { result: _result, ...asked } = step;
   const checks = step.checks.map(({ missing: _missing, ...check }) => check);

@@ -9,7 +9,14 @@ export interface PracticeState {
   readonly exam: Exam | undefined;
   /** The exercise that was opened last outside an exam, and what *Next* draws after it. */
   readonly latest:
-    | { readonly lessonId: string; readonly code: string; readonly namespace: string; readonly wish: Wish }
+    | {
+        readonly lessonId: string;
+        readonly code: string;
+        readonly namespace: string;
+        readonly wish: Wish;
+        /** The lesson whose end has offered it. The exercise then leads back to the course. */
+        readonly afterLesson?: string;
+      }
     | undefined;
   /** The learner wants exercises of lessons that are not done, too. */
   readonly includesAll: boolean;

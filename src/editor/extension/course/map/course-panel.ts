@@ -1,5 +1,6 @@
 import * as vscode from 'vscode';
 import type { Disposable } from '../../../../base/index.ts';
+import type { Clock } from '../../../../platform/index.ts';
 import {
   type Assignment,
   type ClassView,
@@ -14,6 +15,7 @@ import { lessonReferenceOf } from '../../../lessons/index.ts';
 import { refreshMs } from '../../cluster/connection/object-store.ts';
 import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../library/practice-store.ts';
+import { countDueReviews } from '../library/practice-situation.ts';
 import { toPracticeView } from '../practice/practice-view.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
@@ -44,7 +46,7 @@ export interface CourseTools extends PanelTools, Workplace, Reporter {
 }
 
 /** Creates the panel's manager. No panel is open yet. */
-export function createCoursePanel(tools: CourseTools): CoursePanel {
+export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel {
   const { cluster, library, lessonPanel, practice, practiceStore, report } = tools;
   let current: Page<CourseHostMessage> | undefined;
   /** The page to turn to when the panel is ready. */
@@ -57,8 +59,11 @@ export function createCoursePanel(tools: CourseTools): CoursePanel {
   let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
 
   const show = async (page?: CoursePage) => {
-    const course = await readCourseView(tools);
-    const practiceView = showsPractice ? await toPracticeView(library, practiceStore.get(), hasNewScore) : undefined;
+    const dueCount = await countDueReviews(library, practiceStore.get(), clock.nowMs());
+    const course = { ...(await readCourseView(tools)), dueCount };
+    const practiceView = showsPractice
+      ? await toPracticeView(library, practiceStore.get(), hasNewScore, clock.nowMs())
+      : undefined;
     if (current === undefined) return;
     current.panel.title = t('Course Map');
     current.post({

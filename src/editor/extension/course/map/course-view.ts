@@ -8,7 +8,7 @@ import {
   type DocumentSection,
   isBrokenCluster,
   isCoreLesson,
-  lessonsToContinue,
+  lessonToContinue,
   areTasksDone,
   isRecapOpen,
   keyOf,
@@ -78,13 +78,9 @@ export function toCourseView(
       state: 'coming',
     }),
   );
-  const open = lessonsToContinue(course, listed, progressOf)
-    .filter(canTake)
-    .map(({ id }) => id);
   return {
     path,
-    next: open[0],
-    nextCore: open.find((id) => isCoreLesson(course, id)),
+    next: lessonToContinue(course, listed, progressOf, canTake)?.id,
     desktopOnlyCount: lessons.filter((lesson) => !canTake(lesson)).length,
     chapters,
     glossary,
@@ -154,7 +150,7 @@ function recordOf(lesson: Lesson, progress: LessonProgress, text: Translate): Le
       { title: text('Checked by the cluster'), lines: checked },
       { title: text('Shown steps'), lines: shown.map(({ title }) => title) },
       { title: text('Skipped optional steps'), lines: skipped.map(({ title }) => title) },
-      { title: text('My commands'), lines: progress.commands },
+      { title: text('What the API server saw of my commands'), lines: progress.commands },
       { title: text('In my own words'), lines: done.flatMap((step) => progress.texts[keyOf(step, '')] ?? []) },
       { title: text('My notes'), lines: progress.note.split('\n').filter((line) => line.trim() !== '') },
     ].filter(({ lines }) => lines.length > 0),

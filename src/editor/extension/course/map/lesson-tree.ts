@@ -14,7 +14,7 @@ import {
   type Lesson,
   type LessonProgress,
   type LessonStep,
-  lessonsToContinue,
+  lessonToContinue,
   listedIn,
 } from '../../../lessons/index.ts';
 import { t } from '../../ui/l10n.ts';
@@ -51,7 +51,7 @@ export function createLessonTree(
         case undefined: {
           const course = await library.ownCourse();
           const listed = listedIn(course, await library.lessons());
-          [current] = lessonsToContinue(course, listed, library.progressOf).filter(canTake);
+          current = lessonToContinue(course, listed, library.progressOf, canTake);
           lessons = new Map(listed.map((lesson) => [lesson.id, lesson]));
           return [{ kind: 'map' }, { kind: 'order', order: 'path' }, { kind: 'order', order: 'chapters' }];
         }

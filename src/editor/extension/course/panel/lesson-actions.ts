@@ -68,7 +68,9 @@ export async function actOnLesson(open: OpenLesson, stepId: string, message: Les
     case 'reset':
       return startOverAfterAsking(open);
     case 'openLesson':
-      return goToLesson(open, message.lessonId);
+      return leaveFor(open, 'drydock.openLesson', message.lessonId);
+    case 'practiseLesson':
+      return leaveFor(open, 'drydock.nextExercise', run.lesson.id);
     case 'runCommand':
       return isShown && answerWindowRequest(tools, open, message);
     case 'createSummaryFile':
@@ -140,13 +142,18 @@ async function mayCleanUp({ cluster: { session } }: LessonTools, lesson: Lesson)
   return session === undefined || mayRestoreNodesOf(session, lesson);
 }
 
-async function goToLesson(open: OpenLesson, lessonId: string): Promise<void> {
+/** Leaves the lesson for what a command opens. */
+async function leaveFor(
+  open: OpenLesson,
+  command: 'drydock.openLesson' | 'drydock.nextExercise',
+  lessonId: string,
+): Promise<void> {
   const { run, tools, panel } = open;
   const { lesson } = run;
   if (lesson.usesWholeCluster && run.labId === undefined && isFinished(lesson, run.state.progress)) await cleanUp(open);
   if (run.phaseName === 'closed') return;
   tools.graph.uncover(panel.viewColumn);
-  void vscode.commands.executeCommand('drydock.openLesson', lessonReferenceOf(lessonId));
+  void vscode.commands.executeCommand(command, lessonReferenceOf(lessonId));
 }
 
 function runTrial({ run, tools, panel }: OpenLesson): void {

@@ -9,6 +9,7 @@ import {
   type Term,
 } from '../../../lessons/index.ts';
 import {
+  type ExerciseView,
   type LessonHostMessage,
   type LessonPanelMessage,
   type LessonView,
@@ -24,6 +25,7 @@ import { sayReadError } from '../../ui/user-text.ts';
 import type { CommandEvent } from '../../views/terminal/terminal-tab.ts';
 import { trustQuestionNotice } from '../../views/terminal/trust-question.ts';
 import { asExercise } from '../library/exercise-view.ts';
+import { hasExerciseFor } from '../library/practice-situation.ts';
 import type { LessonRun } from '../run/lesson-run.ts';
 import type { LessonRuns } from '../run/lesson-runs.ts';
 import { hidesFaults } from '../workplace/hidden-facts.ts';
@@ -32,7 +34,7 @@ import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 import { actOnLesson, type OpenLesson, startOver } from './lesson-actions.ts';
 import { lessonTaskOf } from './lesson-task.ts';
-import { toLessonView } from './lesson-view.ts';
+import { findLessonsAfter, toLessonView } from './lesson-view.ts';
 import type { LiveLesson } from './live-lesson.ts';
 import { StepWindow } from './step-window.ts';
 import { prepareLabOf } from '../workplace/next-lab.ts';
@@ -49,6 +51,8 @@ interface Opening {
   /** The object in the text at which the learner's pointer or focus is. */
   pointed?: string | undefined;
   missingPackages?: readonly string[];
+  /** A puzzle or a task fits the lesson. Undefined until the last step opens. */
+  hasExercise?: boolean;
   /** The session during which the next lesson's lab was started. One that fails is not tried again. */
   preparedIn?: LiveLesson;
 }
@@ -232,6 +236,31 @@ export class LessonHost {
     this.show();
   }
 
+  /** Looks for an exercise when the last step opens, so that the buttons of the lesson's end come together. */
+  private async findExercise(): Promise<void> {
+    const { opening, lesson } = this;
+    const { library, practiceStore } = this.tools;
+    if (opening.hasExercise !== undefined || this.run.state.step.id !== lesson.steps.at(-1)?.id) return;
+    opening.hasExercise = false;
+    if (!library.isBuiltIn(lesson)) return;
+    opening.hasExercise = await hasExerciseFor(library, practiceStore.get(), lesson.id);
+    this.show();
+  }
+
+  /** Where an exercise that a lesson has offered leads: to the lesson that its end would have opened. */
+  private findWayBack(): ExerciseView['wayBack'] {
+    const { library, practiceStore } = this.tools;
+    const { latest } = practiceStore.get();
+    if (latest?.lessonId !== this.lesson.id || latest.afterLesson === undefined) return undefined;
+    const { progressOf } = library;
+    const { next, nextCore } = findLessonsAfter(latest.afterLesson, progressOf(latest.afterLesson), {
+      ...this.texts,
+      progressOf,
+    });
+    const lesson = nextCore ?? next;
+    return lesson === undefined ? 'map' : { id: lesson.id, title: lesson.title };
+  }
+
   private initPage(): void {
     const { cluster, trust, graph } = this.tools;
     this.opening.view = undefined;
@@ -246,6 +275,7 @@ export class LessonHost {
     const { state, live, labId } = opening.run;
     const { step, progress, scene } = state;
     this.loadSummary().catch((error: unknown) => showWarning(sayReadError(error)));
+    this.findExercise().catch((error: unknown) => tools.log.warn(messageOf(error)));
     live?.warnings.follow(state);
     const view = this.createView();
     if (live !== undefined && step.id === lesson.steps.at(-1)?.id) this.prepareNextLab(live, view);
@@ -289,6 +319,7 @@ export class LessonHost {
       seed: library.isBuiltIn(lesson) ? vscode.env.machineId : undefined,
       progressOf: (id) => library.progressOf(id),
       summary: this.summaries.get(lesson),
+      hasExercise: this.opening.hasExercise,
       terminalNotice: trustQuestionNotice(),
       unappliedFiles: live?.unappliedFiles.names,
       immutableChanges: live?.unappliedFiles.immutableChanges,
@@ -301,7 +332,7 @@ export class LessonHost {
       missingPackages: this.opening.missingPackages,
     });
     const { exam } = practiceStore.get();
-    const view = asExercise(asLesson, library, this.texts.lessons, exam);
+    const view = asExercise(asLesson, library, this.texts.lessons, exam, this.findWayBack());
     return exam === undefined ? view : { ...view, step: { ...view.step, isInExam: true } };
   }
 }

@@ -11,6 +11,7 @@ import {
   isBrokenCluster,
   isCoreLesson,
   isMisleading,
+  isRecalled,
   type Term,
   fileButtonsOf,
   termsIn,
@@ -70,6 +71,8 @@ export interface LessonViewOptions {
   readonly seed?: string | undefined;
   readonly progressOf?: (lessonId: string) => LessonProgress;
   readonly summary?: LessonSummary | undefined;
+  /** A puzzle or a task fits the lesson. */
+  readonly hasExercise?: boolean | undefined;
   /** The names of the step's files that are saved but not applied. */
   readonly unappliedFiles?: readonly string[] | undefined;
   readonly immutableChanges?: readonly ImmutableChange[] | undefined;
@@ -88,12 +91,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
   const { lesson, progress } = state;
   const { course, lessons, progressOf } = options;
   const variants = variantsOf(course?.variants ?? [], lesson.id);
-  const later = lessons.slice(lessons.findIndex(({ id }) => id === (variants.at(-1) ?? lesson).id) + 1);
-  const ahead = course === undefined ? [] : listedIn(course, later).filter(canTake);
-  // One who knows Docker is not led back to its lessons, unless they are taking one after all.
-  const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
-  const [next] = offered;
-  const nextCore = course && offered.find(({ id }) => isCoreLesson(course, id));
+  const { next, nextCore } = findLessonsAfter(lesson.id, progress, options);
   const isAtEnd = state.step.id === lesson.steps.at(-1)?.id && progress.doneSteps.includes(state.step.id);
   return {
     id: lesson.id,
@@ -128,6 +126,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     damage: toDamageViews(state, options.canReplay === true, options.files),
     note: progress.note,
     summary: isAtEnd ? options.summary : undefined,
+    ...(isAtEnd && options.hasExercise && { offersExercise: true }),
     chapter: isAtEnd && course && progressOf ? toChapterView(lesson.id, course, lessons, progressOf) : undefined,
     corePath: isAtEnd && course && progressOf ? toCorePathView(lesson.id, course, lessons, progressOf) : undefined,
     nextCoreLesson: nextCore && nextCore !== next ? { id: nextCore.id, title: nextCore.title } : undefined,
@@ -135,6 +134,20 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
     wait: waitOf(state),
     ...(next === undefined ? {} : { nextLesson: { id: next.id, title: next.title } }),
   };
+}
+
+/** The lessons to which the end of a lesson leads: the next one, and the next of the core path. */
+export function findLessonsAfter(
+  lessonId: string,
+  progress: LessonProgress,
+  { course, lessons, progressOf }: Pick<LessonViewOptions, 'course' | 'lessons' | 'progressOf'>,
+): { readonly next: Lesson | undefined; readonly nextCore: Lesson | undefined } {
+  const lastVariant = variantsOf(course?.variants ?? [], lessonId).at(-1)?.id ?? lessonId;
+  const later = lessons.slice(lessons.findIndex(({ id }) => id === lastVariant) + 1);
+  const ahead = course === undefined ? [] : listedIn(course, later).filter(canTake);
+  // One who knows Docker is not led back to its lessons, unless they are taking one after all.
+  const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
+  return { next: offered[0], nextCore: course && offered.find(({ id }) => isCoreLesson(course, id)) };
 }
 
 function waitOf({ scene, step, wait }: LessonState): LessonView['wait'] {
@@ -275,8 +288,8 @@ function toStepView(state: LessonState, options: LessonViewOptions): LessonStepV
     today: isDone ? step.today : undefined,
     ...(isDone && step.notes.length > 0 && { notes: step.notes }),
     picture: step.picture && (isDone || step.type === 'predict') ? toPictureView(step.picture) : undefined,
-    // The API server sees no work on a node, but it does see the kubectl of a check there.
-    ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? progress.commands : undefined,
+    // The terminal does not report what is typed on a node.
+    ownCommands: isDone && isBrokenCluster(lesson) && lesson.nodes === undefined ? typedLinesOf(progress) : undefined,
     advice: [...driftedFiles.map(driftNotice), ...advice],
     ...(warnings.some((check) => step.invariants.includes(check)) && { hasBrokenInvariant: true }),
     project,
@@ -289,6 +302,12 @@ function toStepView(state: LessonState, options: LessonViewOptions): LessonStepV
           ...advice,
         ],
   };
+}
+
+/** What the learner has run until the step was done. Undefined if no terminal has reported anything. */
+function typedLinesOf({ terminalLines = [] }: LessonProgress): readonly string[] | undefined {
+  const lines = terminalLines.filter(({ isAfterTick }) => !isAfterTick).map(({ line }) => line);
+  return lines.length === 0 ? undefined : lines.filter((line, index) => line !== lines[index - 1]);
 }
 
 /** Stands in for a result that describes output which the learner has not seen. */
@@ -413,7 +432,7 @@ function toQuestionView(
   const chosen = question.options.find(({ id }) => id === choice);
   return {
     id: question.id,
-    text: question.id === 'recall' ? t('From an earlier lesson: {0}', question.text) : question.text || ownText,
+    text: isRecalled(question) ? t('From an earlier lesson: {0}', question.text) : question.text || ownText,
     options: question.options.map(({ id, text }) => ({ id, text })),
     ...(chosen === undefined ? {} : { choice: chosen.id }),
     ...(chosen === undefined || step.type === 'predict'

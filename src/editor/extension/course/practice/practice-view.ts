@@ -1,6 +1,7 @@
 import type { Lesson } from '../../../lessons/index.ts';
 import {
   type Catalog,
+  dueReviewsOf,
   type ExamResult,
   examSizes,
   examTargetPercent,
@@ -8,16 +9,15 @@ import {
   isCkaResult,
   kindOfTask,
   makeExercise,
+  nextReviewAtMs,
   nextUnlock,
-  offerOf,
   parseCode,
-  reviewsOf,
   scoreOf,
 } from '../../../practice/index.ts';
 import type { PracticeView, ScoreView } from '../../../protocol/index.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
-import { readCoverage } from './coverage.ts';
+import { readCoverage, readSituation } from '../library/practice-situation.ts';
 import { isSolved, linksTo, toExamView } from '../library/exercise-view.ts';
 import type { PracticeState } from '../library/practice-store.ts';
 
@@ -54,14 +54,15 @@ export async function toPracticeView(
   library: LessonLibrary,
   state: PracticeState,
   hasNewScore: boolean,
+  nowMs: number,
 ): Promise<PracticeView> {
   const { record, exam, latest, includesAll } = state;
-  const [catalog, lessons, isCovered] = await Promise.all([
-    library.exercises.catalog(),
+  const [situation, lessons, isCovered] = await Promise.all([
+    readSituation(library, state, nowMs),
     library.lessons(),
     readCoverage(library),
   ]);
-  const offer = offerOf(catalog, includesAll ? undefined : isCovered);
+  const { catalog, offer } = situation;
   const unlock = includesAll
     ? undefined
     : nextUnlock(
@@ -69,8 +70,7 @@ export async function toPracticeView(
         lessons.map(({ id }) => id),
         isCovered,
       );
-  const reviews = reviewsOf(catalog, record);
-  const later = reviews.find(({ dueAtMs }) => dueAtMs > Date.now());
+  const nextDueAtMs = nextReviewAtMs(situation);
   const open =
     latest && !isSolved(library, latest.lessonId) ? await library.exercises.open(latest.lessonId) : undefined;
   const [last, ...earlier] = record.exams.toReversed();
@@ -88,8 +88,8 @@ export async function toPracticeView(
       name: sayDomain(id),
       count: offer.tasks.filter(({ domain }) => domain === id).length,
     })),
-    dueCount: later === undefined ? reviews.length : reviews.indexOf(later),
-    nextDue: later && sayTime(later.dueAtMs),
+    dueCount: dueReviewsOf(situation).length,
+    nextDue: nextDueAtMs === undefined ? undefined : sayTime(nextDueAtMs),
     examSizes,
     exam: exam && toExamView(exam, library),
     // It may have the solution of a task of the running exam.

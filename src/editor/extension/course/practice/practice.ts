@@ -8,7 +8,6 @@ import {
   lessonIdOf,
   makeExercise,
   noRecord,
-  offerOf,
   parseCode,
   parseExamCode,
   type Recipe,
@@ -20,8 +19,8 @@ import {
 } from '../../../practice/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
+import { readSituation } from '../library/practice-situation.ts';
 import { confirmExercise } from './confirm-opening.ts';
-import { readCoverage } from './coverage.ts';
 import { createExerciseCleaner } from './exercise-cleaner.ts';
 import { createMockExam, type MockExam, type PracticeTools } from './mock-exam.ts';
 
@@ -69,12 +68,15 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
     const lessonId = lessonIdOf(recipe);
     await cleaner.whenSettled(lessonId);
     const code = formatCode(recipe);
-    const namespace = makeExercise(await library.exercises.catalog(), recipe, 'en')?.lesson.namespace ?? '';
+    const catalog = await library.exercises.catalog();
+    const namespace = makeExercise(catalog, recipe, 'en')?.lesson.namespace ?? '';
     const { latest, record } = store.get();
+    // Earlier releases read the stored wish, and know none for a lesson.
+    const sequel = wish.kind === 'lesson' ? { wish: wishLike(catalog, recipe), afterLesson: wish.lessonId } : { wish };
     const isResumed = latest?.lessonId === lessonId;
     if (!isResumed)
       store.update({
-        latest: { lessonId, code, namespace, wish },
+        latest: { lessonId, code, namespace, ...sequel },
         record: cleaner.hasLab(lessonId) ? record : withoutAttempt(record, code), // with its lab, the attempt goes on
       });
     chosen.chooseLab();
@@ -82,10 +84,8 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
     void cleaner.sweep();
   };
   const draw = async (wish: Wish): Promise<void> => {
-    const catalog = await library.exercises.catalog();
-    const { record, includesAll } = store.get();
-    const offer = offerOf(catalog, includesAll ? undefined : await readCoverage(library));
-    const recipe = chooseNext(wish, { catalog, offer, record, nowMs: clock.nowMs(), random: Math.random });
+    const { includesAll } = store.get();
+    const recipe = chooseNext(wish, await readSituation(library, store.get(), clock.nowMs()), Math.random);
     if (recipe !== undefined) return open(recipe, wish);
     if (wish.kind === 'review') return tools.showPractice(); // it says when the next one is due
     if (includesAll) throw new Error(t('There is no such exercise.'));

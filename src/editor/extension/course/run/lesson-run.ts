@@ -68,9 +68,7 @@ export class LessonRun<Live extends LiveSession> {
     this.tools = tools;
     this.lesson = lesson;
     if (earlierWork !== undefined) void this.track(earlierWork);
-    this.progress = this.listeners.add(
-      new RunProgress(tools, lesson.id, () => this.dispatch({ type: 'progressReplaced' })),
-    );
+    this.progress = this.listeners.add(new RunProgress(tools, this, () => this.dispatch({ type: 'progressReplaced' })));
     this.isPageLoaded = pageLoaded === undefined;
     void pageLoaded?.then(() => this.dispatch({ type: 'pageLoaded' }));
     this.listeners.add(

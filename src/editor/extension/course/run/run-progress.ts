@@ -1,28 +1,29 @@
 import type { Disposable } from '../../../../base/index.ts';
-import type { LessonProgress } from '../../../lessons/index.ts';
+import { type Lesson, type LessonProgress, withFinishTime } from '../../../lessons/index.ts';
 import type { LiveSession, RunTools } from './run-tools.ts';
 
-type Tools = Pick<RunTools<LiveSession>, 'library' | 'isFocused'>;
+type Tools = Pick<RunTools<LiveSession>, 'clock' | 'library' | 'isFocused'>;
 
 /** The stored progress of an open lesson. Other parts of the window, and other windows, may write it too. */
 export class RunProgress implements Disposable {
   private readonly tools: Tools;
-  private readonly lessonId: string;
+  /** Its lesson gets other steps when an author saves it. */
+  private readonly run: { readonly lesson: Lesson };
   private readonly listener: Disposable;
   /** What the latest session has begun with, or saved. Before the first one, what was stored at the opening. */
   private known: LessonProgress;
   private isSaving = false;
 
   /** onReplaced: another part of this window has saved the progress. Other windows' writes come without an event. */
-  constructor(tools: Tools, lessonId: string, onReplaced: () => void) {
+  constructor(tools: Tools, run: { readonly lesson: Lesson }, onReplaced: () => void) {
     this.tools = tools;
-    this.lessonId = lessonId;
+    this.run = run;
     this.known = this.stored;
-    this.listener = tools.library.onDidChangeProgress((id) => id === lessonId && !this.isSaving && onReplaced());
+    this.listener = tools.library.onDidChangeProgress((id) => id === run.lesson.id && !this.isSaving && onReplaced());
   }
 
   get stored(): LessonProgress {
-    return this.tools.library.progressOf(this.lessonId);
+    return this.tools.library.progressOf(this.run.lesson.id);
   }
 
   /** True if the stored progress has work or texts that the session does not know. */
@@ -52,7 +53,9 @@ export class RunProgress implements Disposable {
   update(change: (stored: LessonProgress) => LessonProgress): void {
     this.isSaving = true;
     try {
-      this.tools.library.saveProgress(this.lessonId, change(this.stored));
+      const { stored, tools } = this;
+      const { lesson } = this.run;
+      tools.library.saveProgress(lesson.id, withFinishTime(lesson, stored, change(stored), tools.clock.nowMs()));
     } finally {
       this.isSaving = false;
     }

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Disposable, messageOf } from '../../../../base/index.ts';
+import type { Clock } from '../../../../platform/index.ts';
 import {
   parseWelcomePanelMessage,
   type WelcomeHostMessage,
@@ -19,6 +20,12 @@ import type { Reporter } from '../../ui/report-errors.ts';
 import type { Reasons } from '../../views/why/reasons.ts';
 import { firstAppFile, firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
 import { makeRoomForGraph } from './room-for-graph.ts';
+import { readWelcomeBack } from './welcome-back.ts';
+import { refreshMs } from '../../cluster/connection/object-store.ts';
+import { setLanguage } from '../../settings.ts';
+import { afterPause } from '../../ui/after-pause.ts';
+import type { PracticeStore } from '../library/practice-store.ts';
+import type { Practice } from '../practice/practice.ts';
 import { fileUri } from '../../ui/local-files.ts';
 
 const { lessonId: firstLesson, path: manifest } = firstAppFile;
@@ -37,6 +44,8 @@ export interface WelcomeTools extends PanelTools, Workplace, Reporter {
   readonly graph: GraphPanel;
   readonly lessonPanel: LessonPanel;
   readonly objects: ObjectActions;
+  readonly practice: Pick<Practice, 'openNew'>;
+  readonly practiceStore: PracticeStore;
 }
 
 /** Rejects if the user declines, so that the page stops waiting for the app. */
@@ -48,8 +57,8 @@ async function confirmReplacing(titles: readonly string[]): Promise<true> {
 }
 
 /** Creates the welcome page's manager. No page is open yet. */
-export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
-  const { cluster, chosen, reasons, library, graph, lessonPanel, complain } = tools;
+export function createWelcomePanel(tools: WelcomeTools, clock: Clock): WelcomePanel {
+  const { cluster, chosen, reasons, library, graph, lessonPanel, practice, practiceStore, complain } = tools;
   /** The reasons are those of the chosen cluster, but the first app is in the lab. */
   const labReasons: Pick<Reasons, 'of'> = { of: (ref) => (chosen.other === undefined ? reasons.of(ref) : undefined) };
   let page: Page<WelcomeHostMessage> | undefined;
@@ -69,7 +78,12 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
     const app = appNow() ?? { type: 'app', isClusterEmpty: false, nodeCount: 0 };
     page?.post({ ...app, state: 'trouble', message: messageOf(error) });
   };
-  const retell = () => {
+  const postCourse = async () => {
+    const back = await readWelcomeBack(library, practiceStore.get(), clock.nowMs()).catch(complain);
+    page?.post({ type: 'course', back: back ?? undefined });
+  };
+  const retell = async () => {
+    if (page !== undefined) await postCourse();
     if (page === undefined) return;
     page.panel.title = t('Welcome');
     page.post({ type: 'init', ...currentLanguage(), cluster: cluster.state });
@@ -102,10 +116,15 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
         await skipDocker(message.type === 'skipDocker');
         await lessonPanel.open(message.type === 'next' ? 'why-containers' : firstLesson);
         return panel.dispose();
+      case 'openLesson':
+        await lessonPanel.open(message.lessonId);
+        return panel.dispose();
+      case 'review':
+        return practice.openNew({ kind: 'review' });
+      case 'openCourse':
+        return vscode.commands.executeCommand('drydock.openCourse');
       case 'setLanguage':
-        return vscode.workspace
-          .getConfiguration('drydock')
-          .update('language', message.language, vscode.ConfigurationTarget.Global);
+        return setLanguage(message.language);
     }
   };
   const adopt = (panel: vscode.WebviewPanel) => {
@@ -113,7 +132,10 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       answer(panel, message).catch(message.type === 'startApp' ? postTrouble : complain),
     );
     page.load();
+    const update = page.disposables.add(afterPause(refreshMs, () => panel.visible && postCourse()));
     for (const listener of [
+      library.onDidChangeProgress(update.soon),
+      practiceStore.onDidChange(update.soon),
       cluster.onDidChange(({ state, message }) => page?.post({ type: 'cluster', state, message })),
       followResources(cluster, firstAppResources, postApp),
       reasons.onDidChange(postApp),
@@ -135,7 +157,7 @@ export function createWelcomePanel(tools: WelcomeTools): WelcomePanel {
       if (page !== undefined) return void panel.dispose();
       adopt(restorePanel(tools, panel));
     },
-    retell,
+    retell: () => void retell(),
     dispose: () => page?.panel.dispose(),
   };
 }
