@@ -85,7 +85,9 @@ it('a lesson leads into practice, and back into the course', async ({ browser, s
     await map.getByText(inKorean('Next review: {0}', '')).waitFor();
     await picture('onward-6-practice');
     const headings = await map.locator('.practice h2').allInnerTexts();
-    const places = ['Mock exam', 'For teachers'].map((text) => headings.findIndex((one) => one.startsWith(inKorean(text))));
+    const places = ['Mock exam', 'For teachers'].map((text) =>
+      headings.findIndex((one) => one.startsWith(inKorean(text))),
+    );
     assert.deepEqual(places, [headings.length - 2, headings.length - 1]);
     await startShortExam(map, 'CKAD');
     await dialog.getByText('66%').waitFor();
@@ -127,7 +129,9 @@ it('a lesson leads into practice, and back into the course', async ({ browser, s
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'English' }).click();
     await webviewWith(page, '[data-focus=next]:text-is("Skip")');
   });
-  await step('no request has left the site or failed, and nothing has thrown', async () => assert.deepEqual(problems, []));
+  await step('no request has left the site or failed, and nothing has thrown', async () =>
+    assert.deepEqual(problems, []),
+  );
 });
 
 async function run(page: Page, command: Parameters<typeof koreanTitleOf>[0]): Promise<void> {
