@@ -46,7 +46,7 @@ export async function sendItems(
 }
 
 /** Waits until the panel has drawn what it was sent, also a layout that it has put off. */
-export async function settle(page: Page): Promise<void> {
+export async function settle(page: Pick<Page, 'evaluate'>): Promise<void> {
   await page.evaluate(`(async () => {
     await new Promise((resolve) => setTimeout(resolve)); // after the messages
     // One frame reports a new size, the next draws, and the third reports the scrolling.

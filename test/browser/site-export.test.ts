@@ -18,6 +18,7 @@ import {
   untilEditor,
   untilShown,
 } from '../support/site/site-tab.ts';
+import { download, upload } from '../support/site/site-files.ts';
 import { outputOf, visitWithTerminal } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
 import { agree, goOn, openLesson } from '../support/window/take-lesson.ts';
@@ -193,21 +194,4 @@ async function openMap(page: Page, tab: string): Promise<Frame> {
   const map = await webviewWith(page, '[role=searchbox]');
   await map.locator('nav button', { hasText: tab }).click();
   return map;
-}
-
-/** Resolves with the path of the file that the action downloads. */
-async function download(page: Page, folder: string, action: () => Promise<void>): Promise<string> {
-  const [started] = await Promise.all([page.waitForEvent('download'), action()]);
-  const file = path.join(folder, 'downloads', started.suggestedFilename());
-  await started.saveAs(file);
-  return file;
-}
-
-/** Gives a file to the browser's dialog that the action opens. */
-async function upload(page: Page, file: string, action: () => Promise<void>): Promise<void> {
-  const chosen = page.waitForEvent('filechooser').then((chooser) => chooser.setFiles(file));
-  // On a busy machine, the browser has forgotten the click, and Drydock asks for another.
-  const again = page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Choose a file' });
-  const clicked = again.waitFor().then(() => again.click());
-  await Promise.all([action(), Promise.race([chosen, clicked.then(() => chosen)])]);
 }

@@ -1,23 +1,22 @@
 import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import type { ClassView } from '../../src/editor/protocol/index.ts';
+import type { ClassLesson, ClassView, PupilView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
 import type { Selection } from './class-details.tsx';
-import { classStates, sayStanding } from './class-states.ts';
+import { classStates, sayMainStop, sayStanding, stateOfResult } from './class-states.ts';
 
 interface Props {
   readonly view: ClassView;
   readonly onSelect: (selection: Selection) => void;
 }
 
-/** The name, the count of finished lessons and the latest exam. */
-const leadingColumns = 3;
 const pageRows = 10;
 
 /** Pupils by lessons. It is one tab stop: arrows move, and Enter or a click selects. */
 export function ClassGrid({ view, onSelect }: Props): JSX.Element {
   const [pointed, setPointed] = useState('');
   const rows = useMemo(() => <Rows view={view} />, [view]); // thousands of cells, which a hover must not render again
+  const hiddenCount = view.lessons.filter(({ isUntouched }) => isUntouched).length;
   const point = (event: Event) => {
     const place = placeOf(event);
     if (place !== undefined) setPointed(describe(view, selectionAt(place)));
@@ -27,13 +26,13 @@ export function ClassGrid({ view, onSelect }: Props): JSX.Element {
     if (place === undefined) return;
     event.preventDefault();
     focusCell(place.table, place.row, place.column);
-    if (place.row > 0 || place.column >= leadingColumns) onSelect(selectionAt(place));
+    if (place.row > 0 || place.lesson !== undefined) onSelect(selectionAt(place));
   };
   return (
     <>
       <div class="class-grid">
         <table
-          key={`${view.pupils.length} ${view.lessons.length}`} // the cell with the tab stop may be gone
+          key={`${view.pupils.length} ${hiddenCount} ${view.code === undefined}`} // the cell with the tab stop may be gone
           // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's pattern for a data grid
           role="grid"
           aria-label={translate('Pupils by lessons')}
@@ -52,76 +51,133 @@ export function ClassGrid({ view, onSelect }: Props): JSX.Element {
             <b data-state={state}>{sign}</b> {name()}
           </span>
         ))}
+        {hiddenCount > 0 && <span>{translate('Hidden lessons that nobody has begun: {0}', hiddenCount)}</span>}
         <bdi>{pointed || translate('Choose a name, a lesson or a cell to read the written answers.')}</bdi>
       </p>
     </>
   );
 }
 
-const Rows = ({ view: { lessons, pupils } }: Pick<Props, 'view'>): JSX.Element => (
-  <>
-    <thead>
-      <tr>
-        <th scope="col" tabIndex={0}>
-          {translate('Pupil')}
-        </th>
-        <th scope="col">
-          <span>{translate('Lessons done')}</span>
-        </th>
-        <th scope="col">
-          <span>{translate('Latest exam')}</span>
-        </th>
-        {lessons.map(({ title, shortTitle, startsPart }, column) => (
-          <th key={column} scope="col" class={startsPart ? 'part' : undefined} title={title} aria-label={title}>
-            <span>{shortTitle}</span>
+/** A lesson that the grid shows. */
+interface Column {
+  readonly lesson: ClassLesson;
+  /** Its place among all lessons. */
+  readonly index: number;
+  readonly className: 'part' | undefined;
+}
+
+function Rows({ view: { lessons, pupils, code } }: Pick<Props, 'view'>): JSX.Element {
+  const columns = lessons
+    .flatMap((lesson, index) => (lesson.isUntouched ? [] : { lesson, index }))
+    .map((column, at, all): Column => {
+      const startsPart = column.lesson.part !== all[at - 1]?.lesson.part;
+      return { ...column, className: startsPart ? 'part' : undefined };
+    });
+  return (
+    <>
+      <thead>
+        <tr>
+          <th scope="col" tabIndex={0}>
+            {translate('Pupil')}
           </th>
+          <th scope="col">
+            <span>{translate('Lessons done')}</span>
+          </th>
+          <th scope="col">
+            <span>{translate('Latest exam')}</span>
+          </th>
+          {code && (
+            <th scope="col" class="result part">
+              {translate('Code {0}', code.text)}
+            </th>
+          )}
+          {columns.map(({ lesson: { title, shortTitle }, index, className }) => (
+            <th key={index} scope="col" class={className} data-lesson={index} title={title} aria-label={title}>
+              <span>{shortTitle}</span>
+            </th>
+          ))}
+          <th scope="col" class="stop part">
+            {translate('Stopped at')}
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {pupils.map((pupil, row) => (
+          <PupilRow key={row} pupil={pupil} columns={columns} />
         ))}
-      </tr>
-    </thead>
-    <tbody>
-      {pupils.map(({ name, doneCount, exams: [exam], standings }, row) => (
-        <tr key={row}>
-          <th scope="row" title={name}>
-            <bdi>{name}</bdi>
-          </th>
-          <td class="count">{doneCount}</td>
-          <td class="count">{exam && `${exam.percent}%`}</td>
-          {standings.map((standing, column) => (
+      </tbody>
+    </>
+  );
+}
+
+function PupilRow({ pupil, columns }: { readonly pupil: PupilView; readonly columns: readonly Column[] }): JSX.Element {
+  const { name, doneCount, exams, standings, codeResult, mainStop } = pupil;
+  return (
+    <tr>
+      <th scope="row" title={name}>
+        <bdi>{name}</bdi>
+      </th>
+      <td class="count">{doneCount}</td>
+      <td class="count">{exams[0] && `${exams[0].percent}%`}</td>
+      {codeResult && (
+        <td class="result part" data-state={stateOfResult[codeResult.state]} aria-label={codeResult.text}>
+          {classStates[stateOfResult[codeResult.state]].sign} {codeResult.text}
+        </td>
+      )}
+      {columns.map(({ index, className }) => {
+        const standing = standings[index];
+        return (
+          standing && (
             <td
-              key={column}
-              class={lessons[column]?.startsPart ? 'part' : undefined}
+              key={index}
+              class={className}
+              data-lesson={index}
               data-state={standing.state}
               aria-label={sayStanding(standing)}
             >
               {classStates[standing.state].sign}
             </td>
-          ))}
-        </tr>
-      ))}
-    </tbody>
-  </>
-);
+          )
+        );
+      })}
+      <td class="stop part" title={sayMainStop(pupil)} aria-label={sayMainStop(pupil) || undefined}>
+        <div>
+          <span>{mainStop?.place}</span>
+          {mainStop?.failingGoal && <b>✗ {mainStop.failingGoal}</b>}
+        </div>
+      </td>
+    </tr>
+  );
+}
 
 interface Place {
   readonly table: HTMLTableElement;
   readonly row: number;
   readonly column: number;
+  /** The index of the column's lesson, if it has one. */
+  readonly lesson: number | undefined;
 }
 
 function placeOf({ target }: Event): Place | undefined {
   const cell = (target as Element).closest<HTMLTableCellElement>('th, td');
   const [table, row] = [cell?.closest('table'), cell?.closest('tr')];
-  return cell && table && row ? { table, row: row.rowIndex, column: cell.cellIndex } : undefined;
+  if (!cell || !table || !row) return undefined;
+  const { lesson } = cell.dataset;
+  return {
+    table,
+    row: row.rowIndex,
+    column: cell.cellIndex,
+    lesson: lesson === undefined ? undefined : Number(lesson),
+  };
 }
 
-const selectionAt = ({ row, column }: Place): Selection => ({
-  pupil: row === 0 ? undefined : row - 1,
-  lesson: column < leadingColumns ? undefined : column - leadingColumns,
-});
+const selectionAt = ({ row, lesson }: Place): Selection => ({ pupil: row === 0 ? undefined : row - 1, lesson });
 
-function describe({ pupils, lessons }: ClassView, { pupil = -1, lesson = -1 }: Selection): string {
-  const standing = pupils[pupil]?.standings[lesson];
-  return [pupils[pupil]?.name, lessons[lesson]?.title, standing && sayStanding(standing)].filter(Boolean).join(' · ');
+function describe({ pupils, lessons }: ClassView, { pupil: row = -1, lesson = -1 }: Selection): string {
+  const pupil = pupils[row];
+  const standing = pupil?.standings[lesson];
+  const state = standing ? sayStanding(standing) : pupil && sayMainStop(pupil);
+  return [pupil?.name, lessons[lesson]?.title, state].filter(Boolean).join(' · ');
 }
 
 const moves: ReadonlyMap<string, readonly [rows: number, columns: number]> = new Map([

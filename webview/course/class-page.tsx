@@ -2,6 +2,7 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ClassView } from '../../src/editor/protocol/index.ts';
 import { translate } from '../shared/translate.ts';
+import { ClassCodeForm, ClassCodeStatus } from './class-code-form.tsx';
 import { ClassDetails, Pairs, type Selection } from './class-details.tsx';
 import { ClassGrid } from './class-grid.tsx';
 import type { Post } from './pages.ts';
@@ -15,29 +16,41 @@ export function ClassPage({ view, post }: { readonly view: ClassView; readonly p
     <>
       <div class="row">
         <h2>
-          <bdi>{folder}</bdi>
+          <bdi>{folder ?? translate('Uploaded exports')}</bdi>
           <span class="muted" role="status">
             {translate('Pupils: {0} · Files not read: {1}', pupils.length, skipped.length)}
           </span>
         </h2>
+        {pupils.length > 0 && <ClassCodeForm view={view} post={post} />}
         {pupils.length > 0 && (
           <SendButton post={post} message={{ type: 'saveClass' }}>
             {translate('Save as CSV…')}
           </SendButton>
         )}
-        <SendButton post={post} message={{ type: 'reloadClass' }}>
-          {translate('Read again')}
-        </SendButton>
+        {folder !== undefined && (
+          <SendButton post={post} message={{ type: 'reloadClass' }}>
+            {translate('Read again')}
+          </SendButton>
+        )}
         <SendButton post={post} message={{ type: 'chooseClass' }}>
-          {translate('Another folder…')}
+          {folder === undefined ? translate('Other files…') : translate('Another folder…')}
         </SendButton>
       </div>
       {pupils.length === 0 ? (
         <p>
-          {translate('Each pupil saves a file with “Export…” under “What I have done”. Put the files in one folder.')}
+          {folder === undefined
+            ? translate(
+                'Each pupil saves a file with “Export…” under “What I have done”. Choose all these files together.',
+              )
+            : translate(
+                'Each pupil saves a file with “Export…” under “What I have done”. Put the files in one folder.',
+              )}
         </p>
       ) : (
-        <ClassGrid view={view} onSelect={select} />
+        <>
+          <ClassCodeStatus view={view} />
+          <ClassGrid view={view} onSelect={select} />
+        </>
       )}
       {selection && <ClassDetails view={view} selection={selection} onClose={() => select(undefined)} />}
       <Pairs

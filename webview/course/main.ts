@@ -45,7 +45,7 @@ const pages: Readonly<Record<CoursePage, { title(): string; render(view: CourseV
   glossary: { title: () => translate('Glossary'), render: (view) => [renderGlossary(view, view.glossary, post)] },
   record: {
     title: () => translate('What I have done'),
-    render: (view) => renderRecords(view, labsRoot, post, latest?.hidesClass),
+    render: (view) => renderRecords(view, labsRoot, post),
   },
   class: { title: () => translate('Class'), render: () => [classRoot] },
 };

@@ -215,19 +215,13 @@ function renderExamLink(showExams: () => void): HTMLElement {
 }
 
 /** What the learner has done, lesson by lesson. */
-export function renderRecords(
-  { records }: CourseView,
-  storedLabs: HTMLElement,
-  post: Post,
-  hidesClass = false,
-): readonly HTMLElement[] {
+export function renderRecords({ records }: CourseView, storedLabs: HTMLElement, post: Post): readonly HTMLElement[] {
   const buttons = [
     button('button', translate('Save for printing…'), () => post({ type: 'print' })),
     button('button', translate('Export…'), () => post({ type: 'export' })),
     button('button', translate('Import…'), () => post({ type: 'import' })),
     button('button', translate('Start the course over…'), () => post({ type: 'reset' })),
-    !hidesClass &&
-      button('button', translate('For teachers: a class’s progress…'), () => post({ type: 'chooseClass' })),
+    button('button', translate('For teachers: a class’s progress…'), () => post({ type: 'chooseClass' })),
   ];
   return [
     element('div', { class: 'row' }, ...buttons),

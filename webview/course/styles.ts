@@ -61,7 +61,7 @@ dd .link { min-height: 24px; margin-right: 14px; font-size: 13px; }
 .practice label { display: inline-flex; align-items: center; gap: 6px; min-height: 24px; }
 .practice input[type=checkbox] { flex: none; width: 15px; height: 15px; margin: 0; accent-color: var(--vscode-focusBorder); }
 .practice input[type=text] { width: 250px; max-width: 100%; padding: 2px 10px; font-family: var(--vscode-editor-font-family); }
-.practice [aria-invalid=true] { border-color: var(--vscode-errorForeground); }
+:is(.practice, .class) [aria-invalid=true] { border-color: var(--vscode-errorForeground); }
 .practice select { max-width: 100%; min-height: 30px; padding: 0 6px; border: 1px solid var(--vscode-dropdown-border, var(--line)); border-radius: 2px; color: var(--vscode-dropdown-foreground); background: var(--vscode-dropdown-background); font: inherit; }
 .error { color: var(--vscode-errorForeground); }
 .callout { padding: 8px 14px 2px; border-left: 3px solid var(--vscode-focusBorder); background: var(--vscode-textBlockQuote-background); }
@@ -85,6 +85,9 @@ main:has(.class) { padding: 4px 12px; }
 main > div:has(> .class) { max-width: none; }
 .class .row { margin-bottom: 2px; }
 .class h2 { flex: 1; margin: 0; }
+.class form { display: flex; gap: 4px; margin-right: 8px; }
+.class input[type=text] { width: 220px; min-height: 24px; padding: 0 8px; font-size: 13px; }
+#class-code-status { margin: 0; font-size: 13px; }
 .class h3 { margin: 8px 0 2px; font-size: 14px; }
 .class .button { min-height: 24px; padding: 0 10px; font-size: 13px; }
 .class dl { display: grid; grid-template-columns: fit-content(40%) 1fr; font-size: 13px; white-space: pre-wrap; }
@@ -100,6 +103,12 @@ main > div:has(> .class) { max-width: none; }
 .class-grid thead span { display: block; max-height: 82px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; line-height: 13px; text-overflow: ellipsis; writing-mode: vertical-rl; }
 .class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
 .class-grid .count { padding: 0 4px; text-align: right; }
+.class-grid :is(.result, .stop) { padding: 0 6px; text-align: left; }
+.class-grid .stop { width: 100%; min-width: 200px; max-width: 0; }
+.class-grid .stop div { display: flex; gap: 10px; }
+.class-grid .stop div > * { overflow: hidden; text-overflow: ellipsis; }
+.class-grid .stop span { flex-shrink: 4; min-width: 60px; }
+.class-grid .stop b { font-weight: 600; }
 .class-grid .part { border-left-color: var(--vscode-descriptionForeground); }
 .class-grid tbody tr:is(:hover, :focus-within) > * { border-bottom-color: var(--vscode-focusBorder); }
 .class-grid :is(th, td):is(:hover, :focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }

@@ -99,7 +99,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.openExercise': [],
   'drydock.mockExam': [],
   'drydock.endExam': [],
-  'drydock.openClass': ['folders'],
+  'drydock.openClass': [],
   'drydock.trustFolder': ['folders'],
   'drydock.fix': [],
   'drydock.copyName': [],

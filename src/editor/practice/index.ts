@@ -36,7 +36,7 @@ export {
 export { exportFileName, pupilNameOf } from './export-name.ts';
 export { kindOfTask, taskTextOf, withoutEarlierRepair } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
-export { type Pupil, readPupil, type Standing } from './pupil.ts';
+export { type Pupil, readPupil, type Standing, type Stop } from './pupil.ts';
 export {
   type ExamResult,
   mergeRecords,
@@ -46,6 +46,7 @@ export {
   skillId,
   withAttempt,
   withExam,
+  withOpenedCode,
   withoutAttempt,
 } from './record.ts';
 export { hashOf } from './values.ts';

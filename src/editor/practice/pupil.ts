@@ -16,6 +16,16 @@ import {
 } from '../lessons/index.ts';
 import { type PracticeRecord, parseRecord } from './record.ts';
 
+/** The first step of a lesson that a pupil has not done. */
+export interface Stop {
+  /** Counted from 1. */
+  readonly number: number;
+  readonly title: string;
+  readonly hintCount: number;
+  /** The text of the first goal that failed at the step's last evaluation. Exports up to 0.7 have none. */
+  readonly failingGoal: string | undefined;
+}
+
 /** How far a pupil is in one lesson. */
 export interface Standing {
   /** Of a lesson with several variants, the one in which the pupil has come farthest. */
@@ -23,8 +33,8 @@ export interface Standing {
   readonly state: 'new' | 'skipped' | 'begun' | 'done';
   /** The share of the steps that are done. A finished lesson has 100, even if it has gained steps since. */
   readonly percent: number;
-  /** In a begun lesson: the first step that is not done, counted from 1. */
-  readonly stop: { readonly number: number; readonly title: string; readonly hintCount: number } | undefined;
+  /** Only in a begun lesson. */
+  readonly stop: Stop | undefined;
   /** The numbers of the steps that only the player has done. */
   readonly shownSteps: readonly number[];
   /** The pupil's own sentences, from all variants. */
@@ -63,7 +73,7 @@ export function readPupil(
   return {
     standings,
     unknownLessons: [...progress]
-      .filter(([id, own]) => !known.has(id) && !isSecondCopy(id, progress) && isBegun(own))
+      .filter(([id, own]) => !known.has(id) && !isSecondCopy(id, progress) && (isBegun(own) || own.ticks !== undefined))
       .slice(0, unknownLessonsMax)
       .map(([id]) => lessonNameOf(id).slice(0, idLengthMax)),
     record: parseRecord(practiceInFile(text)),
@@ -94,7 +104,14 @@ function standingIn(lesson: Lesson, progress: LessonProgress): Standing {
   };
   if (step === undefined || isFinished(lesson, progress)) return { ...standing, state: 'done', percent: 100 };
   if (progress.isSkipped) return { ...standing, state: 'skipped' };
-  if (!isBegun(progress)) return { ...standing, state: 'new' };
+  const failingGoal = failingGoalOf(step, progress);
+  if (!isBegun(progress) && failingGoal === undefined) return { ...standing, state: 'new' };
   const hintCount = Math.max(0, Math.min(step.hints.length, Math.floor(progress.hints[step.id] ?? 0)));
-  return { ...standing, state: 'begun', stop: { number: steps.indexOf(step) + 1, title: step.title, hintCount } };
+  const stop = { number: steps.indexOf(step) + 1, title: step.title, hintCount, failingGoal };
+  return { ...standing, state: 'begun', stop };
+}
+
+function failingGoalOf({ id: stepId, checks, invariants }: LessonStep, { ticks }: LessonProgress): string | undefined {
+  if (ticks?.stepId !== stepId) return undefined;
+  return [...checks, ...invariants].find(({ id }) => !ticks.passed.includes(id))?.text;
 }

@@ -36,6 +36,8 @@ export interface PracticeRecord {
   readonly skills: readonly Skill[];
   readonly attempts: readonly Attempt[];
   readonly exams: readonly ExamResult[];
+  /** For each exercise that was opened by its code: all work up to its first solution, which counts for a teacher. */
+  readonly openedByCode?: readonly Attempt[];
 }
 
 export const noRecord: PracticeRecord = { skills: [], attempts: [], exams: [] };
@@ -47,6 +49,7 @@ const intervalsMs = [10 * minuteMs, dayMs, 3 * dayMs, 7 * dayMs, 21 * dayMs];
 /** Codes can name 255 faults and 255 tasks. */
 const skillsMax = 510;
 const attemptsMax = 50;
+const openedByCodeMax = 500;
 const latestExamsMax = 10;
 /** With the first results of exam codes. */
 const examsMax = 200;
@@ -62,6 +65,24 @@ export const withoutAttempt = (record: PracticeRecord, code: string): PracticeRe
   ...record,
   attempts: record.attempts.filter((attempt) => attempt.code !== code),
 });
+
+/** Notes that the learner has opened an exercise by its code. Its result then outlasts later attempts and exercises. */
+export function withOpenedCode(record: PracticeRecord, code: string, atMs: number): PracticeRecord {
+  const attempt = record.attempts.find((one) => one.code === code) ?? { code, hintCount: 0, isSolved: false, atMs };
+  return { ...record, ...joinOpenedByCode([...(record.openedByCode ?? []), attempt]) };
+}
+
+/** The field `openedByCode`, with one attempt for each code. Nothing after a code's first solution counts. */
+function joinOpenedByCode(attempts: readonly Attempt[]): Pick<PracticeRecord, 'openedByCode'> {
+  const byCode = new Map<string, Attempt>();
+  for (const attempt of attempts.toSorted((a, b) => a.atMs - b.atMs)) {
+    const earlier = byCode.get(attempt.code);
+    if (earlier?.isSolved) continue;
+    byCode.set(attempt.code, { ...attempt, hintCount: Math.max(attempt.hintCount, earlier?.hintCount ?? 0) });
+  }
+  const joined = [...byCode.values()].sort((a, b) => a.atMs - b.atMs);
+  return joined.length === 0 ? {} : { openedByCode: joined.slice(-openedByCodeMax) };
+}
 
 /** Notes how far an exercise is. Starting over takes back no hint. Returns the same record if nothing is new. */
 export function withAttempt(
@@ -79,7 +100,8 @@ export function withAttempt(
     if (hintCount > 0) return helped(skill, atMs, (before?.hintCount ?? 0) === 0);
     return now.isSolved ? mastered(skill, atMs) : skill;
   };
-  return withSkills({ ...record, attempts: attempts.slice(-attemptsMax) }, exercise, atMs, change);
+  const noted = withSkills({ ...record, attempts: attempts.slice(-attemptsMax) }, exercise, atMs, change);
+  return record.openedByCode?.some((attempt) => attempt.code === code) ? withOpenedCode(noted, code, atMs) : noted;
 }
 
 /** Notes an exam. failed: the tasks that the learner has opened and not solved. They come back like those with hints. */
@@ -147,12 +169,13 @@ export function mergeRecords(here: PracticeRecord, imported: PracticeRecord): Pr
       attemptsMax,
     ),
     exams: keptExams(latest([...imported.exams, ...here.exams], startOf, startOf, Infinity)),
+    ...joinOpenedByCode([...(imported.openedByCode ?? []), ...(here.openedByCode ?? [])]),
   };
 }
 
 /** Reads a stored or exported record. Fields of another form get empty values. */
 export function parseRecord(value: unknown): PracticeRecord {
-  const { skills, attempts, exams } = fieldsOf(value);
+  const { skills, attempts, exams, openedByCode } = fieldsOf(value);
   return {
     skills: listOf(skills, skillsMax).map(({ id, helpCount, streak, dueAtMs, seenAtMs }) => ({
       id: stringOf(id),
@@ -161,12 +184,8 @@ export function parseRecord(value: unknown): PracticeRecord {
       dueAtMs: typeof dueAtMs === 'number' ? countOf(dueAtMs) : undefined,
       seenAtMs: countOf(seenAtMs),
     })),
-    attempts: listOf(attempts, attemptsMax).map(({ code, hintCount, isSolved, atMs }) => ({
-      code: stringOf(code),
-      hintCount: countOf(hintCount),
-      isSolved: isSolved === true,
-      atMs: countOf(atMs),
-    })),
+    attempts: parseAttempts(attempts, attemptsMax),
+    ...joinOpenedByCode(parseAttempts(openedByCode, openedByCodeMax)),
     exams: keptExams(
       listOf(exams, examsMax).map(({ code: examCode, startedAtMs, tasks }) => ({
         ...examCodeOf(examCode),
@@ -180,3 +199,11 @@ export function parseRecord(value: unknown): PracticeRecord {
     ),
   };
 }
+
+const parseAttempts = (value: unknown, lengthMax: number): readonly Attempt[] =>
+  listOf(value, lengthMax).map(({ code, hintCount, isSolved, atMs }) => ({
+    code: stringOf(code),
+    hintCount: countOf(hintCount),
+    isSolved: isSolved === true,
+    atMs: countOf(atMs),
+  }));

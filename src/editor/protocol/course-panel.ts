@@ -115,10 +115,8 @@ export interface CourseHostMessage {
   readonly codeProblem?: string | undefined;
   /** The result of the latest `pickTasks`. */
   readonly assignment?: Assignment | undefined;
-  /** Only after a teacher has chosen a folder. */
+  /** Only after a teacher has chosen exports. */
   readonly class?: ClassView | undefined;
-  /** No folder of exports can be chosen here. */
-  readonly hidesClass?: boolean;
   /** Only after `measureLabs`. */
   readonly storedLabs?: StoredLabsView | undefined;
   /** Turn to this page. */
@@ -149,10 +147,11 @@ const fromPanel = {
   endExam: {},
   pickTasks: { drawCount: parseCount },
   copyCode: { code: parseText },
-  // A folder of exports:
+  // The exports of a class:
   chooseClass: {},
   reloadClass: {},
   saveClass: {},
+  showClassCode: { code: parseText },
 };
 
 /** Course map → extension. */

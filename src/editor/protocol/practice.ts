@@ -93,8 +93,10 @@ export interface Assignment {
 export interface ClassLesson {
   readonly title: string;
   readonly shortTitle: string;
-  /** It is the first of a part of the recommended path. */
-  readonly startsPart: boolean;
+  /** The index of its part of the recommended path. */
+  readonly part: number;
+  /** No pupil has begun or skipped it. The grid leaves it out, and the CSV does not. */
+  readonly isUntouched: boolean;
   /** The steps in which any pupil has written an answer. */
   readonly questions: readonly { readonly title: string; readonly text: string }[];
 }
@@ -107,6 +109,7 @@ export interface StandingView {
   readonly shownSteps?: string | undefined;
   readonly percent: number;
   readonly stop: string | undefined;
+  readonly failingGoal: string | undefined;
   /** One for each of the lesson's questions. It may be empty. */
   readonly answers: readonly string[];
 }
@@ -118,6 +121,10 @@ export interface PupilView {
   /** One for each of the class's lessons. */
   readonly standings: readonly StandingView[];
   readonly stops: readonly string[];
+  /** The stop that needs the teacher most: one with a hint, else one with a failing goal, else the farthest. */
+  readonly mainStop: { readonly place: string; readonly failingGoal: string | undefined } | undefined;
+  /** Only while the class has a code. */
+  readonly codeResult: CodeResult | undefined;
   readonly skills: readonly string[];
   readonly codes: readonly string[];
   /** The latest first. */
@@ -129,9 +136,21 @@ export interface PupilView {
   }[];
 }
 
-/** A folder of exports. */
+/** How a pupil did with the code that the teacher has entered. Of an exam, the first try counts. */
+export interface CodeResult {
+  /** An exam is solved if all its tasks are. */
+  readonly state: 'solved' | 'unsolved' | 'none';
+  readonly text: string;
+}
+
+/** The exports of a class. */
 export interface ClassView {
-  readonly folder: string;
+  /** Undefined for uploaded files, which can't be read again. */
+  readonly folder: string | undefined;
+  /** The code that the teacher has entered, and the titles of its faults or tasks. */
+  readonly code: { readonly text: string; readonly titles: readonly string[] } | undefined;
+  /** Why the latest code was refused. */
+  readonly codeProblem?: string | undefined;
   readonly lessons: readonly ClassLesson[];
   readonly commonStops: readonly { readonly place: string; readonly names: readonly string[] }[];
   readonly pupils: readonly PupilView[];

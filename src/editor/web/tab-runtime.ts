@@ -9,7 +9,7 @@ import { onDownloadNews } from './offline/downloads.ts';
 import { stopWaitingCommands, type WaitWatch } from './offline/stop-waiting-command.ts';
 import { panelFolder, tabScheme } from './page/page-commands.ts';
 import { startTabShell } from './tab-shell.ts';
-import { uploadFile } from './upload.ts';
+import { uploadFile, uploadFiles } from './upload.ts';
 
 const waitWatch: WaitWatch = {
   clock: realClock,
@@ -27,6 +27,7 @@ export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
     available: availableInTab,
     download: (name, content) => callPage('download', name, Buffer.from(content).toString('base64')),
     upload: uploadFile,
+    uploadFiles,
     startLab: startTabLab,
     connectToLab: createHttp2Client,
     readFolderKubeconfig: async (_, dataDir, folder) => (await loadLab()).readFolderKubeconfig(dataDir, folder),

@@ -12,6 +12,8 @@ import {
   type PracticeRecord,
   withAttempt,
   withExam,
+  withOpenedCode,
+  withoutAttempt,
 } from '../../../src/editor/practice/index.ts';
 
 const minuteMs = 60_000;
@@ -92,4 +94,34 @@ describe('an export', () => {
       ...noRecord,
       exams: [{ startedAtMs: 0, tasks: [{ code: '', domain: '', isSolved: false }] }],
     }));
+});
+
+describe('an exercise that was opened by its code', () => {
+  const opened = withOpenedCode(noRecord, 'A', 1);
+  const solved = withAttempt(opened, puzzle('A'), { hintCount: 1, isSolved: true }, 2);
+  const result = [{ code: 'A', hintCount: 1, isSolved: true, atMs: 2 }];
+
+  it('is in an export after 100 other exercises', () => {
+    const later = Array.from({ length: 100 }, (_, at) => 10 + at).reduce((sum, atMs) => solve(sum, atMs), solved);
+    const exported = parseRecord(practiceInFile(formatProgressFile(new Map(), later)));
+    expect(exported.attempts.map(({ code }) => code)).not.toContain('A');
+    expect(exported.openedByCode).toEqual(result);
+  });
+
+  it('stays solved when the learner opens it again', () => {
+    const reopened = withOpenedCode(withoutAttempt(solved, 'A'), 'A', 3);
+    expect(withAttempt(reopened, puzzle('A'), { hintCount: 3, isSolved: false }, 4).openedByCode).toEqual(result);
+  });
+
+  it('keeps its hints when the learner begins it afresh', () => {
+    const hintedOnce = withAttempt(opened, puzzle('A'), { hintCount: 1, isSolved: false }, 1);
+    const afresh = withAttempt(withoutAttempt(hintedOnce, 'A'), puzzle('A'), { hintCount: 0, isSolved: true }, 2);
+    expect(afresh.openedByCode).toEqual(result);
+  });
+
+  it('stays solved in an import, whichever side has solved it', () => {
+    const other = withOpenedCode(noRecord, 'A', 9);
+    for (const merged of [mergeRecords(solved, other), mergeRecords(other, solved)])
+      expect(merged.openedByCode).toEqual(result);
+  });
 });

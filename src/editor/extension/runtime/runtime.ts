@@ -17,6 +17,8 @@ export interface Runtime {
   readonly download: ((name: string, content: Uint8Array) => Promise<void>) | undefined;
   /** Lets the user choose a file with one of these endings, and resolves with a copy's path. Undefined like `download`. */
   readonly upload: ((endings: readonly string[]) => Promise<string | undefined>) | undefined;
+  /** Lets the user choose several files, and resolves with their contents, or with undefined if the user cancels. */
+  readonly uploadFiles: ((request: UploadRequest) => Promise<readonly UploadedFile[] | undefined>) | undefined;
   readonly startLab: typeof startClusterProcess;
   readonly connectToLab: typeof createHttp2Client;
   readonly readFolderKubeconfig: typeof readFolderKubeconfig;
@@ -26,12 +28,27 @@ export interface Runtime {
   createLanguageClient(extensionPath: string, options: LanguageClientOptions): Promise<BaseLanguageClient>;
 }
 
+/** Which files the user may choose for an upload. */
+export interface UploadRequest {
+  readonly endings: readonly string[];
+  readonly filesMax: number;
+  readonly fileBytesMax: number;
+}
+
+/** A file of the user's computer. */
+export interface UploadedFile {
+  readonly name: string;
+  /** Undefined if the file is larger than the request allows. */
+  readonly content: Uint8Array | undefined;
+}
+
 const desktop: Runtime = {
   fileScheme: 'file',
   panelFolder: 'dist/webview',
   available: allNeeds,
   download: undefined,
   upload: undefined,
+  uploadFiles: undefined,
   startLab: startClusterProcess,
   connectToLab: createHttp2Client,
   readFolderKubeconfig,

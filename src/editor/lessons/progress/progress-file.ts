@@ -50,8 +50,8 @@ export function parseProgressFile(
 export const beginsLikeProgressFile = (text: string): boolean =>
   text.slice(0, 100).replace(/\s/g, '').startsWith(`{"kind":"${fileKind}"`);
 
-/** Without the baseline, the inventory and the terminal's lines, which hold for one cluster only. */
-const portable = ({ inventory: _, terminalLines: _lines, ...progress }: LessonProgress): LessonProgress => ({
-  ...progress,
-  baseline: undefined,
-});
+/** Without the baseline, the inventory and the terminal's lines, which hold for one cluster only. The ticks stay. */
+function portable({ inventory: _, terminalLines: _lines, baseline, ...progress }: LessonProgress): LessonProgress {
+  const ticks = Array.isArray(baseline?.value.passed) && { stepId: baseline.stepId, passed: baseline.value.passed };
+  return { ...progress, ...(ticks && { ticks }), baseline: undefined };
+}

@@ -55,6 +55,14 @@ export interface LessonProgress {
   readonly terminalLines?: readonly TerminalLine[] | undefined;
   /** The baseline of the shown step. */
   readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
+  /** What an export keeps of the baseline, so that a teacher sees which goal fails. */
+  readonly ticks?: StepTicks | undefined;
+}
+
+/** The ids of a step's checks that passed at its last evaluation. */
+export interface StepTicks {
+  readonly stepId: string;
+  readonly passed: readonly string[];
 }
 
 export const noProgress: LessonProgress = {
@@ -112,6 +120,7 @@ export function parseProgress(value: unknown): LessonProgress {
     ...(isInventory(fields['inventory']) && { inventory: fields['inventory'] }),
     ...(Array.isArray(fields['terminalLines']) && { terminalLines: fields['terminalLines'].filter(isTerminalLine) }),
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
+    ...(isStepTicks(fields['ticks']) && { ticks: fields['ticks'] }),
   };
 }
 
@@ -158,6 +167,11 @@ function isBaseline(value: unknown): value is { stepId: string; value: Baseline 
   return (
     typeof stepId === 'string' && typeof inner === 'object' && inner !== null && 'seen' in inner && 'logLines' in inner
   );
+}
+
+function isStepTicks(value: unknown): value is StepTicks {
+  const { stepId, passed } = (value ?? {}) as Record<string, unknown>;
+  return isText(stepId) && Array.isArray(passed) && passed.every(isText);
 }
 
 function isTerminalLine(value: unknown): value is TerminalLine {

@@ -32,10 +32,21 @@ export interface Visit {
 /** A notice that covers the editor for good, because the tab can't store its files. */
 export type FinalNotice = 'handed-over' | 'data-deleted' | 'newer-format' | 'no-storage' | 'failed';
 
-/** How the dialog for a file of the computer has ended. A browser opens it only shortly after a click or a key. */
+/** How much one upload may have. */
+export interface UploadLimits {
+  /** With 1, the dialog lets the user choose only one. */
+  readonly filesMax: number;
+  /** A larger file is not read, and comes without `base64`. */
+  readonly fileBytesMax: number;
+  /** For all files that are read. */
+  readonly totalBytesMax: number;
+}
+
+/** How the dialog for files of the computer has ended. A browser opens it only shortly after a click or a key. */
 export type Upload =
-  | { readonly type: 'chosen'; readonly name: string; readonly base64: string }
+  | { readonly type: 'chosen'; readonly files: readonly { readonly name: string; readonly base64?: string }[] }
   | { readonly type: 'cancelled' }
+  | { readonly type: 'too-many'; readonly count: number }
   | { readonly type: 'too-large' }
   | { readonly type: 'needs-click' };
 
@@ -57,7 +68,7 @@ export interface PageCommands {
   /** True if the host has another build by now. Rejects without a connection. */
   isOutdated(): Promise<boolean>;
   download(name: string, base64: string): void;
-  upload(endings: readonly string[], bytesMax: number): Promise<Upload>;
+  upload(endings: readonly string[], limits: UploadLimits): Promise<Upload>;
 }
 
 /** The id of a page's command in VS Code. */

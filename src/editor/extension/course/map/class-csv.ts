@@ -5,7 +5,7 @@ type Cell = string | number | undefined;
 type Column = readonly [heading: string, cellOf: (pupil: PupilView) => Cell];
 
 /** A row for each pupil. It has a byte order mark, without which Korean Excel reads UTF-8 as CP949. */
-export function formatClassCsv({ lessons, pupils }: ClassView): string {
+export function formatClassCsv({ lessons, pupils, code: entered }: ClassView): string {
   const examCodes = new Set(pupils.flatMap(({ exams }) => exams.toReversed().flatMap(({ code }) => code ?? [])));
   const columns: readonly Column[] = [
     [t('Pupil'), ({ name }) => name],
@@ -29,6 +29,10 @@ export function formatClassCsv({ lessons, pupils }: ClassView): string {
         ? [[`${title} · ${t('Shown steps')}`, ({ standings }) => standings[index]?.shownSteps]]
         : [],
     ),
+    // Teachers' sheets refer to the columns above by position, so new ones go here.
+    [t('Stopped at'), ({ mainStop }) => mainStop?.place],
+    [t('Failing goal'), ({ mainStop }) => mainStop?.failingGoal],
+    ...(entered ? [[t('Code {0}', entered.text), ({ codeResult }) => codeResult?.text] satisfies Column] : []),
   ];
   const rows = [
     columns.map(([heading]) => heading),

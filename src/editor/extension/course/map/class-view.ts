@@ -8,11 +8,13 @@ import {
   scoreOf,
   skillId,
   type Standing,
+  type Stop,
 } from '../../../practice/index.ts';
 import type { ClassLesson, ClassView, PupilView, StandingView } from '../../../protocol/index.ts';
 import { plain } from '../../../book/index.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { sayTime } from '../practice/practice-view.ts';
+import { parseClassCode, titlesOfRecipe, withHints } from './class-code.ts';
 
 /** A pupil, with the name from the file. */
 export type NamedPupil = Pupil & { readonly name: string };
@@ -25,11 +27,13 @@ interface Sources {
 
 const commonStopsMax = 5;
 
-/** Converts the exports of a class for its page and its CSV. */
+/** Converts the exports of a class for its page and its CSV. With a valid code, each pupil has a result for it. */
 export function toClassView(
   pupils: readonly NamedPupil[],
   { course, lessons, catalog }: Sources,
+  typedCode = '',
 ): Omit<ClassView, 'folder' | 'skipped'> {
+  const code = parseClassCode(typedCode, catalog);
   const listed = listedIn(course, lessons);
   const columns = listed.map((lesson) => {
     const answered = new Set(
@@ -38,7 +42,11 @@ export function toClassView(
     return { lesson, asked: lessons.flatMap(({ steps }) => steps.filter((step) => answered.has(step))) };
   });
   return {
-    lessons: columns.map(({ lesson, asked }) => toClassLesson(lesson, asked, listed, course)),
+    code: code && { text: code.text, titles: code.titles },
+    lessons: columns.map(({ lesson, asked }) => ({
+      ...toClassLesson(lesson, asked, listed, course),
+      isUntouched: asked.length === 0 && pupils.every(({ standings }) => standings.get(lesson.id)?.state === 'new'),
+    })),
     commonStops: commonStopsOf(pupils),
     pupils: pupils.map((pupil) => ({
       name: pupil.name,
@@ -46,10 +54,12 @@ export function toClassView(
       standings: columns.map(({ lesson, asked }) => toStandingView(pupil.standings.get(lesson.id), asked)),
       stops: [
         ...[...pupil.standings.values()].flatMap(({ lesson, stop }) =>
-          stop ? withHints(sayStop(lesson, stop), stop.hintCount) : [],
+          stop ? withGoal(withHints(sayStop(lesson, stop), stop.hintCount), stop) : [],
         ),
         ...pupil.unknownLessons.map((id) => t('{0} (a lesson that is not here)', id)),
       ],
+      mainStop: mainStopOf(pupil, listed),
+      codeResult: code?.resultOf(pupil.record),
       ...describePractice(pupil, catalog),
     })),
   };
@@ -57,19 +67,36 @@ export function toClassView(
 
 /** Each pupil saw other values in place of the placeholders. */
 const forEveryone = (markdown: string): string => plain(markdown).replace(/\{\{[\w.-]+\}\}/g, '…');
-const withHints = (text: string, count: number): string => (count === 0 ? text : `${text} · ${t('hints: {0}', count)}`);
-const sayStop = (lesson: Lesson, { number, title }: NonNullable<Standing['stop']>): string =>
+const withGoal = (text: string, { failingGoal }: Stop): string =>
+  failingGoal === undefined ? text : `${text} · ${t('Failing goal')}: ${forEveryone(failingGoal)}`;
+const sayStop = (lesson: Lesson, { number, title }: Stop): string =>
   isBrokenCluster(lesson) ? lesson.title : t('{0}, step {1} · {2}', lesson.title, number, forEveryone(title));
+
+function mainStopOf({ standings }: Pupil, listed: readonly Lesson[]): PupilView['mainStop'] {
+  const stops = listed.flatMap((lesson) => {
+    const stop = standings.get(lesson.id)?.stop;
+    return stop === undefined ? [] : { lesson, ...stop };
+  });
+  const main =
+    stops.findLast(({ hintCount }) => hintCount > 0) ??
+    stops.findLast(({ failingGoal }) => failingGoal) ??
+    stops.at(-1);
+  if (main === undefined) return undefined;
+  return {
+    place: sayStop({ ...main.lesson, title: shortTitleOf(main.lesson, listed) }, main),
+    failingGoal: main.failingGoal && forEveryone(main.failingGoal),
+  };
+}
 
 const toClassLesson = (
   lesson: Lesson,
   asked: readonly LessonStep[],
   listed: readonly Lesson[],
   { path }: Course,
-): ClassLesson => ({
+): Omit<ClassLesson, 'isUntouched'> => ({
   title: lesson.title,
   shortTitle: shortTitleOf(lesson, listed),
-  startsPart: path.some(({ lessons }) => lessons[0] === lesson.id),
+  part: path.findIndex(({ lessons }) => lessons.includes(lesson.id)),
   questions: asked.map(({ title, body }) => ({ title: forEveryone(title), text: forEveryone(body) })),
 });
 
@@ -87,15 +114,14 @@ function toStandingView(standing: Standing | undefined, asked: readonly LessonSt
     shownSteps: shownSteps.join(', ') || undefined,
     percent,
     stop: stop && withHints(t('step {0} · {1}', stop.number, forEveryone(stop.title)), stop.hintCount),
+    failingGoal: stop?.failingGoal && forEveryone(stop.failingGoal),
     answers: asked.map((step) => answers.find((answer) => answer.step === step)?.text ?? ''),
   };
 }
 
 /** An id or a code that the catalog lacks stands for itself. */
-function describePractice(
-  { record }: Pupil,
-  { faults, tasks }: Catalog,
-): Pick<PupilView, 'skills' | 'codes' | 'exams'> {
+function describePractice({ record }: Pupil, catalog: Catalog): Pick<PupilView, 'skills' | 'codes' | 'exams'> {
+  const { faults, tasks } = catalog;
   const { language } = currentLanguage();
   const titles = new Map([
     ...faults.map(({ id, title }) => [skillId('puzzle', id), title[language]] as const),
@@ -103,12 +129,7 @@ function describePractice(
   ]);
   const titlesOf = (code: string) => {
     const recipe = parseCode(code);
-    if (recipe === undefined) return [];
-    const entries =
-      'task' in recipe
-        ? tasks.filter(({ number }) => number === recipe.task)
-        : faults.filter(({ number }) => recipe.faults.includes(number));
-    return entries.map(({ title }) => title[language]);
+    return recipe === undefined ? [] : titlesOfRecipe(recipe, catalog);
   };
   const sayOutcome = ({ code, isSolved }: Omit<ExamResult['tasks'][number], 'domain'>) =>
     [...titlesOf(code), code, isSolved ? t('solved') : t('not solved')].join(' · ');

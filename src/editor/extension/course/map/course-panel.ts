@@ -3,7 +3,6 @@ import type { Disposable } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import {
   type Assignment,
-  type ClassView,
   type CourseHostMessage,
   type CoursePage,
   type CoursePanelMessage,
@@ -22,17 +21,18 @@ import { currentLanguage, t } from '../../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../../ui/panel.ts';
 import type { Reporter } from '../../ui/report-errors.ts';
 import { tell } from '../../ui/short-notices.ts';
-import { exportProgress, importProgress, printRecords, resetProgress, saveAs, usualFolder } from './course-progress.ts';
+import { exportProgress, importProgress, printRecords, resetProgress } from './course-progress.ts';
 import { toCourseView } from './course-view.ts';
 import type { LessonPanel } from '../panel/lesson-panel.ts';
 import type { Workplace } from '../workplace/lesson-workplace.ts';
-import { canRun } from '../../ui/desktop-only.ts';
+import { chooseClassSource, type ClassSource } from './class-source.ts';
+import type { ShownClass } from './class-shown.ts';
 
 /** The course map: all lessons, practice, the glossary, and what the learner has done. It needs no cluster. */
 export interface CoursePanel extends Disposable {
   /** atScore: the page *Practise* shows the latest exam first. */
   open(page?: CoursePage, atScore?: boolean): void;
-  /** Shows a folder of pupils' exports. Without one, it asks. */
+  /** Shows a folder of pupils' exports. Without one, it asks for a folder, or on the site for the files. */
   openClass(folder?: vscode.Uri): Promise<void>;
   /** Asks for an export, and adds it to the learner's progress. The map need not be open. */
   importProgress(): Promise<void>;
@@ -56,7 +56,7 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
   let codeProblem: string | undefined;
   let assignment: Assignment | undefined;
   let storedLabs: StoredLabsView | undefined;
-  let shownClass: { readonly folder: vscode.Uri; readonly view: ClassView } | undefined;
+  let shownClass: ShownClass | undefined;
 
   const show = async (page?: CoursePage) => {
     const dueCount = await countDueReviews(library, practiceStore.get(), clock.nowMs());
@@ -73,9 +73,8 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
       practice: practiceView,
       codeProblem,
       assignment,
-      class: shownClass?.view,
+      class: shownClass?.view(),
       storedLabs,
-      ...(!canRun('drydock.openClass') && { hidesClass: true }),
     });
   };
   const measureLabs = async () => {
@@ -93,22 +92,19 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
     current.panel.reveal();
     void report(() => show(page));
   };
-  const openClass = async (given?: vscode.Uri) => {
-    const question = { defaultUri: usualFolder(), canSelectFiles: false, canSelectFolders: true };
-    const folder =
-      given ?? (await vscode.window.showOpenDialog({ ...question, title: t('Folder with the pupils’ exports') }))?.[0];
-    if (folder === undefined) return;
-    const { readClassFolder } = await import('./class-folder.ts');
-    const isReload = folder === shownClass?.folder;
-    shownClass = { folder, view: await readClassFolder(folder, library) };
+  const showClass = async (source: ClassSource) => {
+    const { loadClass } = await import('./class-shown.ts');
+    shownClass = await loadClass(source, tools, shownClass?.view().code?.text);
     open('class');
-    if (isReload) return;
+  };
+  const openClass = async (folder?: vscode.Uri) => {
+    const source = folder === undefined ? await chooseClassSource() : { folder };
+    if (source === undefined) return;
+    await showClass(source);
     // The grid needs the whole window. The other groups come back when one of them gets the focus.
     await vscode.commands.executeCommand('workbench.action.closePanel');
     await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
   };
-  const saveClass = async (shown: ClassView) =>
-    saveAs(`${shown.folder}.csv`, (await import('./class-csv.ts')).formatClassCsv(shown));
   const pickTasks = async (drawCount: number) => {
     const { pickAssignment } = await import('../practice/task-picker.ts');
     assignment = (await pickAssignment(library, drawCount, Math.random)) ?? assignment;
@@ -163,11 +159,14 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
         await vscode.env.clipboard.writeText(message.code);
         return tell(t('Copied: {0}', message.code));
       case 'saveClass':
-        return shownClass && saveClass(shownClass.view);
+        return shownClass?.saveCsv();
+      case 'showClassCode':
+        await shownClass?.enterCode(message.code);
+        return show();
       case 'chooseClass':
         return vscode.commands.executeCommand('drydock.openClass');
       case 'reloadClass':
-        return openClass(shownClass?.folder);
+        return shownClass?.folder && showClass({ folder: shownClass.folder });
     }
   };
   const adopt = (panel: vscode.WebviewPanel) => {

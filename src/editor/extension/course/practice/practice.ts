@@ -15,6 +15,7 @@ import {
   type Wish,
   wishLike,
   withAttempt,
+  withOpenedCode,
   withoutAttempt,
 } from '../../../practice/index.ts';
 import { agrees } from '../../ui/ask.ts';
@@ -127,6 +128,8 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
       if (typeof read === 'string') throw new Error(read);
       if ('tasks' in read) return exam.start(read);
       await open(read, wishLike(await library.exercises.catalog(), read));
+      const { latest, record } = store.get();
+      if (latest?.code === formatCode(read)) store.update({ record: withOpenedCode(record, latest.code, Date.now()) });
     },
     listLeftLabs: cleaner.listLeftLabs,
     deleteLabs: cleaner.sweep,

@@ -15,6 +15,7 @@ import {
 } from '../../../../../src/editor/lessons/index.ts';
 import {
   formatCode,
+  formatExamCode,
   parseCode,
   parseExamCode,
   type Pupil,
@@ -30,6 +31,7 @@ vi.mock('vscode', async () => ({
 }));
 
 const [catalog, sample] = await Promise.all([readPracticeCatalog(), readLessonAt('quiet-shop', 'en')]);
+const check = sample.steps[0]?.checks[0] ?? expect.fail();
 const lessonOf = (id: string): Lesson => ({
   ...sample,
   id,
@@ -38,6 +40,8 @@ const lessonOf = (id: string): Lesson => ({
     ...(sample.steps[0] ?? expect.fail()),
     id: step,
     title: step,
+    checks: ['one', 'two'].map((name) => ({ ...check, id: name, text: `=\`${name}\` of {{app}}` })),
+    invariants: [{ ...check, id: 'kept', text: 'kept' }],
     added: Number(step === 'added'),
   })),
 });
@@ -48,12 +52,12 @@ const course = { ...real, variants, path: [{ title: '', lessons: ['a', 'b'] }] }
 
 const exportOf = (progress: Record<string, Partial<LessonProgress>>, practice?: object) =>
   formatProgressFile(new Map(Object.entries(progress).map(([id, own]) => [id, { ...noProgress, ...own }])), practice);
-function classOf(files: Record<string, string>) {
+function classOf(files: Record<string, string>, code?: string) {
   const pupils = Object.entries(files).map(([name, text]) => ({
     ...(readPupil(text, lessons, variants) as Pupil),
     name,
   }));
-  return { folder: '', skipped: [], ...toClassView(pupils, { course, lessons, catalog }) };
+  return { folder: '', skipped: [], ...toClassView(pupils, { course, lessons, catalog }, code) };
 }
 
 describe('a class', () => {
@@ -109,10 +113,10 @@ describe('a class', () => {
 
   it('is saved as CSV', () =>
     expect(formatClassCsv(view).split('\r\n')).toEqual([
-      '\ufeff"Pupil","Lessons done","Latest exam (%)","Exam E, first try (%)","A (%)","B (%)","A · why","B · why"',
-      `"가",1,100,0,100,33,"'=1+1",`,
-      '"나",0,,,"skipped",33,,',
-      '"다",1,,,,100,,"""하나"",\n둘"',
+      '\ufeff"Pupil","Lessons done","Latest exam (%)","Exam E, first try (%)","A (%)","B (%)","A · why","B · why","Stopped at","Failing goal"',
+      `"가",1,100,0,100,33,"'=1+1",,"B, step 2 · added",`,
+      '"나",0,,,"skipped",33,,,"B, step 2 · added",',
+      '"다",1,,,,100,,"""하나"",\n둘",,',
       '',
     ]));
 
@@ -120,6 +124,71 @@ describe('a class', () => {
     expect(formatCsvCell(text)).toBe(`"'${text}"`),
   );
   it.each(['20261234', '3 pods', 'a=1'])('leaves %j as it is', (text) => expect(formatCsvCell(text)).toBe(`"${text}"`));
+});
+
+describe('a failing goal', () => {
+  const at = (stepId: string, passed: readonly string[]): Partial<LessonProgress> => ({
+    baseline: { stepId, value: { seen: {}, logLines: {}, passed } },
+  });
+  const standingOf = (progress: Partial<LessonProgress>) =>
+    classOf({ 가: exportOf({ a: progress }) }).pupils[0]?.standings[0];
+
+  it.each([
+    [[], '=one of …'],
+    [['one'], '=two of …'],
+    [['one', 'two'], 'kept'],
+  ])('is the first that is not among %j, also in a lesson’s first step', (passed, failingGoal) =>
+    expect(standingOf(at('why', passed))).toMatchObject({ state: 'begun', failingGoal }),
+  );
+
+  it('is not guessed if all pass, if another step was evaluated, or if the export does not say', () => {
+    const unknown = [at('added', ['one', 'two', 'kept']), at('why', []), {}, { ticks: { stepId: 'added' } as never }];
+    for (const progress of unknown)
+      expect(standingOf({ doneSteps: ['why'], ...progress })).toMatchObject({ state: 'begun', failingGoal: undefined });
+  });
+
+  it('is shown of the lesson with a hint, and stays text in the CSV', () => {
+    const view = classOf({ 가: exportOf({ a: { ...at('why', ['one']), hints: { why: 1 } }, b: at('why', []) }) });
+    expect(formatClassCsv(view).split('\r\n')[1]).toBe(`"가",0,,0,0,"A, step 1 · why","'=two of …"`);
+  });
+});
+
+it('marks the lessons that nobody has touched, and the CSV keeps them', () => {
+  const view = classOf({ 가: exportOf({ b: { doneSteps: ['why'] } }), 나: exportOf({}) });
+  expect(view.lessons.map(({ isUntouched }) => isUntouched)).toEqual([true, false]);
+  expect(formatClassCsv(view)).toContain('"A (%)","B (%)"');
+});
+
+describe('a code that the teacher enters', () => {
+  const code = formatCode({ task: 1, seed: 1 });
+  const resultsOf = (typed: string, records: readonly object[]) => {
+    const view = classOf(Object.fromEntries(records.map((record, at) => [`p${at}`, exportOf({}, record)])), typed);
+    return view.pupils.map(({ codeResult }) => `${codeResult?.state}: ${codeResult?.text}`);
+  };
+
+  it('shows who has solved the exercise, also from the latest attempts of an earlier release', () =>
+    expect(
+      resultsOf(` ${code.toLowerCase()} `, [
+        { openedByCode: [{ code, isSolved: true, hintCount: 1 }], attempts: [{ code }] },
+        { attempts: [{ code, isSolved: true }] },
+        { openedByCode: [{ code }] },
+        { attempts: [{ code: formatCode({ task: 1, seed: 2 }), isSolved: true }] },
+      ]),
+    ).toEqual(['solved: solved · hints: 1', 'solved: solved', 'unsolved: not solved', 'none: no result']));
+
+  it('shows the first try of an exam', () => {
+    const examCode = formatExamCode({ tasks: [1, 2], minutes: 10, seed: 1 });
+    const exam = (...solved: boolean[]) => ({
+      code: examCode,
+      tasks: solved.map((isSolved) => ({ code, domain: 'design', isSolved })),
+    });
+    const records = [[exam(true, false), exam(true, true)], [exam(true, true)], []].map((exams) => ({ exams }));
+    expect(resultsOf(examCode, records)).toEqual([
+      'unsolved: 1 of 2 solved (50%)',
+      'solved: 2 of 2 solved (100%)',
+      'none: no result',
+    ]);
+  });
 });
 
 describe('the list of tasks', () => {
