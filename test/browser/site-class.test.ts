@@ -30,8 +30,8 @@ steps:
   - id: make
     type: do
     checks:
-      - { id: first, object: configmap/first }
-      - { id: second, object: configmap/second }
+      - { id: first, object: configmaps/first }
+      - { id: second, object: configmaps/second }
 `,
   'ko.md': `# ${lessonTitle}
 

@@ -11,6 +11,8 @@ interface Props {
 }
 
 const pageRows = 10;
+/** So many lessons have room for horizontal headings. */
+const fewLessonsMax = 5;
 
 /** Pupils by lessons. It is one tab stop: arrows move, and Enter or a click selects. */
 export function ClassGrid({ view, onSelect }: Props): JSX.Element {
@@ -33,6 +35,7 @@ export function ClassGrid({ view, onSelect }: Props): JSX.Element {
       <div class="class-grid">
         <table
           key={`${view.pupils.length} ${hiddenCount} ${view.code === undefined}`} // the cell with the tab stop may be gone
+          class={view.lessons.length - hiddenCount <= fewLessonsMax ? 'few' : undefined}
           // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: ARIA's pattern for a data grid
           role="grid"
           aria-label={translate('Pupils by lessons')}
@@ -96,7 +99,7 @@ function Rows({ view: { lessons, pupils, code } }: Pick<Props, 'view'>): JSX.Ele
               <span>{shortTitle}</span>
             </th>
           ))}
-          <th scope="col" class="stop part">
+          <th scope="col" class="stopped part">
             {translate('Stopped at')}
           </th>
         </tr>
@@ -140,7 +143,7 @@ function PupilRow({ pupil, columns }: { readonly pupil: PupilView; readonly colu
           )
         );
       })}
-      <td class="stop part" title={sayMainStop(pupil)} aria-label={sayMainStop(pupil) || undefined}>
+      <td class="stopped part" title={sayMainStop(pupil)} aria-label={sayMainStop(pupil) || undefined}>
         <div>
           <span>{mainStop?.place}</span>
           {mainStop?.failingGoal && <b>✗ {mainStop.failingGoal}</b>}

@@ -101,14 +101,15 @@ main > div:has(> .class) { max-width: none; }
 .class-grid :is(thead, th:first-child) { position: sticky; background: var(--vscode-editor-background); }
 .class-grid thead { top: 0; z-index: 1; vertical-align: bottom; }
 .class-grid thead span { display: block; max-height: 82px; margin: 0 auto 2px; overflow: hidden; font-size: 11px; line-height: 13px; text-overflow: ellipsis; writing-mode: vertical-rl; }
+.class-grid .few thead span { max-width: 110px; margin: 0 6px; font-size: inherit; line-height: inherit; writing-mode: horizontal-tb; }
 .class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
 .class-grid .count { padding: 0 4px; text-align: right; }
-.class-grid :is(.result, .stop) { padding: 0 6px; text-align: left; }
-.class-grid .stop { width: 100%; min-width: 200px; max-width: 0; }
-.class-grid .stop div { display: flex; gap: 10px; }
-.class-grid .stop div > * { overflow: hidden; text-overflow: ellipsis; }
-.class-grid .stop span { flex-shrink: 4; min-width: 60px; }
-.class-grid .stop b { font-weight: 600; }
+.class-grid :is(.result, .stopped) { padding: 0 6px; text-align: left; }
+.class-grid .stopped { width: 100%; min-width: 200px; max-width: 0; }
+.class-grid .stopped div { display: flex; gap: 10px; }
+.class-grid .stopped div > * { overflow: hidden; text-overflow: ellipsis; }
+.class-grid .stopped span { flex-shrink: 4; min-width: 60px; }
+.class-grid .stopped b { font-weight: 600; }
 .class-grid .part { border-left-color: var(--vscode-descriptionForeground); }
 .class-grid tbody tr:is(:hover, :focus-within) > * { border-bottom-color: var(--vscode-focusBorder); }
 .class-grid :is(th, td):is(:hover, :focus-visible) { outline: 2px solid var(--vscode-focusBorder); outline-offset: -1px; }

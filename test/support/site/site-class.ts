@@ -57,7 +57,7 @@ export async function readClassGrid(map: Frame): Promise<readonly GridRow[]> {
   const titles = await labelsOf('th[data-lesson]');
   const cells = await labelsOf('td[data-lesson]');
   const results = await labelsOf('td.result');
-  const stops = await labelsOf('td.stop');
+  const stops = await labelsOf('td.stopped');
   return names.map((name, row) => ({
     name,
     lessons: Object.fromEntries(titles.map((title, column) => [title, cells[row * titles.length + column] ?? ''])),
