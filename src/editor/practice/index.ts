@@ -34,7 +34,7 @@ export {
   taskInExam,
 } from './exam-code.ts';
 export { exportFileName, pupilNameOf } from './export-name.ts';
-export { kindOfTask, taskTextOf, withoutEarlierRepair } from './task.ts';
+export { kindOfTask, taskResultOf, taskTextOf, withoutEarlierRepair } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
 export { type Pupil, readPupil, type Standing, type Stop } from './pupil.ts';
 export {

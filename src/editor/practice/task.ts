@@ -17,6 +17,10 @@ export const kindOfTask = ({ reason }: Task): Draft['kind'] => (reason === undef
 export const taskTextOf = (task: Task, recipe: Recipe, language: Language): string =>
   draftTask(task, recipe, language).body;
 
+/** What a learner reads after solving a task, in Markdown. Of a repair, that is its cause. */
+export const taskResultOf = (task: Task, recipe: Recipe, language: Language): string =>
+  draftTask(task, recipe, language).result;
+
 /** The scene, checks and texts of a task, with the values of a seed. */
 export function draftTask(template: Task, recipe: Recipe, language: Language): Draft {
   const suffix = suffixOf(recipe);

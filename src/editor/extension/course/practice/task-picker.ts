@@ -8,6 +8,7 @@ import {
   seedCount,
   type Task,
   taskInExam,
+  taskResultOf,
   taskTextOf,
 } from '../../../practice/index.ts';
 import type { Assignment } from '../../../protocol/index.ts';
@@ -38,11 +39,16 @@ export async function pickAssignment(
   const { language } = currentLanguage();
   const seed = Math.floor(random() * seedCount);
   const recipeOf = ({ number }: Task) => taskInExam(number, seed);
+  // Tasks with one symptom share their title and text, so that these don't give the cause away.
+  const sharesTitle = (task: Task): boolean =>
+    catalog.tasks.some((other) => other !== task && other.title[language] === task.title[language]);
   const toItem = (task: Task): TaskItem => ({
     task,
     label: task.title[language],
     description: lessons.find(({ id }) => id === task.lesson)?.title ?? '',
-    detail: plain(taskTextOf(task, recipeOf(task), language)),
+    detail: sharesTitle(task)
+      ? t('Cause: {0}', plain(taskResultOf(task, recipeOf(task), language)))
+      : plain(taskTextOf(task, recipeOf(task), language)),
   });
   const items = domainsOf(catalog).flatMap((domain) => [
     { label: sayDomain(domain), kind: vscode.QuickPickItemKind.Separator },

@@ -23,7 +23,9 @@ import {
 } from '../../../../../src/editor/practice/index.ts';
 import { recordedFile } from '../../../../releases/releases.ts';
 
-const showQuickPick = vi.hoisted(() => vi.fn<(items: { task?: object; picked: boolean }[]) => unknown>());
+const showQuickPick = vi.hoisted(() =>
+  vi.fn<(items: { task?: object; picked: boolean; label: string; detail?: string }[]) => unknown>(),
+);
 vi.mock('vscode', async () => ({
   ...(await import('../../../../support/fake-vscode.ts')),
   QuickPickItemKind: {},
@@ -202,6 +204,14 @@ describe('the list of tasks', () => {
   it('gives the code of one task, or of an exam', async () => {
     expect(parseCode(await pick(1))).toHaveProperty('task');
     expect(parseExamCode(await pick(5))).toMatchObject({ tasks: { length: 5 }, minutes: 45 });
+  });
+
+  it('has no two rows that look the same, also if their values are left out', async () => {
+    await pick(0);
+    const rows = (showQuickPick.mock.lastCall?.[0] ?? []).filter(({ task }) => task !== undefined);
+    const looks = rows.map(({ label, detail = '' }) => `${label}: ${detail.replace(/\d/g, '')}`);
+    expect(looks).toHaveLength(catalog.tasks.length);
+    expect(looks.filter((look, at) => looks.indexOf(look) !== at || look.includes('{{'))).toEqual([]);
   });
 
   it('asks again for too many tasks, and keeps the ticks', async () => {
