@@ -143,6 +143,8 @@ it('a teacher sees a class on the site', async ({ browser, scratch, steps: { ste
     await upload(page, [...files, ...many, recordedFile('3bbbc089', 'progress-export.json')], choose);
     await map.getByText(inKorean('Solved by {0} of {1} pupils', 1, 30)).waitFor();
     await picture('site-class-large');
+    const isLegendInSight = "document.querySelector('.legend').getBoundingClientRect().bottom <= innerHeight";
+    assert.equal(await map.evaluate(isLegendInSight), true);
     assert.equal(await map.locator('.class-grid').evaluate((grid) => grid.scrollWidth - grid.clientWidth), 0);
   });
   await step('no request has left the site or failed, and nothing has thrown', async () => {

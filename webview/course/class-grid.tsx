@@ -11,6 +11,7 @@ interface Props {
 }
 
 const pageRows = 10;
+const failingSign = '✗';
 /** So many lessons have room for horizontal headings. */
 const fewLessonsMax = 5;
 
@@ -54,6 +55,9 @@ export function ClassGrid({ view, onSelect }: Props): JSX.Element {
             <b data-state={state}>{sign}</b> {name()}
           </span>
         ))}
+        <span>
+          <b>{failingSign}</b> {translate('Failing goal')}
+        </span>
         {hiddenCount > 0 && <span>{translate('Hidden lessons that nobody has begun: {0}', hiddenCount)}</span>}
         <bdi>{pointed || translate('Choose a name, a lesson or a cell to read the written answers.')}</bdi>
       </p>
@@ -143,10 +147,17 @@ function PupilRow({ pupil, columns }: { readonly pupil: PupilView; readonly colu
           )
         );
       })}
-      <td class="stopped part" title={sayMainStop(pupil)} aria-label={sayMainStop(pupil) || undefined}>
-        <div>
+      <td class="stopped part">
+        <div title={sayMainStop(pupil)}>
           <span>{mainStop?.place}</span>
-          {mainStop?.failingGoal && <b>✗ {mainStop.failingGoal}</b>}
+          {mainStop?.failingGoal && (
+            <b>
+              <span role="img" aria-label={translate('Failing goal')}>
+                {failingSign}
+              </span>{' '}
+              {mainStop.failingGoal}
+            </b>
+          )}
         </div>
       </td>
     </tr>

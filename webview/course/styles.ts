@@ -80,14 +80,17 @@ pre code { display: block; padding: 8px 12px; white-space: pre-wrap; }
 .score .verdict h2 { margin: 0; outline: none; font-size: 20px; }
 .assignment code { padding: 0 8px 0 0; background: none; font-size: 24px; font-weight: 600; user-select: all; }
 body:has(.class) :is(header, nav) { padding-top: 0; }
-body:has(.class) header > div { display: none; }
+body:has(.class) header h1 { position: absolute; clip-path: inset(50%); }
+body:has(.class) header > div > :not(h1) { display: none; }
 main:has(.class) { padding: 4px 12px; }
 main > div:has(> .class) { max-width: none; }
 .class .row { margin-bottom: 2px; }
 .class h2 { flex: 1; margin: 0; }
 .class form { display: flex; gap: 4px; margin-right: 8px; }
 .class input[type=text] { width: 220px; min-height: 24px; padding: 0 8px; font-size: 13px; }
-#class-code-status { margin: 0; font-size: 13px; }
+#class-code-status { margin: 0; overflow: hidden; font-size: 13px; line-height: 20px; text-overflow: ellipsis; white-space: nowrap; }
+#class-code-status.error { white-space: normal; }
+#class-code-status:not(:empty) + .class-grid { max-height: max(200px, 100vh - 116px); }
 .class h3 { margin: 8px 0 2px; font-size: 14px; }
 .class .button { min-height: 24px; padding: 0 10px; font-size: 13px; }
 .class dl { display: grid; grid-template-columns: fit-content(40%) 1fr; font-size: 13px; white-space: pre-wrap; }
@@ -108,7 +111,7 @@ main > div:has(> .class) { max-width: none; }
 .class-grid .stopped { width: 100%; min-width: 200px; max-width: 0; }
 .class-grid .stopped div { display: flex; gap: 10px; }
 .class-grid .stopped div > * { overflow: hidden; text-overflow: ellipsis; }
-.class-grid .stopped span { flex-shrink: 4; min-width: 60px; }
+.class-grid .stopped div > span { flex-shrink: 4; min-width: 60px; }
 .class-grid .stopped b { font-weight: 600; }
 .class-grid .part { border-left-color: var(--vscode-descriptionForeground); }
 .class-grid tbody tr:is(:hover, :focus-within) > * { border-bottom-color: var(--vscode-focusBorder); }
@@ -120,5 +123,5 @@ main > div:has(> .class) { max-width: none; }
 .class [data-state=stuck] { color: var(--vscode-editor-background); background: var(--tone); font-weight: 700; }
 .legend { display: flex; flex-wrap: wrap; gap: 0 12px; margin: 2px 0 8px; font-size: 12px; white-space: nowrap; }
 .legend b { display: inline-block; width: 16px; line-height: 15px; text-align: center; }
-.legend bdi { flex: 1 1 400px; overflow: hidden; text-overflow: ellipsis; }
+.legend bdi { flex: 1 1 300px; overflow: hidden; text-overflow: ellipsis; }
 `;

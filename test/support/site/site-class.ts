@@ -7,10 +7,10 @@ import { inKorean } from '../window/korean.ts';
 import { koreanTitleOf } from './korean-titles.ts';
 import { download, upload } from './site-files.ts';
 
-/** One pupil in the class's grid. The texts are those that a screen reader says. */
+/** One pupil in the class's grid. */
 export interface GridRow {
   readonly name: string;
-  /** The text of each shown lesson's cell, by the lesson's title. */
+  /** What a screen reader says of each shown lesson's cell, by the lesson's title. */
   readonly lessons: Readonly<Record<string, string>>;
   /** The result for the entered code. Undefined without a code. */
   readonly result: string | undefined;
@@ -57,7 +57,7 @@ export async function readClassGrid(map: Frame): Promise<readonly GridRow[]> {
   const titles = await labelsOf('th[data-lesson]');
   const cells = await labelsOf('td[data-lesson]');
   const results = await labelsOf('td.result');
-  const stops = await labelsOf('td.stopped');
+  const stops = await map.locator('.class-grid td.stopped').allTextContents();
   return names.map((name, row) => ({
     name,
     lessons: Object.fromEntries(titles.map((title, column) => [title, cells[row * titles.length + column] ?? ''])),
