@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { lessonsFileName } from '../../src/editor/lessons/lessons-file.ts';
 import { downloadListFile, offlineWorkerFile } from '../../src/editor/web/offline/protocol.ts';
 import type { Folders } from '../../src/editor/web/page/workbench.ts';
 import { openBuildCache, type StepFiles } from '../build-cache.ts';
@@ -24,7 +25,7 @@ const bundlerSources = ['bundles', 'browser-build', 'node-modules', 'check-membe
   (name) => `scripts/site/${name}.ts`,
 );
 
-/** Writes the site into a folder, whose content it replaces. Only changed parts are built again. Resolves with the folder. */
+/** Writes the site into a folder, whose content it replaces, apart from a teacher's lessons. Only changed parts are built again. Resolves with the folder. */
 export async function buildSite(site = path.join(root, 'site')): Promise<string> {
   const [{ folder: codeServer }, pages] = await Promise.all([ensureCodeServer(console.log), buildLessonsAndPages()]);
   const programs = await buildPrograms();
@@ -42,7 +43,9 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   });
   await makePart('handbooks', writeHandbooks);
 
-  rmSync(site, { recursive: true, force: true });
+  mkdirSync(site, { recursive: true });
+  for (const name of readdirSync(site))
+    if (name !== lessonsFileName) rmSync(path.join(site, name), { recursive: true, force: true });
   cpSync(path.join(parts, 'handbooks'), site, { recursive: true });
   const vscode = addFolder(site, 'vscode');
   const folders = { vscode, drydock: addFolder(site, assembleDrydock(), vscode) };

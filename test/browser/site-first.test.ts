@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { lessonsFileName } from '../../src/editor/lessons/index.ts';
 import { type DownloadList, downloadListFile } from '../../src/editor/web/offline/protocol.ts';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
 import { createVisitor, startSite } from '../support/site/site-tab.ts';
@@ -32,7 +33,9 @@ it('a Korean learner runs a first app on the site', async ({ browser, scratch, s
     await partsOf(page).picture('site-first-app');
   });
   await step('that has taken at most 10 MB of gzip', async () => {
-    const sizes = [...files].map((file) => gzipSync(readFileSync(path.join(site.folder, file))).length);
+    const sizes = [...files]
+      .filter((file) => file !== lessonsFileName)
+      .map((file) => gzipSync(readFileSync(path.join(site.folder, file))).length);
     const bytes = sizes.reduce((sum, size) => sum + size);
     console.log(`    ${bytes} bytes in ${files.size} files`);
     assert.ok(bytes <= firstAppBytesMax, `${bytes} bytes`);

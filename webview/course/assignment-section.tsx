@@ -8,11 +8,12 @@ import { SendButton } from './send-button.tsx';
 interface Props {
   readonly assignment: Assignment | undefined;
   readonly sizes: PracticeView['examSizes'];
+  readonly hasLinks: boolean | undefined;
   readonly post: Post;
 }
 
 /** The buttons that open the list of tasks, and the code of what was picked. A new code comes into sight. */
-export function AssignmentSection({ assignment, sizes, post }: Props): JSX.Element {
+export function AssignmentSection({ assignment, sizes, hasLinks, post }: Props): JSX.Element {
   const result = useRef<HTMLDivElement>(null);
   const knownCode = useRef(assignment?.code);
   useLayoutEffect(() => {
@@ -39,6 +40,11 @@ export function AssignmentSection({ assignment, sizes, post }: Props): JSX.Eleme
               <SendButton post={post} message={{ type: 'copyCode', code: assignment.code }}>
                 {translate('Copy the code')}
               </SendButton>
+              {hasLinks && (
+                <SendButton post={post} message={{ type: 'copyLink', code: assignment.code }}>
+                  {translate('Copy the link')}
+                </SendButton>
+              )}
               <SendButton post={post} message={{ type: 'openCode', code: assignment.code }}>
                 {translate('Try it yourself')}
               </SendButton>

@@ -64,10 +64,11 @@ const search = element('input', { type: 'text', role: 'searchbox', spellcheck: '
 const tabs = new Map(
   (Object.keys(pages) as CoursePage[]).map((page) => [page, element('button', { onclick: () => turnTo(page) })]),
 );
+const linkButton = element('button', { class: 'link', onclick: () => post({ type: 'copyLink', code: undefined }) });
 const content = element('div', {});
 const main = element('main', {}, content);
 document.body.replaceChildren(
-  element('header', {}, element('div', {}, heading, search), element('nav', {}, ...tabs.values())),
+  element('header', {}, element('div', {}, heading, linkButton, search), element('nav', {}, ...tabs.values())),
   main,
 );
 
@@ -104,7 +105,13 @@ function renderFromTop(): void {
 function renderComponents(): void {
   renderInto(course && h(DocumentsPage, { documents: course.documents, post }), documentsRoot);
   renderInto(
-    h(PracticePage, { view: latest?.practice, codeProblem: latest?.codeProblem, assignment: latest?.assignment, post }),
+    h(PracticePage, {
+      view: latest?.practice,
+      codeProblem: latest?.codeProblem,
+      assignment: latest?.assignment,
+      hasLinks: latest?.hasLinks,
+      post,
+    }),
     practiceRoot,
   );
   renderInto(latest?.class && h(ClassPage, { view: latest.class, post }), classRoot);
@@ -123,6 +130,7 @@ function render(): void {
 
 function renderHeader(): void {
   heading.textContent = translate('Course Map');
+  Object.assign(linkButton, { textContent: translate('Copy a link…'), hidden: latest?.hasLinks !== true });
   search.placeholder = search.ariaLabel = translate('Search for a term or a command');
   for (const [page, tab] of tabs) {
     tab.textContent = pages[page].title();

@@ -18,11 +18,12 @@ interface PageProps {
   readonly view: PracticeView | undefined;
   readonly assignment: Assignment | undefined;
   readonly codeProblem: string | undefined;
+  readonly hasLinks?: boolean | undefined;
   readonly post: Post;
 }
 
 /** The page *Practise*: what waits, new puzzles and tasks, a code, and the mock exam. */
-export function PracticePage({ view, codeProblem, assignment, post }: PageProps): JSX.Element {
+export function PracticePage({ view, codeProblem, assignment, hasLinks, post }: PageProps): JSX.Element {
   if (view === undefined) return <p class="muted">{translate('Loading')}</p>;
   if (view.exam !== undefined) return <RunningExam exam={view.exam} post={post} />;
   const score = view.score && <Score score={view.score} earlier={view.earlierScores} post={post} />;
@@ -36,7 +37,7 @@ export function PracticePage({ view, codeProblem, assignment, post }: PageProps)
       <CodeField problem={codeProblem} post={post} />
       <ExamOffer sizes={view.examSizes} post={post} />
       {!view.score?.isNew && score}
-      <AssignmentSection assignment={assignment} sizes={view.examSizes} post={post} />
+      <AssignmentSection assignment={assignment} sizes={view.examSizes} hasLinks={hasLinks} post={post} />
     </>
   );
 }

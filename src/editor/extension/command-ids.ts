@@ -73,6 +73,7 @@ export const commandIds = [
   'drydock.exportProgress',
   'drydock.importProgress',
   'drydock.newLesson',
+  'drydock.saveLessons',
   'drydock.practise',
   'drydock.newPuzzle',
   'drydock.newTask',

@@ -52,6 +52,7 @@ export {
   parseExportedFiles,
   toFileRecord,
 } from './progress/exported-files.ts';
+export { formatLessonsFile, lessonsFileBytesMax, lessonsFileName, parseLessonsFile } from './lessons-file.ts';
 export {
   beginsLikeProgressFile,
   formatProgressFile,

@@ -117,6 +117,8 @@ export interface CourseHostMessage {
   readonly assignment?: Assignment | undefined;
   /** Only after a teacher has chosen exports. */
   readonly class?: ClassView | undefined;
+  /** True on the site, whose address can name a lesson or a code. */
+  readonly hasLinks?: boolean;
   /** Only after `measureLabs`. */
   readonly storedLabs?: StoredLabsView | undefined;
   /** Turn to this page. */
@@ -147,6 +149,8 @@ const fromPanel = {
   endExam: {},
   pickTasks: { drawCount: parseCount },
   copyCode: { code: parseText },
+  // Without a code, the extension asks for the link's target.
+  copyLink: { code: parseOptionalText },
   // The exports of a class:
   chooseClass: {},
   reloadClass: {},

@@ -1,9 +1,10 @@
 /** The extension's entry in a browser tab. It prepares the files and the `Runtime`, and then activates the extension. */
 import * as vscode from 'vscode';
+import { lazyLoad } from '../../base/index.ts';
 import { registerBundle } from '../../platform/browser/bundles.ts';
 import { activate as activateExtension, deactivate } from '../extension/extension.ts';
 import * as extensionMain from '../extension/main.ts';
-import { setRuntime } from '../extension/runtime/runtime.ts';
+import { type HostingSite, setRuntime } from '../extension/runtime/runtime.ts';
 import { initialiseLanguage } from '../extension/ui/l10n.ts';
 import { fileUri } from '../extension/ui/local-files.ts';
 import * as pseudoterminal from '../extension/views/terminal/lab-pseudoterminal.ts';
@@ -22,10 +23,14 @@ import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
 import { fillCacheWhenIdle } from './offline/fill-cache.ts';
 import { watchDownloads } from './offline/watch-downloads.ts';
 import { tabScheme } from './page/page-commands.ts';
+import { loadPublishedLessons } from './published-lessons.ts';
 import { openStorage, reportDamagedState, watchStorage } from './storage.ts';
 import { createTabRuntime } from './tab-runtime.ts';
 
 export { deactivate };
+
+/** Each bundle is in `drydock-HASH/bundles/` below it. */
+const siteUrl = new URL('../..', import.meta.url).href;
 
 /** Resolves with the extension's API, or with undefined if the tab can't store its files. The page then says why. */
 export async function activate(given: vscode.ExtensionContext): Promise<extensionMain.DrydockApi | undefined> {
@@ -36,7 +41,8 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   const damagedState = putDamagedStateAside(stateFile);
   const globalState = openFileState(stateFile);
   const storage = watchStorage(globalState);
-  setRuntime(createTabRuntime(storage.saveWork));
+  const hosting: HostingSite = { url: siteUrl, publishedLessons: lazyLoad(() => loadPublishedLessons(siteUrl)) };
+  setRuntime(createTabRuntime(storage.saveWork, hosting));
   addLocalScheme(tabScheme);
   registerBundle('extension-main.js', extensionMain);
   registerBundle('extension-terminal.js', pseudoterminal);
@@ -48,14 +54,15 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
     globalStorageUri: { value: fileUri(storageFolder) },
     globalState: { value: globalState },
   });
-  const { link, wasClosed, site, cache } = await callPage('begin');
+  const { link, wasClosed, cache } = await callPage('begin');
   initialiseLanguage(extensionPath, link.language ?? readSettings().language);
   given.subscriptions.push(followLanguage(), servePages(), linkBareAddresses());
-  given.subscriptions.push(watchDownloads(site), fillCacheWhenIdle(cache));
+  given.subscriptions.push(watchDownloads(siteUrl), fillCacheWhenIdle(cache));
   if (damagedState !== undefined) reportDamagedState(damagedState);
   guardAgainstCrashes(globalState, wasClosed);
+  void hosting.publishedLessons(); // its messages need the language
   const api = activateExtension(context);
-  followLink(link, globalState);
+  followLink(link, globalState, hosting);
   return api;
 }
 

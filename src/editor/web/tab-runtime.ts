@@ -1,6 +1,6 @@
 import { realClock } from '../../platform/real/clock.ts';
 import { createHttp2Client } from '../extension/runtime/http2-client.ts';
-import type { Runtime } from '../extension/runtime/runtime.ts';
+import type { HostingSite, Runtime } from '../extension/runtime/runtime.ts';
 import { t } from '../extension/ui/l10n.ts';
 import { availableInTab } from './available.ts';
 import { callPage } from './call-page.ts';
@@ -19,7 +19,7 @@ const waitWatch: WaitWatch = {
 };
 
 /** The extension's runtime in a tab. Each part is loaded at its first use. A shell's next prompt waits for `saveWork`. */
-export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
+export function createTabRuntime(saveWork: () => Promise<void>, site: HostingSite): Runtime {
   const loadShell = async () => (await import('./shell-in-process.ts')).startShellInProcess;
   return {
     fileScheme: tabScheme,
@@ -28,6 +28,7 @@ export function createTabRuntime(saveWork: () => Promise<void>): Runtime {
     download: (name, content) => callPage('download', name, Buffer.from(content).toString('base64')),
     upload: uploadFile,
     uploadFiles,
+    site,
     startLab: startTabLab,
     connectToLab: createHttp2Client,
     readFolderKubeconfig: async (_, dataDir, folder) => (await loadLab()).readFolderKubeconfig(dataDir, folder),

@@ -38,9 +38,9 @@ const english = new Set(
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
   Prometheus Grafana Loki GitOps PV PVC Liveness Readiness Startup
   Flannel Calico openssl pods s conntrack cron dockershim keep-alive seccomp systemd tar veth
-  Chrome Edge Firefox Safari JavaScript RE2
+  Chrome Edge Firefox Safari JavaScript RE2 index.html
   Go linux amd64 cpus memory plain v
-  GitHub AWS GCP Enter Esc Ctrl-C A B MB KiB Gi Mi m
+  GitHub AWS GCP Enter Esc Ctrl-C A B MB KiB MiB Gi Mi m
   `
     .split(/\s+/)
     .filter((word) => word !== ''),

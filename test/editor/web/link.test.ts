@@ -9,6 +9,10 @@ describe('a link to the site', () => {
     ['?lesson=pods&step=https://example.com/', { lesson: 'pods', malformed: 'step' }],
     ['?lesson=pods%0A', { malformed: 'lesson' }],
     ['?lesson=pods', { lesson: 'pods' }],
+    ['?lesson=teacher.week-1&code=7K3M-Q9XA', { lesson: 'teacher.week-1' }],
+    ['?lesson=teacher...', { malformed: 'lesson' }],
+    ['?code=7k3m-Q9XA&lang=ko', { code: '7k3m-Q9XA', language: 'ko' }],
+    ['?code=[x](command:x)', { malformed: 'code' }],
     ['?lang=de&folder=/tmp', {}],
   ])('reads %s', (query, link) => expect(parseLink(query)).toEqual(link));
 

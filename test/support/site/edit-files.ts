@@ -50,7 +50,7 @@ async function copyAll(page: Page): Promise<string> {
 }
 
 /** Pastes, because the editor would indent typed lines. */
-async function replaceAll(page: Page, text: string): Promise<void> {
+export async function replaceAll(page: Page, text: string): Promise<void> {
   await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(text)})`);
   await page.keyboard.press('ControlOrMeta+A');
   await page.keyboard.press('ControlOrMeta+V');

@@ -6,6 +6,7 @@ import { systemKeys } from '../../../scripts/browser.ts';
 import { buildSite } from '../../../scripts/site/build-site.ts';
 import { serveSite } from '../../../scripts/site/serve.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
+import { lessonsFileName } from '../../../src/editor/lessons/index.ts';
 import { backgroundHeader } from '../../../src/editor/web/offline/protocol.ts';
 import { waitMsMax } from '../window/walk.ts';
 
@@ -53,11 +54,15 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
     if (url.startsWith(site.url)) files.add(url.slice(site.url.length).replace(/[?#].*/, '') || 'index.html');
     else if (!/^(blob|data):/.test(url)) problems.push(`outside the site: ${url}`);
   });
-  context.on('response', (answer) => answer.status() >= 400 && problems.push(`${answer.status()}: ${answer.url()}`));
+  const optional = site.url + lessonsFileName;
+  context.on('response', (answer) => {
+    if (answer.status() >= 400 && answer.url() !== optional) problems.push(`${answer.status()}: ${answer.url()}`);
+  });
   context.on('weberror', (error) => problems.push(`uncaught: ${error.error().stack || error.error()}`));
   context.on('console', (line) => {
     const isKnown = [reloadNotes, logFileRace].some((note) => note.test(line.text()));
-    if (line.type() === 'error' && !isKnown) problems.push(`console: ${line.text()}`);
+    if (line.type() === 'error' && !isKnown && line.location().url !== optional)
+      problems.push(`console: ${line.text()}`);
   });
   return { context, problems, files };
 }

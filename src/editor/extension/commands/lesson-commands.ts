@@ -110,15 +110,18 @@ export function lessonCommands({
     'drydock.newLesson': async () => {
       const { path, variants } = await library.course();
       const taken = [...path.flatMap(({ lessons }) => lessons), ...variants.flat().map((variant) => variant.id)];
+      const { published } = await library.teachersLessons();
       const id = await createWorkspaceLesson(
         context.extensionPath,
         [...taken, ...(await library.allProgress()).keys()].map(lessonNameOf),
+        new Map(published.map((lesson) => [lessonNameOf(lesson.id), library.sourceOf(lesson)])),
       );
       if (id === undefined) return;
       library.forget();
       await lessonPanel.close();
       await lessonPanel.preview(teacherLessonId(id));
     },
+    'drydock.saveLessons': async () => (await import('../course/library/save-lessons.ts')).saveLessonsForSite(library),
     'drydock.resetLesson': async ([entry]) => {
       const lessonId =
         typeof entry === 'string'

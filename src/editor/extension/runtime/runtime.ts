@@ -5,6 +5,14 @@ import { createHttp2Client } from './http2-client.ts';
 import { createLanguageClient } from './language-process.ts';
 import { startShellProcess } from './shell-process.ts';
 
+/** The static site that serves the extension. */
+export interface HostingSite {
+  /** With a slash at the end. */
+  readonly url: string;
+  /** Resolves with the folder of the lessons that a teacher has put beside the site. It may not exist. Never rejects. */
+  publishedLessons(): Promise<string>;
+}
+
 /** All that depends on where the extension runs. Other files use it, and never ask where they are. */
 export interface Runtime {
   /** The scheme of the URIs whose files `node:fs` can read. */
@@ -19,6 +27,8 @@ export interface Runtime {
   readonly upload: ((endings: readonly string[]) => Promise<string | undefined>) | undefined;
   /** Lets the user choose several files, and resolves with their contents, or with undefined if the user cancels. */
   readonly uploadFiles: ((request: UploadRequest) => Promise<readonly UploadedFile[] | undefined>) | undefined;
+  /** Only in a browser tab. */
+  readonly site: HostingSite | undefined;
   readonly startLab: typeof startClusterProcess;
   readonly connectToLab: typeof createHttp2Client;
   readonly readFolderKubeconfig: typeof readFolderKubeconfig;
@@ -49,6 +59,7 @@ const desktop: Runtime = {
   download: undefined,
   upload: undefined,
   uploadFiles: undefined,
+  site: undefined,
   startLab: startClusterProcess,
   connectToLab: createHttp2Client,
   readFolderKubeconfig,

@@ -33,7 +33,7 @@ import { parsePlaces, type Place } from '../place.ts';
 import { milestoneId } from '../project.ts';
 
 /** A name that can be a folder and a namespace. */
-const plainName = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+export const plainName = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
 /** What the steps of a lesson are read from, besides lesson.yaml. */
 interface Sources {

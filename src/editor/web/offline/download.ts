@@ -70,7 +70,8 @@ async function fetchPacked(url: string, signal: AbortSignal): Promise<Response |
   return new Response(body, { headers: { 'content-type': 'text/javascript' } });
 }
 
-const isHtml = ({ headers }: Response): boolean => /^text\/html\b/i.test(headers.get('content-type') ?? '');
+/** True if an answer is a page. */
+export const isHtml = ({ headers }: Response): boolean => /^text\/html\b/i.test(headers.get('content-type') ?? '');
 
 /** Some hosts answer a missing file with 200 and index.html. */
 function isStandIn(url: string, answer: Response, body: ArrayBuffer): boolean {

@@ -7,6 +7,7 @@ import { callPage } from '../call-page.ts';
 import { listen } from '../lab-pages/exchange.ts';
 import { noteDownloadNews, onDownloadNews } from './downloads.ts';
 import { type DownloadNews, newsChannelOf, waitMsMax } from './protocol.ts';
+import { findBuildFolder } from './site-cache.ts';
 
 /** The service worker repeats `waiting` sooner. So after this time, no request waits any more. */
 const quietMsMax = 30_000;
@@ -48,7 +49,8 @@ export function watchDownloads(site: string): Disposable {
 
   // Without a service worker, only this shows a file that the host lacks.
   const observer = new PerformanceObserver((list) => {
-    if (list.getEntries().some((entry) => Number(Reflect.get(entry, 'responseStatus')) >= 400)) void askForReload();
+    const failed = list.getEntries().filter((entry) => Number(Reflect.get(entry, 'responseStatus')) >= 400);
+    if (failed.some(({ name }) => findBuildFolder(name, site) !== undefined)) void askForReload();
   });
   observer.observe({ type: 'resource' });
   disposables.add(toDisposable(() => observer.disconnect()));

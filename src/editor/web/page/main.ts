@@ -37,7 +37,7 @@ let hasEnded = false;
 let pages: InstanceType<typeof BroadcastChannel> | undefined;
 
 document.documentElement.lang = language;
-if (link.lesson !== undefined)
+if (link.lesson?.includes('.') === false)
   for (const anchor of document.querySelectorAll('#notices .handbook')) anchor.href += `#${link.lesson}/`;
 // It comes before VS Code's listener, which would ask before a tab closes that has nothing left to lose.
 browser.addEventListener('beforeunload', (event) => {
@@ -118,7 +118,7 @@ function createCommands(): PageCommands {
       browser.history.replaceState(null, '', location.pathname);
       const wasClosed = recall('closed') !== undefined;
       remember('closed', undefined);
-      return { link, wasClosed, site, cache: cache.state };
+      return { link, wasClosed, cache: cache.state };
     },
     endOpening,
     end,

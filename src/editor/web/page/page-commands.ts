@@ -12,11 +12,13 @@ export const storageName = 'drydock';
 
 /** What a link to the site asks for. */
 export interface Link {
-  readonly lesson: string | undefined;
-  readonly step: string | undefined;
+  readonly lesson?: string | undefined;
+  readonly step?: string | undefined;
+  /** Of an exercise or an exam. */
+  readonly code?: string | undefined;
   readonly language: Language | undefined;
-  /** Set if the link has a lesson or a step, but that is no id. Such a text goes no further. */
-  readonly malformed: 'lesson' | 'step' | undefined;
+  /** Set if the link has a lesson, a step or a code that has not the form of one. Such a text goes no further. */
+  readonly malformed: 'lesson' | 'step' | 'code' | undefined;
 }
 
 /** What the page knows about this visit. */
@@ -24,8 +26,6 @@ export interface Visit {
   readonly link: Link;
   /** True if the last tab was closed or reloaded. After a shutdown it may be false, although nothing has crashed. */
   readonly wasClosed: boolean;
-  /** The URL of the site's folder, with a slash at the end. */
-  readonly site: string;
   readonly cache: CacheState;
 }
 

@@ -50,6 +50,7 @@ import { createExerciseShelf, type ExerciseShelf, isExercise } from './exercise-
 import { copyProjectFiles } from '../project/project-files.ts';
 import { projectFolder } from '../project/project-folder.ts';
 import { createScene } from '../project/project-scene.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { sayReadError } from '../../ui/user-text.ts';
 import { backupFolder, copyLessonFiles, discardLessonFiles } from '../scene/lesson-files.ts';
@@ -68,6 +69,7 @@ export interface LessonLibrary extends Disposable {
   ownCourse(): Promise<Course>;
   /** All lessons with all their variants, in the recommended order. Those of the workspace come last. */
   lessons(): Promise<readonly Lesson[]>;
+  teachersLessons(): Promise<TeachersLessons>;
   /** One of `lessons`, or the lesson of a puzzle or a task, which no list has. */
   find(lessonId: string): Promise<Lesson | undefined>;
   /** The id that a command's argument means. See resolveLessonReference. */
@@ -115,12 +117,29 @@ export interface LessonLibrary extends Disposable {
   folderPathOf(lesson: Pick<Lesson, 'id' | 'milestone'>): string;
 }
 
+/** The lessons that are not the course's. */
+export interface TeachersLessons {
+  /** Those of the workspace. */
+  readonly own: readonly Lesson[];
+  /** Those beside the site, unless the workspace has one of that name. */
+  readonly published: readonly Lesson[];
+  /** Why other lessons of the workspace could not be read, by their folder. */
+  readonly problems: ReadonlyMap<string, string>;
+}
+
 type CopiedLesson = Pick<Lesson, 'id' | 'repository' | 'milestone'>;
 
 /** The lessons of some folders, and why the others could not be read, by name. */
 interface Shelf {
   readonly lessons: readonly Lesson[];
   readonly problems: ReadonlyMap<string, string>;
+}
+
+/** `lessons` has those of both shelves. */
+interface TeachersShelves {
+  readonly own: Shelf;
+  readonly published: Shelf;
+  readonly lessons: readonly Lesson[];
 }
 
 /** Reads lessons when they are first needed. Progress is kept in the extension's global state. */
@@ -143,14 +162,14 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const createLoaders = () => ({
     ...courseFilesIn(builtIn),
     lessons: lazyLoad((): Promise<readonly Lesson[]> => readBuiltIn()),
-    workspace: lazyLoad((): Promise<Shelf> => readWorkspace()),
+    workspace: lazyLoad((): Promise<TeachersShelves> => readWorkspace()),
   });
   let read = createLoaders();
 
   const course = () => read.course();
   const glossary = () => read.glossary();
-  const readShelf = (parents: readonly string[]) =>
-    readLessonFolders(parents, { builtIn, glossary, sources, structures, log });
+  const readShelf = (parents: readonly string[], isSkipped?: ShelfOptions['isSkipped']) =>
+    readLessonFolders(parents, { builtIn, glossary, sources, structures, log, isSkipped });
   const readBuiltIn = async () => {
     const { lessons } = await readShelf([builtIn]);
     carryOverProgress(storage, lessons);
@@ -159,10 +178,15 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   };
   const workspace = () => read.workspace();
   const readWorkspace = async () => {
-    const shelf = await readShelf(workspaceLessonFolders());
-    const migrated = await mutex(() => storage.migrate(shelf.lessons, builtInLessons));
-    for (const lesson of [...(migrated ? await builtInLessons() : []), ...shelf.lessons]) registerFolder(lesson);
-    return shelf;
+    const own = await readShelf(workspaceLessonFolders());
+    const siteFolder = await runtime().site?.publishedLessons();
+    // A teacher goes on working on a lesson that is published.
+    const isOwn = (name: string) => workspaceLessonFolders().some((folder) => existsSync(path.join(folder, name)));
+    const published = await readShelf(siteFolder === undefined ? [] : [siteFolder], isOwn);
+    const lessons = [...published.lessons, ...own.lessons];
+    const migrated = await mutex(() => storage.migrate(own.lessons, builtInLessons));
+    for (const lesson of [...(migrated ? await builtInLessons() : []), ...lessons]) registerFolder(lesson);
+    return { own, published, lessons };
   };
   disposables.add(
     watchWorkspaceLessons(() => {
@@ -185,7 +209,11 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const copyFiles = (lesson: CopiedLesson, fresh: boolean) =>
     mutex(() => copyForLearner(lesson, sourceOf(lesson), copyOf(lesson), fresh));
   const builtInLessons = () => read.lessons();
-  const wholeCourse = async () => withWorkspace(await course(), await workspace());
+  const wholeCourse = async () => {
+    const { own, published } = await workspace();
+    const withPublished = withPart(await course(), t('Your teacher’s lessons'), published);
+    return withPart(withPublished, t('Lessons of this folder'), own);
+  };
   const allLessons = async () => {
     const { lessons } = await workspace(); // first, because it migrates the progress
     return [...withRecall(await builtInLessons(), isDone, await course()), ...lessons];
@@ -195,6 +223,10 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
     // An imported variant that cannot be finished here must not hide the one that can.
     ownCourse: async () => withOwnVariants(await wholeCourse(), (await builtInLessons()).filter(canCount), progressOf),
     lessons: allLessons,
+    async teachersLessons() {
+      const { own, published } = await workspace();
+      return { own: own.lessons, published: published.lessons, problems: own.problems };
+    },
     async find(lessonId) {
       const lesson = (await exercises.open(lessonId))?.lesson;
       if (lesson === undefined) return (await allLessons()).find(({ id }) => id === lessonId);
@@ -267,18 +299,19 @@ interface ShelfOptions extends Pick<LessonLibrary, 'glossary'> {
   readonly sources: Map<string, string>;
   readonly structures: WeakMap<Lesson, string>;
   readonly log: vscode.LogOutputChannel;
+  readonly isSkipped: ((name: string) => boolean) | undefined;
 }
 
 async function readLessonFolders(
   parents: readonly string[],
-  { builtIn, glossary, sources, structures, log }: ShelfOptions,
+  { builtIn, glossary, sources, structures, log, isSkipped }: ShelfOptions,
 ): Promise<Shelf> {
   const lessons: Lesson[] = [];
   const problems = new Map<string, string>();
   for (const parent of parents) {
     const entries = await readdir(parent, { withFileTypes: true }).catch(() => []); // most workspaces have none
     // one after the other, because each needs a few milliseconds to parse
-    for (const { name } of entries.filter((entry) => entry.isDirectory())) {
+    for (const { name } of entries.filter((entry) => entry.isDirectory() && !isSkipped?.(entry.name))) {
       if (parent === builtIn && name === practiceFolder) continue;
       const folder = path.join(parent, name);
       const id = parent === builtIn ? name : teacherLessonId(name);
@@ -348,15 +381,15 @@ function sayLessonError(error: unknown): string {
     : sayReadError(error);
 }
 
-/** Adds the workspace's lessons as the last part. One with a mistake is listed as coming, with the mistake. */
-function withWorkspace(course: Course, { lessons, problems }: Shelf): Course {
+/** Adds a shelf's lessons as the last part. One with a mistake is listed as coming, with the mistake. */
+function withPart(course: Course, partTitle: string, { lessons, problems }: Shelf): Course {
   const ids = [...lessons.map(({ id }) => id), ...problems.keys()];
   const unread = [...problems].map(([title, needs]) => [title, { title, needs, covers: [] }] as const);
   return ids.length === 0
     ? course
     : {
         ...course,
-        path: [...course.path, { title: t('Lessons of this folder'), lessons: ids }],
+        path: [...course.path, { title: partTitle, lessons: ids }],
         coming: new Map([...course.coming, ...unread]),
       };
 }

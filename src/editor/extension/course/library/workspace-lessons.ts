@@ -38,28 +38,36 @@ export function watchWorkspaceLessons(changed: () => void): Disposable {
   );
 }
 
-/** Asks for a name, and copies a small lesson into the workspace. Returns its name, or undefined if the user cancels. */
+/**
+ * Asks for a name, and copies a small lesson into the workspace. Returns its name, or undefined if the user cancels.
+ * `published` has the folders of the site's lessons by name. Such a name copies that lesson, to go on with it.
+ */
 export async function createWorkspaceLesson(
   extensionPath: string,
   taken: readonly string[],
+  published: ReadonlyMap<string, string> = new Map(),
 ): Promise<string | undefined> {
   const [parent] = workspaceLessonFolders();
   if (parent === undefined) throw new Error(t('Open a folder and trust it first. Your lesson is kept there.'));
   const id = await askText({
     title: t('Name of the new lesson'),
     value: templateName,
+    ...(published.size > 0 && {
+      prompt: t('To change a lesson of this site, enter its name: {0}', [...published.keys()].join(', ')),
+    }),
     validateInput(name) {
       if (!/^(?!kube-|default$)[a-z][a-z0-9-]{0,38}[a-z0-9]$/.test(name))
         return t('Use lowercase letters, digits and hyphens, as in {0}.', templateName);
-      return taken.includes(name) || existsSync(path.join(parent, name))
+      return (taken.includes(name) && !published.has(name)) || existsSync(path.join(parent, name))
         ? t('Another lesson has this name.')
         : undefined;
     },
   });
   if (id === undefined) return undefined;
-  await cp(path.join(extensionPath, 'media', templateName), path.join(parent, id), { recursive: true });
+  const model = published.get(id) ?? path.join(extensionPath, 'media', templateName);
+  await cp(model, path.join(parent, id), { recursive: true });
   const structure = path.join(parent, id, 'lesson.yaml');
-  await writeFile(structure, (await readFile(structure, 'utf8')).replaceAll(templateName, id));
+  if (!published.has(id)) await writeFile(structure, (await readFile(structure, 'utf8')).replaceAll(templateName, id));
   await vscode.window.showTextDocument(fileUri(structure), {
     preview: false,
     viewColumn: vscode.ViewColumn.One,

@@ -16,6 +16,7 @@ import type { Practice } from '../practice/practice.ts';
 import type { PracticeStore } from '../library/practice-store.ts';
 import { countDueReviews } from '../library/practice-situation.ts';
 import { toPracticeView } from '../practice/practice-view.ts';
+import { runtime } from '../../runtime/runtime.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../../ui/panel.ts';
@@ -75,6 +76,7 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
       assignment,
       class: shownClass?.view(),
       storedLabs,
+      ...(runtime().site && { hasLinks: true }),
     });
   };
   const measureLabs = async () => {
@@ -109,6 +111,12 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
     const { pickAssignment } = await import('../practice/task-picker.ts');
     assignment = (await pickAssignment(library, drawCount, Math.random)) ?? assignment;
     await show();
+  };
+  const copyLink = async (code: string | undefined) => {
+    const { copyCodeLink, pickAndCopyLink } = await import('./copy-link.ts');
+    await (code === undefined
+      ? pickAndCopyLink(library, practice, practiceStore.get().latest?.code)
+      : copyCodeLink(code));
   };
   const answer = async (message: Asked<CoursePanelMessage>) => {
     switch (message.type) {
@@ -158,6 +166,8 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
       case 'copyCode':
         await vscode.env.clipboard.writeText(message.code);
         return tell(t('Copied: {0}', message.code));
+      case 'copyLink':
+        return copyLink(message.code);
       case 'saveClass':
         return shownClass?.saveCsv();
       case 'showClassCode':

@@ -1,0 +1,224 @@
+// @module-tag browser-only
+import assert from 'node:assert/strict';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Browser, Frame, Page } from 'playwright-core';
+import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { formatLessonsFile, lessonsFileName } from '../../src/editor/lessons/index.ts';
+import { formatExamCode } from '../../src/editor/practice/index.ts';
+import { replaceAll } from '../support/site/edit-files.ts';
+import { koreanTitleOf } from '../support/site/korean-titles.ts';
+import { startOddHost } from '../support/site/odd-host.ts';
+import {
+  createVisitor,
+  focusFirstGroup,
+  runInTerminal,
+  type Site,
+  startSite,
+  untilEditor,
+  untilOffline,
+  untilShown,
+} from '../support/site/site-tab.ts';
+import { it } from '../support/window/fixture.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { goOn } from '../support/window/take-lesson.ts';
+import { partsOf } from '../support/window/walk.ts';
+
+const title = '1주차 실습';
+const readTemplate = (name: string) => readFileSync(path.join(root, 'media', 'my-lesson', name), 'utf8');
+const koreanText = readTemplate('ko.md').replace('내 레슨', title);
+
+it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }) => {
+  const site = await startSite(scratch);
+  const teacher = await visit(browser, site, site.url);
+  const { picture, toast } = partsOf(teacher);
+  const links = { lesson: '', task: '' };
+  const exports: string[] = [];
+  const handIn = async (student: Page, name: string) => {
+    await command(student, 'exportProgress');
+    await student.locator('.quick-input-title').waitFor();
+    exports.push(await download(student, scratch, () => student.keyboard.type(`${name}\n`)));
+    await student.context().close();
+  };
+
+  await step('the teacher writes a lesson', async () => {
+    await webviewWith(teacher, '.summary');
+    await command(teacher, 'newLesson');
+    await teacher.locator('.quick-input-title', { hasText: t('Name of the new lesson') }).waitFor();
+    await teacher.keyboard.type('week-1\n');
+    await webviewWith(teacher, '.facts:has-text("내 레슨")');
+    await focusFirstGroup(teacher);
+    await openFile(teacher, 'ko.md');
+    await replaceAll(teacher, koreanText);
+    await webviewWith(teacher, `.facts:has-text("${title}")`);
+    await picture('site-teacher-writes');
+  });
+  await step('the teacher saves it as one file, and puts that beside index.html', async () => {
+    const file = await download(teacher, scratch, () => command(teacher, 'saveLessons'));
+    await toast('index.html').waitFor();
+    await picture('site-teacher-saved');
+    writeFileSync(path.join(site.folder, path.basename(file)), readFileSync(file));
+  });
+  await step('the map copies the links to the lesson and to a task', async () => {
+    const map = await openMap(teacher);
+    await map.getByText(t('Copy a link…')).click();
+    await teacher.locator('.quick-input-list-entry', { hasText: title }).click();
+    links.lesson = await copiedBy(teacher, () => teacher.getByText(t('The whole lesson')).click());
+    assert.equal(links.lesson, `${site.url}?lesson=teacher.week-1`);
+    await picture('site-teacher-link');
+
+    await map.locator('nav button', { hasText: t('Practise') }).click();
+    await map.getByText(t('Pick tasks…')).click();
+    await teacher.locator('.quick-input-list-entry').first().waitFor();
+    await teacher.keyboard.insertText('클러스터 범위의 권한');
+    await teacher.locator('.quick-input-list-entry', { hasText: '클러스터 범위의 권한' }).first().click();
+    await teacher.keyboard.press('Enter');
+    links.task = await copiedBy(teacher, () => map.getByText(t('Copy the link')).click());
+  });
+  await step('Mina finishes the lesson’s task, and solves the exercise', async () => {
+    const mina = await visit(browser, site, links.lesson);
+    const lesson = await beginLesson(mina);
+    await runInTerminal(mina, 'kubectl scale deployment/web --replicas=3', 'scaled');
+    await goOn(lesson);
+
+    await mina.goto(links.task);
+    const task = await webviewWith(mina, 'main:has-text("look-")');
+    await untilShown(mina, '$');
+    const [user, , resource, name] = await task.locator('main code').allInnerTexts();
+    await runInTerminal(mina, `kubectl create clusterrole ${name} --verb=list --resource=${resource}`, 'created');
+    await runInTerminal(
+      mina,
+      `kubectl create clusterrolebinding ${name} --clusterrole=${name} --user=${user}`,
+      'binding.',
+    );
+    await task.getByText('사용자는 오브젝트가 아닙니다').waitFor();
+    await handIn(mina, 'Mina');
+  });
+  await step('Jun gets stuck in the lesson', async () => {
+    const jun = await visit(browser, site, links.lesson);
+    await beginLesson(jun);
+    await runInTerminal(jun, 'kubectl scale deployment/web --replicas=2', 'scaled');
+    await partsOf(jun).picture('site-teacher-student');
+    await handIn(jun, 'Jun');
+  });
+  await step('Sora only opens the exercise', async () => {
+    const sora = await visit(browser, site, links.task);
+    await webviewWith(sora, 'main:has-text("look-")');
+    await untilShown(sora, '$');
+    await handIn(sora, 'Sora');
+  });
+  // GRID
+});
+
+it('the lessons beside the site come and go, and the course stays', async ({ browser, scratch, steps: { step } }) => {
+  const host = await startOddHost(await startSite(scratch));
+  host.missingStatus = 200;
+  const file = path.join(host.folder, lessonsFileName);
+  const texts = { 'lesson.yaml': readTemplate('lesson.yaml').replaceAll('my-lesson', 'helm'), 'ko.md': koreanText };
+  const files = Object.entries({ ...texts, 'start/web.yaml': readTemplate('start/web.yaml') });
+  const whole = formatLessonsFile(
+    files.map(([name, text]) => ({ folder: 'helm', path: name, content: Buffer.from(text) })),
+  );
+  const page = await visit(browser, host, host.url);
+  const { toast, picture } = partsOf(page);
+  const go = async (query = '') => {
+    await page.goto(host.url + query);
+    await untilEditor(page);
+  };
+  const countRows = async () => {
+    const map = await openMap(page);
+    await map.locator('.lesson').first().waitFor();
+    return map.locator('li .lesson', { hasText: title }).count();
+  };
+  const countAlerts = () => page.locator('.notification-toast:has(.codicon-warning, .codicon-error)').count();
+
+  await step('a missing file is silent on a host that answers 200', async () => {
+    await untilOffline(page);
+    assert.deepEqual([await countRows(), await countAlerts()], [0, 0]);
+  });
+  await step('the next start has the file, as Notepad saves it, and a bare name stays the course’s', async () => {
+    writeFileSync(file, `\ufeff${whole.replaceAll('\n', '\r\n')}`);
+    await go('?lesson=helm');
+    await webviewWith(page, '.facts:has-text("Helm")');
+    await go('?lesson=teacher.helm');
+    await beginLesson(page);
+  });
+  await step('the lesson goes on without the host', async () => {
+    host.connection = 'refusing';
+    await go();
+    await webviewWith(page, 'h1:has-text("늘리기")');
+    host.connection = 'up';
+  });
+  await step('a broken file is named, and the last good one stays', async () => {
+    writeFileSync(file, whole.slice(0, 500));
+    await go();
+    await toast(lessonsFileName).waitFor();
+    await picture('site-teacher-broken');
+    assert.equal(await countRows(), 1);
+  });
+  await step('without the file the lesson is gone, and with it the progress is back', async () => {
+    rmSync(file);
+    await go('?lesson=teacher.helm');
+    await toast(t('The link names no lesson of this course. You can choose one on the course map.')).waitFor();
+    assert.equal(await countRows(), 0);
+    writeFileSync(file, whole);
+    await go('?lesson=teacher.helm');
+    await webviewWith(page, 'h1:has-text("늘리기")');
+  });
+  await step('a wrong code is refused, and an exam’s link asks before the clock starts', async () => {
+    await go('?code=AAAA-AAAA');
+    await page.locator('.notification-toast:has(.codicon-error)').waitFor();
+    await go(`?code=${formatExamCode({ tasks: [58, 59], seed: 1, minutes: 10 })}`);
+    await page.locator('.monaco-dialog-box', { hasText: '10' }).waitFor();
+    await picture('site-teacher-exam');
+  });
+});
+
+async function visit(browser: Browser, site: Site, url: string): Promise<Page> {
+  const { context } = await createVisitor(browser, site, {
+    locale: 'ko-KR',
+    viewport: { width: 1366, height: 650 },
+    permissions: ['clipboard-read', 'clipboard-write'],
+    reducedMotion: 'reduce',
+  });
+  const page = await context.newPage();
+  page.on('dialog', (dialog) => void dialog.accept());
+  await page.goto(url);
+  await untilEditor(page);
+  return page;
+}
+
+async function command(page: Page, name: 'newLesson' | 'saveLessons' | 'exportProgress'): Promise<void> {
+  await focusFirstGroup(page);
+  await runCommand(page, koreanTitleOf(`command.${name}`));
+}
+
+async function openMap(page: Page): Promise<Frame> {
+  await runCommand(page, koreanTitleOf('command.openCourse'));
+  return webviewWith(page, '[role=searchbox]');
+}
+
+/** Answers the first step of the lesson that a link has opened. */
+async function beginLesson(page: Page): Promise<Frame> {
+  const lesson = await webviewWith(page, `.facts:has-text("${title}")`);
+  await lesson.locator('.option').first().click();
+  await goOn(lesson);
+  await untilShown(page, '$');
+  await lesson.locator('.checks').waitFor();
+  return lesson;
+}
+
+async function copiedBy(page: Page, act: () => Promise<void>): Promise<string> {
+  await page.evaluate("navigator.clipboard.writeText('')");
+  await act();
+  await page.waitForFunction("navigator.clipboard.readText().then((text) => text !== '')");
+  return page.evaluate('navigator.clipboard.readText()');
+}
+
+async function download(page: Page, folder: string, act: () => Promise<void>): Promise<string> {
+  const [started] = await Promise.all([page.waitForEvent('download'), act()]);
+  const file = path.join(folder, 'downloads', started.suggestedFilename());
+  await started.saveAs(file);
+  return file;
+}
