@@ -4,7 +4,7 @@ import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { webviewWith } from '../../scripts/browser.ts';
-import { downloadListFile } from '../../src/editor/web/offline/protocol.ts';
+import { downloadListFile, packedEnding } from '../../src/editor/web/offline/protocol.ts';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
 import { type OddHost, renameBuild, startOddHost } from '../support/site/odd-host.ts';
 import { openTab } from '../support/site/open-tab.ts';
@@ -34,6 +34,12 @@ it('a connection that drops before the cache is complete blames no pod', async (
   page.on('dialog', (dialog) => void dialog.accept());
   const { toast, picture } = partsOf(page);
 
+  await step('a connection that drops in the middle of the editor’s script gets a notice', async () => {
+    host.stalls = (url) => url.endsWith(packedEnding);
+    await page.goto(host.url, { waitUntil: 'commit' });
+    await noticeOf(page, t('Drydock could not be loaded. Check your connection.')).waitFor();
+    host.stalls = () => false;
+  });
   await step('the first app runs, and the cache stays incomplete', async () => {
     keepCacheIncomplete(host);
     await startFirstApp(page, host);

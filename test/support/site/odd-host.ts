@@ -15,6 +15,8 @@ export interface OddHost extends Site {
   missingStatus: 200 | 403 | 404;
   /** A request for which this is true is refused, so that a cache stays incomplete. */
   refuses(url: string): boolean;
+  /** A request for which this is true gets half of its answer, and then nothing. */
+  stalls(url: string): boolean;
   /** Redirects `a.html` to `a` and `index.html` to its folder, as Cloudflare Pages does. */
   hidesEndings: boolean;
   /** As CloudFront does, it compresses only files of up to 10 MB. */
@@ -46,7 +48,9 @@ export async function startOddHost(site: Site): Promise<OddHost> {
     const body = isPacked ? gzipSync(bytes, { level: 1 }) : bytes;
     host.sent.set(pathname, (host.sent.get(pathname) ?? 0) + body.length);
     const headers = { 'content-type': found.headers.get('content-type') ?? '', 'cache-control': 'no-store' };
-    response.writeHead(200, { ...headers, ...(isPacked && { 'content-encoding': 'gzip' }) }).end(body);
+    response.writeHead(200, { ...headers, ...(isPacked && { 'content-encoding': 'gzip' }) });
+    if (host.stalls(url)) response.write(body.subarray(0, body.length / 2));
+    else response.end(body);
   };
   const server = createServer((request, response) => answer(request, response).catch(() => response.destroy()));
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -58,6 +62,7 @@ export async function startOddHost(site: Site): Promise<OddHost> {
     connection: 'up',
     missingStatus: 404,
     refuses: () => false,
+    stalls: () => false,
     hidesEndings: false,
     compresses: false,
     sent: new Map(),

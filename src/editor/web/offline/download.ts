@@ -6,12 +6,14 @@ import { listBuildFolders } from './site-cache.ts';
 export type Download =
   { readonly type: 'arrived'; readonly response: Response } | { readonly type: 'missing' | 'unreachable' };
 
-/** A dropped Wi-Fi causes no error for minutes. On a shared line, one file may wait while others get bytes. */
-const silenceMsMax = 8000;
+/** A dropped Wi-Fi causes no error for minutes. A host that is only slow gets the longer time after its first failure. */
+const silenceLimitsMs = { first: 8000, later: 24_000 } as const;
 /** S3 answers 403 for a file that it lacks. */
 const missingStatuses = [403, 404, 410];
 
+/** Of all downloads, because on a shared line one file may wait while others get bytes. */
 let lastBytesAtMs = 0;
+let silenceMsMax: number = silenceLimitsMs.first;
 
 /**
  * Downloads a file of a build. Only the large file is streamed, so that the browser compiles it as it arrives. Each
@@ -22,7 +24,7 @@ export async function download(url: string, method: string): Promise<Download> {
   const stopWatching = whenSilent(() => stopping.abort());
   try {
     const { signal } = stopping;
-    const unpacked = url.endsWith(`/${largeFileName}`) ? await fetchPacked(url, signal) : undefined;
+    const unpacked = url.endsWith(`/${largeFileName}`) ? await fetchPacked(url, stopping) : undefined;
     if (unpacked !== undefined) return { type: 'arrived', response: unpacked };
 
     const answer = await fetch(url, { method, signal, ...(method === 'HEAD' && { cache: 'no-store' }) });
@@ -44,8 +46,12 @@ function whenSilent(listener: () => void): () => void {
   const startedAtMs = realClock.elapsedMs();
   const look = () => {
     const leftMs = Math.max(startedAtMs, lastBytesAtMs) + silenceMsMax - realClock.elapsedMs();
-    if (leftMs > 0) timer = realClock.schedule(leftMs, look);
-    else listener();
+    if (leftMs > 0) {
+      timer = realClock.schedule(leftMs, look);
+      return;
+    }
+    silenceMsMax = silenceLimitsMs.later;
+    listener();
   };
   let timer = realClock.schedule(silenceMsMax, look);
   return () => timer.dispose();
@@ -63,10 +69,12 @@ function countBytes(answer: Response): ReadableStream | undefined {
 
 const readBody = (answer: Response): Promise<ArrayBuffer> => new Response(countBytes(answer)).arrayBuffer();
 
-async function fetchPacked(url: string, signal: AbortSignal): Promise<Response | undefined> {
-  const answer = await fetch(url + packedEnding, { signal });
+async function fetchPacked(url: string, stopping: AbortController): Promise<Response | undefined> {
+  const answer = await fetch(url + packedEnding, { signal: stopping.signal });
   if (!answer.ok || isHtml(answer)) return undefined;
-  const body = countBytes(answer)?.pipeThrough(new DecompressionStream('gzip'));
+  // Its body outlasts `download`. One that hung would also hold each later request for this file.
+  const watch = new TransformStream({ flush: whenSilent(() => stopping.abort()) });
+  const body = countBytes(answer)?.pipeThrough(watch).pipeThrough(new DecompressionStream('gzip'));
   return new Response(body, { headers: { 'content-type': 'text/javascript' } });
 }
 
