@@ -4,6 +4,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Frame, Page } from 'playwright-core';
 import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { root } from '../../scripts/root.ts';
 import { formatLessonsFile, lessonsFileName } from '../../src/editor/lessons/index.ts';
 import { formatExamCode } from '../../src/editor/practice/index.ts';
@@ -212,8 +213,13 @@ async function beginLesson(page: Page): Promise<Frame> {
 async function copiedBy(page: Page, act: () => Promise<void>): Promise<string> {
   await page.evaluate("navigator.clipboard.writeText('')");
   await act();
-  await page.waitForFunction("navigator.clipboard.readText().then((text) => text !== '')");
-  return page.evaluate('navigator.clipboard.readText()');
+  const read = () => page.evaluate<string>('navigator.clipboard.readText()');
+  await until(
+    () => 'nothing was copied',
+    async () => (await read()) !== '',
+    100,
+  );
+  return read();
 }
 
 async function download(page: Page, folder: string, act: () => Promise<void>): Promise<string> {

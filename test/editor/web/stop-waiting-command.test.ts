@@ -40,7 +40,7 @@ describe('while a download waits for the connection', () => {
     ['has ended', '0:started 1:waiting 2:ended 5:waiting'],
     ['has got its download', '0:started 1:waiting 5:arrived'],
     ['has run long before', '0:started 60:waiting 62:waiting'],
-    ['has run since an earlier wait', '0:waiting 1:arrived 2:started 25:waiting'],
+    ['has run since an earlier wait', '0:waiting 1:arrived 2:started 35:waiting'],
   ])('leaves a command alone that %s', (_, script) => {
     expect(play(script)).toEqual([]);
   });

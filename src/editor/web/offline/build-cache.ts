@@ -105,11 +105,11 @@ export class BuildCache {
     return files.map((file) => new URL(file, this.site).href).filter((url) => !stored.has(url));
   }
 
-  /** The service worker stores each file that passes. */
+  /** The service worker stores each file that passes. Firefox reports a body that is cancelled as an error. */
   private async downloadLacking(files: readonly string[]): Promise<void> {
     const queue = (await this.listLacking(files)).values();
     const work = async () => {
-      for (const url of queue) if (this.current !== 'off') await (await fetchQuietly(url)).body?.cancel();
+      for (const url of queue) if (this.current !== 'off') await (await fetchQuietly(url)).arrayBuffer();
     };
     await Promise.all(Array.from({ length: downloadsMax }, work));
   }

@@ -1,13 +1,11 @@
 import { realClock } from '../../../platform/real/clock.ts';
-import { largeFileName, packedEnding } from './protocol.ts';
+import { largeFileName, packedEnding, silenceLimitsMs } from './protocol.ts';
 import { listBuildFolders } from './site-cache.ts';
 
 /** How a download has ended. `unreachable` may end differently the next time. */
 export type Download =
   { readonly type: 'arrived'; readonly response: Response } | { readonly type: 'missing' | 'unreachable' };
 
-/** A dropped Wi-Fi causes no error for minutes. A host that is only slow gets the longer time after its first failure. */
-const silenceLimitsMs = { first: 8000, later: 24_000 } as const;
 /** S3 answers 403 for a file that it lacks. */
 const missingStatuses = [403, 404, 410];
 

@@ -29,9 +29,14 @@ export const holdMs = 45_000;
 /** A browser follows 20 redirects. After this time, a request that waits may have failed. */
 export const waitMsMax = 19 * holdMs;
 
+/** A dropped Wi-Fi causes no error for minutes. A host that is only slow gets the longer time after its first failure. */
+export const silenceLimitsMs = { first: 8000, later: 24_000 } as const;
+/** A download that waits is reported within this time, and then again and again. */
+export const reportMsMax = 30_000;
+
 /** What the service worker broadcasts about the files that a tab needs now. */
 export type DownloadNews =
-  /** A download has failed, and is tried again. It is repeated every few seconds. */
+  /** A download has failed, and is tried again. */
   | 'waiting'
   /** No download waits any more. */
   | 'arrived'

@@ -1,7 +1,7 @@
 import type { Listen } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { ShellProcess, ShellProcessOptions } from '../../extension/runtime/shell-process.ts';
-import type { DownloadNews } from './protocol.ts';
+import { type DownloadNews, reportMsMax } from './protocol.ts';
 
 /** What `stopWaitingCommands` needs from its surroundings. */
 export interface WaitWatch {
@@ -13,10 +13,6 @@ export interface WaitWatch {
 
 /** A command that has printed something more recently is working. */
 const silenceMsMax = 4000;
-/** A silent network is noticed only so long after the request. An older command, such as a port-forward, has its code. */
-const noticeDelayMsMax = 15_000;
-/** `waiting` is repeated sooner. */
-const quietMsMax = 30_000;
 
 /**
  * Starts a shell whose commands do not wait for a connection. Nobody knows which command needs a download, so one gets
@@ -42,10 +38,11 @@ export function stopWaitingCommands(
 
   const listener = onNews((news) => {
     const nowMs = clock.elapsedMs();
-    const sinceMs = waiting !== undefined && nowMs - waiting.lastMs < quietMsMax ? waiting.sinceMs : nowMs;
+    const sinceMs = waiting !== undefined && nowMs - waiting.lastMs < reportMsMax ? waiting.sinceMs : nowMs;
     waiting = news === 'waiting' ? { sinceMs, lastMs: nowMs } : undefined;
     if (waiting === undefined || command === undefined) return;
-    if (command.startedMs < sinceMs - noticeDelayMsMax || nowMs - command.activeMs < silenceMsMax) return;
+    const hasItsCode = command.startedMs < sinceMs - reportMsMax; // such as an earlier port-forward
+    if (hasItsCode || nowMs - command.activeMs < silenceMsMax) return;
     command = undefined;
     options.onEvent({ type: 'output', text: `${describeStop()}\r\n` });
     shell.send({ type: 'keys', text: '\x03' });

@@ -6,11 +6,8 @@ import { showWarning } from '../../extension/ui/notifications.ts';
 import { callPage } from '../call-page.ts';
 import { listen } from '../lab-pages/exchange.ts';
 import { noteDownloadNews, onDownloadNews } from './downloads.ts';
-import { type DownloadNews, newsChannelOf, waitMsMax } from './protocol.ts';
+import { type DownloadNews, newsChannelOf, reportMsMax, waitMsMax } from './protocol.ts';
 import { findBuildFolder } from './site-cache.ts';
-
-/** The service worker repeats `waiting` sooner. So after this time, no request waits any more. */
-const quietMsMax = 30_000;
 
 /** Says once that a download waits for the connection, and asks for a reload if a download has failed for good. */
 export function watchDownloads(site: string): Disposable {
@@ -32,7 +29,7 @@ export function watchDownloads(site: string): Disposable {
       await vscode.commands.executeCommand('workbench.action.reloadWindow');
   };
   const noteWaiting = (nowMs: number) => {
-    if (waiting === undefined || nowMs - waiting.lastMs > quietMsMax) {
+    if (waiting === undefined || nowMs - waiting.lastMs > reportMsMax) {
       waiting = { sinceMs: nowMs, lastMs: nowMs };
       void showWarning(describeWait(), t('Close'));
     }
