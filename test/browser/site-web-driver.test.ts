@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { onTestFinished } from 'vitest';
+import { serveSite } from '../../scripts/site/serve.ts';
 import { findOnPath } from '../../src/platform/real/systems/index.ts';
 import { findFirefox, quietPreferences } from '../support/site/firefox.ts';
 import { startSite } from '../support/site/site-tab.ts';
@@ -29,7 +31,8 @@ it('a learner takes the first minute in WebKitGTK', async ({ scratch, steps, ski
 });
 
 async function takeFirstMinute(name: string, driver: Driver, scratch: string, step: Walk['step']): Promise<void> {
-  const site = await startSite(scratch);
+  const site = await serveSite((await startSite(scratch)).folder, { basePath: '/class/lab/' });
+  onTestFinished(site.stop);
   const tab = await openSession(driver, scratch);
   mkdirSync(screens, { recursive: true });
   const pictured = (title: string, picture: string, run: () => Promise<unknown>): Promise<void> =>
@@ -52,12 +55,15 @@ async function takeFirstMinute(name: string, driver: Driver, scratch: string, st
     await tab.type(`kubectl get pods${keys.enter}`);
     await tab.find(terminal, /(hello-\S+\s+1\/1\s+Running.*){2}/);
   });
-  await pictured('the panels follow the window’s size, a move and a split', 'layout', () => changeLayout(tab));
-  await pictured('a reload keeps the pods', 'reloaded', async () => {
-    await tab.send('POST', '/refresh', {});
+  await pictured('with the host gone, a reload keeps the pods', 'reloaded', async () => {
+    await tab.find('[id$="drydock.offline"] .codicon-check');
+    site.stop();
+    await tab.send('POST', '/url', { url: site.url }); // in Firefox, the command `refresh` bypasses the service worker
     await tab.find('html[data-notice=none]');
     await tab.find('.summary', '파드 2개 중 2개 준비됨');
   });
+  await pictured('the app’s page still opens', 'offline-page', () => openApp(tab, site.url));
+  await pictured('the panels follow the window’s size, a move and a split', 'layout', () => changeLayout(tab));
   await tab.send('DELETE', '');
 }
 
