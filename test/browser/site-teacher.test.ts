@@ -11,6 +11,8 @@ import { formatExamCode } from '../../src/editor/practice/index.ts';
 import { replaceAll } from '../support/site/edit-files.ts';
 import { koreanTitleOf } from '../support/site/korean-titles.ts';
 import { startOddHost } from '../support/site/odd-host.ts';
+import { enterClassCode, exportAs, readClassGrid, showClass } from '../support/site/site-class.ts';
+import { download } from '../support/site/site-files.ts';
 import {
   createVisitor,
   focusFirstGroup,
@@ -37,9 +39,8 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
   const links = { lesson: '', task: '' };
   const exports: string[] = [];
   const handIn = async (student: Page, name: string) => {
-    await command(student, 'exportProgress');
-    await student.locator('.quick-input-title').waitFor();
-    exports.push(await download(student, scratch, () => student.keyboard.type(`${name}\n`)));
+    await focusFirstGroup(student);
+    exports.push(await exportAs(student, name, scratch, 'ko'));
     await student.context().close();
   };
 
@@ -109,7 +110,22 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await untilShown(sora, '$');
     await handIn(sora, 'Sora');
   });
-  // GRID
+  await step('the teacher sees who is stuck where, and who has solved the exercise', async () => {
+    await focusFirstGroup(teacher);
+    const map = await showClass(teacher, exports, 'ko');
+    await enterClassCode(map, new URL(links.task).searchParams.get('code') ?? '');
+    const rows = await readClassGrid(map);
+    await picture('site-teacher-class');
+    assert.deepEqual(
+      rows.map(({ name, result, stop }) => [name, result === t('solved'), stop.endsWith('파드 3개가 준비되었습니다')]),
+      [
+        ['Jun', false, true],
+        ['Mina', true, false],
+        ['Sora', false, false],
+      ],
+    );
+    assert.deepEqual(Object.keys(rows[0]?.lessons ?? {}), [title]);
+  });
 });
 
 it('the lessons beside the site come and go, and the course stays', async ({ browser, scratch, steps: { step } }) => {
@@ -190,7 +206,7 @@ async function visit(browser: Browser, site: Site, url: string): Promise<Page> {
   return page;
 }
 
-async function command(page: Page, name: 'newLesson' | 'saveLessons' | 'exportProgress'): Promise<void> {
+async function command(page: Page, name: 'newLesson' | 'saveLessons'): Promise<void> {
   await focusFirstGroup(page);
   await runCommand(page, koreanTitleOf(`command.${name}`));
 }
@@ -220,11 +236,4 @@ async function copiedBy(page: Page, act: () => Promise<void>): Promise<string> {
     100,
   );
   return read();
-}
-
-async function download(page: Page, folder: string, act: () => Promise<void>): Promise<string> {
-  const [started] = await Promise.all([page.waitForEvent('download'), act()]);
-  const file = path.join(folder, 'downloads', started.suggestedFilename());
-  await started.saveAs(file);
-  return file;
 }
