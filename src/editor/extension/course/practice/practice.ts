@@ -129,7 +129,8 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
       if ('tasks' in read) return exam.start(read);
       await open(read, wishLike(await library.exercises.catalog(), read));
       const { latest, record } = store.get();
-      if (latest?.code === formatCode(read)) store.update({ record: withOpenedCode(record, latest.code, Date.now()) });
+      if (latest?.code === formatCode(read))
+        store.update({ record: withOpenedCode(record, latest.code, clock.nowMs()) });
     },
     listLeftLabs: cleaner.listLeftLabs,
     deleteLabs: cleaner.sweep,
