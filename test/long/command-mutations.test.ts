@@ -1,6 +1,6 @@
 // @module-tag isolated
-// Drops a flag, changes a value or skips a command in the lessons' solutions. LESSONS=pods,rbac selects lessons, and
-// MUTANTS='^role: ' selects mutants.
+// Drops a flag, changes a value or skips a command in the lessons' solutions, and applies wrong values before the right
+// ones. LESSONS=pods,rbac selects lessons, and MUTANTS='^role: ' selects mutants.
 import { expect, it } from 'vitest';
 import { readLessons } from '../../scripts/lesson/course.ts';
 import { needsRealTime } from '../../scripts/lesson/runtimes.ts';
@@ -24,6 +24,7 @@ for (const lesson of await readLessons('en'))
 for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated commands', lessonIds, 16))
   it(`lets ${id} go on after each mutated command that passes its step`, async () => {
     const report = await sweepCommands(id, program, new RegExp(process.env['MUTANTS'] ?? '.'));
-    console.log(id, { ...report, refused: report.refused.length });
+    console.log(id, { ...report, refused: report.refused.length, corrected: report.corrected.length });
+    expect.soft(report.wrongTicks).toEqual([]);
     expect(report.deadEnds.filter((one) => !explainedByCheck.some((known) => one.startsWith(known)))).toEqual([]);
   });

@@ -28,10 +28,13 @@ import { adviceOf, fillIn } from '../../../../src/editor/lessons/index.ts';
 import { realClock } from '../../../../src/platform/real/index.ts';
 import type { Program } from '../../../support/program.ts';
 import { mutateCommand } from './command-mutants.ts';
+import { type Correction, findCorrections, findLeftovers, playCorrection } from './corrections.ts';
 import { actionsOf } from './sweep-lesson.ts';
 
 /** A mutant gets so much more time than the solution has taken. */
 const patienceMs = 8000;
+/** A correction gets so much more, because old pods have to end. */
+const correctionMs = 60_000;
 const pollMs = 250;
 
 /** A mistake in one command of a step's solution. */
@@ -49,6 +52,10 @@ export interface MutantPlayer {
   readonly mutants: readonly CommandMutant[];
   /** Plays the open step's solution. Rejects if a command fails, or the step does not pass. */
   solve(): Promise<void>;
+  /** Like `solve`. Returns the wrong values that a learner could have applied first. */
+  solveForCorrections(): Promise<readonly Correction[]>;
+  /** Plays it with a wrong value first. `leftovers` keep that value, although the step has passed only without it. */
+  correct(wrong: Correction): Promise<{ hasTicked: boolean; leftovers: readonly string[] }>;
   /**
    * Plays it with the first of these mutants, and ignores all errors. A mutant whose command fails has changed nothing,
    * so the next one of that command is typed after it.
@@ -95,20 +102,39 @@ function createPlayer(desk: Desk, scripts: readonly StepScript[], durationsMs: M
     desk.terminal.clear();
     return script;
   };
+  const solve = async (script: StepScript): Promise<void> => {
+    const { id } = session.state.step;
+    const startMs = realClock.elapsedMs();
+    await solveStep(desk, script);
+    if (!durationsMs.has(id)) durationsMs.set(id, realClock.elapsedMs() - startMs);
+    session.next();
+  };
+  const impatientDesk = (extraMs = 0): Desk => {
+    const limitMs = (durationsMs.get(session.state.step.id) ?? 0) + patienceMs + extraMs;
+    return { ...desk, waiter: limitWaits(desk.waiter, limitMs) };
+  };
   return {
     stepIds: steps.map(({ id }) => id),
     mutants: steps.flatMap((step, index) => mutantsOf(step.id, actionsOf(step, scripts[index] as StepScript))),
-    async solve() {
-      const { id } = session.state.step;
-      const startMs = realClock.elapsedMs();
-      await solveStep(desk, await begin());
-      if (!durationsMs.has(id)) durationsMs.set(id, realClock.elapsedMs() - startMs);
+    solve: async () => solve(await begin()),
+    async solveForCorrections() {
+      const script = await begin();
+      return findCorrections(desk, actionsOf(writtenStep(desk), script), () => solve(script));
+    },
+    async correct(wrong) {
+      const script = await begin();
+      const actions = actionsOf(writtenStep(desk), script);
+      const impatient = impatientDesk(correctionMs);
+      const wasCorrected = await playCorrection(impatient, actions, wrong);
+      await awaitTick(impatient, actions);
+      const hasTicked = isDone(session.state);
+      const leftovers = hasTicked && wasCorrected ? await findLeftovers(desk, wrong) : [];
       session.next();
+      return { hasTicked, leftovers };
     },
     async attempt(candidates) {
-      const actions = actionsOf(writtenStep(desk), await begin());
-      const limitMs = (durationsMs.get(session.state.step.id) ?? 0) + patienceMs;
-      const tried = await playMutated({ ...desk, waiter: limitWaits(desk.waiter, limitMs) }, actions, candidates);
+      const script = await begin();
+      const tried = await playMutated(impatientDesk(), actionsOf(writtenStep(desk), script), candidates);
       const hasTicked = isDone(session.state);
       session.next();
       return { tried, hasTicked };
@@ -152,12 +178,17 @@ async function playMutated(
 
   for (const [index, action] of actions.entries())
     await act(index === mutants[0]?.actionIndex ? mutating : desk, [action], []).catch(() => undefined);
+  await awaitTick(desk, actions);
+  return mutants.slice(0, at + 1);
+}
+
+/** Also resolves if the step does not pass. */
+async function awaitTick(desk: Desk, actions: readonly Action[]): Promise<void> {
   await waitFor(desk, 'the step does not pass', (state) => {
     writeAnswers(desk);
     return isDone(state);
   }).catch(() => undefined);
   if (actions.some((action) => 'speed' in action)) await setSpeed(desk.client, 1);
-  return mutants.slice(0, at + 1);
 }
 
 /** Polling is most of a mutant's cost. So these waits ask ever more rarely, and fail after `limitMs`. */

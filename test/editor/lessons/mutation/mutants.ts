@@ -7,6 +7,8 @@ import { withField } from '../../../kubernetes/health/mutation/mutations.ts';
 export interface Mutant {
   /** Such as `Service/web spec.ports.0.port changed`, or `… removed`. */
   readonly id: string;
+  /** Only for a mutant of one field. */
+  readonly path?: FieldPath;
   /** Undefined: the field was removed. */
   readonly value: unknown;
   readonly objects: readonly KubernetesObject[];
@@ -44,6 +46,7 @@ export function mutantsOf(
   return solution.flatMap((object) => {
     const mutant = (path: FieldPath, value: unknown): Mutant => ({
       id: `${nameOf(object)} ${path.join('.')} ${value === undefined ? 'removed' : 'changed'}`,
+      path,
       value,
       objects: solution.map((one) => (one === object ? withField(object, path, value) : one)),
     });

@@ -1,4 +1,5 @@
 // A lab can't be copied, and a play takes seconds. So one play tries a mutant in each step, and only suspects play alone.
+import type { Correction } from './corrections.ts';
 import { type CommandMutant, type MutantPlayer, withMutantPlayer } from './mutant-player.ts';
 import type { Program } from '../../../support/program.ts';
 
@@ -8,22 +9,28 @@ export interface CommandSweepReport {
   readonly refused: string[];
   /** The step passed, and so did the rest of the lesson. */
   readonly harmless: string[];
-  /** A later step did not pass, and showed a warning. */
+  /** A later step, or the step of a corrected value, did not pass, and showed a warning. */
   readonly advised: string[];
-  /** A later step did not pass, and showed none. */
+  /** Such a step did not pass, and showed none. */
   readonly deadEnds: string[];
+  /** The step passed after a wrong value was corrected, and no object kept that value. */
+  readonly corrected: string[];
+  /** The step passed after a wrong value was corrected, but an object kept that value. */
+  readonly wrongTicks: string[];
 }
 
 type Play = <T>(use: (player: MutantPlayer) => Promise<T>) => Promise<T>;
 
 /** Tries the mutants of a lesson's commands whose ids match. Rejects if the lesson's own solution fails. */
 export async function sweepCommands(lessonId: string, program: Program, only: RegExp): Promise<CommandSweepReport> {
-  const report: CommandSweepReport = { refused: [], harmless: [], advised: [], deadEnds: [] };
+  const report: CommandSweepReport = { refused: [], harmless: [], advised: [], deadEnds: [], corrected: [], wrongTicks: [] };
   const durationsMs = new Map<string, number>();
   const play: Play = (use) => withMutantPlayer(lessonId, program, durationsMs, use);
+  const corrections = new Set<Correction>();
   const untried = new Set(
     await play(async (player) => {
-      for (const _ of player.stepIds) await player.solve();
+      for (const _ of player.stepIds)
+        for (const one of await player.solveForCorrections()) if (only.test(one.id)) corrections.add(one);
       return player.mutants.filter(({ id }) => only.test(id));
     }),
   );
@@ -36,7 +43,39 @@ export async function sweepCommands(lessonId: string, program: Program, only: Re
     await followToEnd(play, group, report);
     ticked = ticked.filter((mutant) => !group.includes(mutant));
   }
+
+  while (corrections.size > 0) await play((player) => tryCorrections(player, corrections, report));
   return report;
+}
+
+/** Takes at least one correction out of `untried`. The play ends at the first step that does not pass. */
+async function tryCorrections(
+  player: MutantPlayer,
+  untried: Set<Correction>,
+  report: CommandSweepReport,
+): Promise<void> {
+  let isLabClean = true;
+  for (const [index, stepId] of player.stepIds.entries()) {
+    const ahead = [...untried].filter((one) => player.stepIds.includes(one.stepId, index));
+    if (ahead.length === 0) return;
+    const wrong = ahead.find((one) => one.stepId === stepId);
+    if (wrong === undefined) {
+      if (isLabClean) await player.solve();
+      else if (!(await player.attempt([])).hasTicked) return;
+      continue;
+    }
+
+    const { hasTicked, leftovers } = await player.correct(wrong);
+    isLabClean = false;
+    untried.delete(wrong);
+    if (!hasTicked) {
+      const advice = await player.readAdvice();
+      report[advice ? 'advised' : 'deadEnds'].push(`${wrong.id}\n  ${stepId}: ${advice}`);
+      return;
+    }
+    if (leftovers.length === 0) report.corrected.push(wrong.id);
+    else report.wrongTicks.push(`${wrong.id}\n  ${leftovers.join(', ')}`);
+  }
 }
 
 /** Takes at least one mutant out of `untried`. The play ends when the solution can't repair a refused one. */

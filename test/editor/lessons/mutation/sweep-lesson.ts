@@ -168,7 +168,7 @@ async function perform(desk: OpenDesk, actions: readonly Action[], mustApply = f
 }
 
 /** Each action of a Helm template becomes one word. */
-function readManifests(file: string): readonly KubernetesObject[] {
+export function readManifests(file: string): readonly KubernetesObject[] {
   const text = readFileSync(file, 'utf8').replaceAll(
     /\{\{.*?\}\}/g,
     (action) => `_${Buffer.from(action).toString('hex')}_`,
@@ -178,7 +178,8 @@ function readManifests(file: string): readonly KubernetesObject[] {
   );
 }
 
-function writeManifests(file: string, objects: readonly KubernetesObject[]): void {
+/** The reverse of `readManifests`. */
+export function writeManifests(file: string, objects: readonly KubernetesObject[]): void {
   const text = objects.map((object) => stringify(object, { version: '1.1', lineWidth: 0 })).join('---\n');
   writeFileSync(
     file,
