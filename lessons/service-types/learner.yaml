@@ -10,6 +10,16 @@ load-balancer:
 external-name:
   wrong:
     - { do: ["kubectl exec client -- curl -sS -m 1 http://front"], meets: type }
+    - do:
+        - kubectl create service externalname front --external-name=web.service-types.svc.cluster.local
+        - kubectl exec client -- curl -sS http://web
+      meets: asked
+      undo: [kubectl delete service front]
+  also:
+    - do:
+        - kubectl create service externalname front --external-name=web.service-types.svc.cluster.local
+        - kubectl exec client -- curl -sS http://front.service-types.svc.cluster.local
+      undo: [kubectl delete service front]
 complete:
   first:
     - { file: files/inner.yaml, replace: "app: ___", with: "app: web" }

@@ -71,7 +71,7 @@ steps:
       - { run: "kubectl exec client -- curl -sS http://front", shown: "" }
     checks:
       - { id: type, object: services/front, equals: { spec.type: ExternalName } }
-      - { id: asked, packet: "from=client,to=web,port=80,sent=true,verdict=Delivered", after: type }
+      - { id: asked, packet: "from=client,to=web,name=front,port=80,sent=true,verdict=Delivered", after: type }
     covers: [loadbalancer-nodeport-externalname]
   - id: ports
     type: observe

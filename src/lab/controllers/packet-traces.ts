@@ -156,6 +156,7 @@ function traceOf(entry: Entry): PacketTrace {
     namespace: from.namespace ?? target.namespace,
     from: from.pod ?? from.node ?? 'outside',
     to: target.service ?? target.pod ?? target.node ?? target.address,
+    name: record.calledName?.split('.')[0]?.toLowerCase(),
     port: String(packet.destinationPort),
     verdict,
     sent: String(asked === undefined),

@@ -22,6 +22,7 @@ export function newRecord(
   return {
     packet,
     sender: plainOwner(sender.namespace),
+    ...(sender.calledName !== undefined && { calledName: sender.calledName }),
     servicePortName,
     isToService: servicePortName !== undefined && (isToDns || servicePortAt(topology, packet) !== undefined),
     destinationIp,

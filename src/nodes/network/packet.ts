@@ -99,6 +99,8 @@ export interface PacketRecord {
   readonly packet: Packet;
   /** Undefined: somebody outside of the cluster. */
   readonly sender: AddressOwner | undefined;
+  /** The name that the sender has looked up for this connection. */
+  readonly calledName?: string;
   readonly servicePortName: string | undefined;
   /** It was sent to an address of that Service, and not to a node port. */
   readonly isToService: boolean;

@@ -126,7 +126,8 @@ export class PodView implements PodNetwork {
     const ip = this.knownAddressOf(host) ?? (await this.lookup(host))[0] ?? host;
     onResolved?.();
     checkSource(sourceIp, ip, port);
-    return this.parts.wire.connect(this.sender, ip, port, sourceIp, sourcePort);
+    const sender = host === ip ? this.sender : { ...this.sender, calledName: host };
+    return this.parts.wire.connect(sender, ip, port, sourceIp, sourcePort);
   }
 
   forChecks(): PodNetwork {

@@ -138,6 +138,8 @@ export interface Sender {
   readonly origin?: 'system' | 'forward';
   /** A lesson's check. Its packets travel like others, but only its answered requests are reported. */
   readonly isCheck?: boolean;
+  /** The name that the program has looked up for this connection. */
+  readonly calledName?: string;
 }
 
 /** What became of a packet. */
