@@ -72,7 +72,8 @@ steps:
   - id: mend
     type: repair
     afterRestart:
-      - "kubectl get --raw /api/v1/namespaces/signals/pods/{{sick}}:8080/proxy/break"
+      - run: "kubectl get --raw /api/v1/namespaces/signals/pods/{{sick}}:8080/proxy/break"
+        unless: "kubectl delete pod {{sick}}"
     commands:
       - { run: "kubectl delete pod {{sick}}", shown: "" }
     checks:

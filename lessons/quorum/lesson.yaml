@@ -77,7 +77,8 @@ steps:
     scroll: top
     problems: [member-out]
     afterRestart:
-      - kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
+      - run: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/stop.yaml
+        unless: kubectl patch raftmember etcd-3 --type=merge --patch-file=files/start.yaml
       - kubectl patch raftmember etcd-2 --type=merge --patch-file=files/stop.yaml
     files: [files/start.yaml]
     commands:

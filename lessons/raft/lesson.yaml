@@ -57,7 +57,8 @@ steps:
     type: do
     scroll: top
     afterRestart:
-      - "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
+      - run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/stop.yaml"
+        unless: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml"
     commands:
       - { run: "kubectl patch raftmember {{first}} --type=merge --patch-file=files/start.yaml", hasButton: true }
       - kubectl get configmap note -o yaml

@@ -22,12 +22,11 @@ export interface RestartLoss {
   readonly repair?: readonly Action[];
   /** Texts of the script's `sees` that no command prints any more. */
   readonly unseen?: readonly string[];
-  /** An error of the step's `afterRestart` commands, whose object the first command has deleted. */
-  readonly error?: string;
 }
 
 /** How long the learner looks at the first command's output. The checks are polled at least once meanwhile. */
 const glanceMs = 1000;
+const lookLine = 'kubectl get pods';
 
 /**
  * Takes the open step with a reload after its first command. The step must begin again without the learner's help, keep
@@ -55,7 +54,7 @@ export async function takeInterruptedStep(
   const isRepeated = loss.isRepeated || command.keepsRunning || before.terminal.program !== undefined;
 
   const desk = { ...(await reload()), unwritten: before.unwritten };
-  await waitForStep(desk, loss.error === undefined ? [] : [loss.error]);
+  await waitForStep(desk);
   await act(desk, [...(loss.repair ?? []), ...(isRepeated ? [command] : [])], script.sees);
   for (const id of ticks) await waitFor(desk, `the tick of "${id}" is lost`, (state) => ticksOf(state).includes(id));
 
@@ -66,6 +65,19 @@ export async function takeInterruptedStep(
   await finishStep(desk, actions, unseen);
   for (const { run } of commandsBeforeResult(desk.sessions[0].state)) assert.fail(`the result waits for "${run}"`);
   for (const session of desk.sessions) session.next();
+}
+
+/** Takes the open step after a line that changes nothing, and a reload. The restart must not tick a check. */
+export async function takeStepAfterLook(before: Desk, script: StepScript, reload: () => Promise<Desk>): Promise<void> {
+  await waitForStep(before);
+  if (before.sessions[0].state.step.checks.length === 0) return takeStep(before, script);
+
+  // It is only reported, because it is the goal of some steps, and a program may have the terminal.
+  for (const session of before.sessions) {
+    session.commandStarted(lookLine);
+    await session.commandEnded(lookLine, 0);
+  }
+  await takeStep(await reload(), { ...script, wrong: [] });
 }
 
 const ticksOf = (state: LessonState): readonly string[] =>

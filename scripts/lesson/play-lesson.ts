@@ -28,7 +28,7 @@ import { assertContents, restingContents } from './cluster-contents.ts';
 import { lessonsFolder, readLessonAt, readSummaryAt } from './course.ts';
 import { findOtherValues, reportDeadEnds, reportFindings } from './dead-ends.ts';
 import { findHiddenOutput } from './hidden-output.ts';
-import { type RestartLoss, takeInterruptedStep } from './interrupted-step.ts';
+import { type RestartLoss, takeInterruptedStep, takeStepAfterLook } from './interrupted-step.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
 import type { LabShellOptions } from '../../src/editor/extension/course/player/lab-shell.ts';
 import { PlayerTerminals } from '../../src/editor/extension/course/player/player-terminals.ts';
@@ -57,7 +57,7 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   /** `system`: each command is a program of the computer. Default: the lab's terminal, unless a program is named. */
   readonly terminal?: 'lab' | 'system';
   /** When in each step the lab, the terminals and the lesson restart, as they do at a reload of the window. */
-  readonly reloads?: 'atStart' | 'afterFirstCommand' | undefined;
+  readonly reloads?: 'atStart' | 'afterLook' | 'afterFirstCommand' | undefined;
   /** By step, for `afterFirstCommand`. */
   readonly losses?: Readonly<Record<string, RestartLoss>> | undefined;
   /** Plays as a learner who has finished and cleaned up the lesson before steps were added. */
@@ -197,6 +197,10 @@ async function takeLesson(source: string, computer: Computer, options: PlayOptio
       }
       if (options.reloads === 'afterFirstCommand') {
         await takeInterruptedStep(desk, script, reload, options.losses?.[desk.sessions[0].state.step.id]);
+        continue;
+      }
+      if (options.reloads === 'afterLook') {
+        await takeStepAfterLook(desk, script, reload);
         continue;
       }
       if (options.reloads === 'atStart') await waitForStep(desk).then(reload);

@@ -102,6 +102,7 @@ export {
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { areQuestionsWaiting } from './question-timing.ts';
 export { examplesOf } from './examples.ts';
+export { commandsAfterRestart } from './session/restart-commands.ts';
 export { commandsBeforeResult } from './quoted-commands.ts';
 export { findMark } from './file-mark.ts';
 export { fileButtonsOf } from './parse/shown-text.ts';

@@ -254,6 +254,8 @@ export interface LessonCommand {
   readonly isInput?: boolean;
   /** The step's result describes its output, and so waits until it has run. */
   readonly isQuoted?: true;
+  /** Only in `afterRestart`: the command is left out once the learner has typed this line in the step. */
+  readonly unless?: string;
   /** It has a `…` for a value that is not known yet, so it must not be run. */
   readonly lacksValue?: boolean;
 }

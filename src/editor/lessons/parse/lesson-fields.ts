@@ -70,7 +70,7 @@ export const fields = {
   questions: ['id', 'options', 'right'],
   ask: ['id', 'pattern', 'except'],
   ports: ['id', 'default', 'of', 'kubectl', 'to'],
-  afterRestart: ['run', 'keepsRunning'],
+  afterRestart: ['run', 'keepsRunning', 'unless'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput', 'isQuoted'],
   objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer'],
   about: ['object', 'namespace'],

@@ -263,7 +263,7 @@ function parseStep(
     ],
     asks: place.at('ask').map((ask) => parseAsk(ask, textOf(ask))),
     commands,
-    afterRestart: place.at('afterRestart').map(parseCommand),
+    afterRestart: place.at('afterRestart').map(parseRestartCommand),
     ...(place.has('ports') && parsePorts(place.at('ports'))),
     files: place.at('files').map((file) => fileAt(file, 'files', files)),
     checks: checksAt('check'),
@@ -452,6 +452,17 @@ function parseCommand(place: Place): LessonCommand {
   if (typeof place.value === 'string')
     return { run: place.text(), shown: place.text(), hasButton: false, keepsRunning: false };
   place.onlyHas(fields.commands);
+  return parseCommandFields(place);
+}
+
+/** Released lessons may have any field of a command here. */
+function parseRestartCommand(place: Place): LessonCommand {
+  if (typeof place.value === 'string' || !place.has('unless')) return parseCommand(place);
+  place.onlyHas(fields.afterRestart);
+  return { ...parseCommandFields(place), unless: place.at('unless').text() };
+}
+
+function parseCommandFields(place: Place): LessonCommand {
   return {
     run: place.at('run').text(),
     shown: place.at('shown').value === '' ? '' : (place.at('shown').optionalText() ?? place.at('run').text()),

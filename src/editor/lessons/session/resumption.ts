@@ -8,6 +8,7 @@ import { findObject } from '../found-object.ts';
 import type { Baseline } from '../lesson-check.ts';
 import { allChecksOf, type Lesson, type LessonStep } from '../lesson.ts';
 import type { LessonProgress } from '../progress/progress.ts';
+import { commandsAfterRestart } from './restart-commands.ts';
 import { findPodComingBack } from './returning-pods.ts';
 import type { LessonSessionOptions } from './session-options.ts';
 import {
@@ -98,16 +99,25 @@ export class Resumption implements Disposable {
   private async resumeStep(signal: AbortSignal): Promise<void> {
     const { view } = this.evaluator;
     const { lesson, step, labStartTime } = this.store.state();
+    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()), this.beforeTyping);
+    let passedByRestart: readonly LessonCheck[] = [];
     if (step.afterRestart.length > 0) {
-      await this.waitForCommands(step, signal);
+      await this.evaluator.poller.refresh();
+      passedByRestart = findNewlyPassed(step.checks, evaluateStep(step, view, rebased()), rebased());
+      await this.waitForCommands(signal);
       await this.waitForScrapes(step, signal);
     }
-    const rebased = (): Baseline => rebase(step, view, baselineOf(this.store.state()), this.beforeTyping);
     await this.waitFor(signal, async () => {
       await this.lookAtStep();
-      return hasWorkedOnStep(this.store.state()) || isAsBefore(step, view, rebased())
-        ? undefined
-        : message('Waiting until this step’s checks give the same results as before …');
+      const state = this.store.state();
+      const baseline = rebased();
+      const results = evaluateStep(step, view, baseline);
+      // The commands take back what the restart has passed, whatever else the learner has typed.
+      const toTakeBack = commandsAfterRestart(state).length > 0 ? [...passedByRestart, ...step.mistakes] : [];
+      const isSettled = hasWorkedOnStep(state)
+        ? findNewlyPassed(toTakeBack, results, baseline).length === 0
+        : isAsBefore(step, results, baseline);
+      return isSettled ? undefined : message('Waiting until this step’s checks give the same results as before …');
     });
     const { progress } = this.store.state();
     const renewed = {
@@ -125,9 +135,9 @@ export class Resumption implements Disposable {
     if (!this.hasTyped) this.beforeTyping = takeBaseline(this.store.state().step, view);
   }
 
-  private waitForCommands({ afterRestart }: LessonStep, signal: AbortSignal): Promise<void> {
+  private waitForCommands(signal: AbortSignal): Promise<void> {
     return this.waitFor(signal, async () => {
-      const open = afterRestart.find(
+      const open = commandsAfterRestart(this.store.state()).find(
         ({ run, keepsRunning }) => !keepsRunning && !this.endedCommands.has(plainLine(run)),
       );
       return open && message('Waiting for the result of: {0}', open.run);
@@ -197,14 +207,22 @@ const isAwaited = (check: LessonCheck, passed: readonly string[] = []): boolean 
   checkKindOf(check).onRestart === 'resetUnlessAwaited' && check.after !== undefined && passed.includes(check.after);
 
 /** False while the restart itself passes a check, makes a mistake or breaks an invariant. */
-function isAsBefore(step: LessonStep, view: ClusterView, baseline: Baseline): boolean {
-  const results = evaluateStep(step, view, baseline);
-  const passes = ({ id }: LessonCheck) => results.get(id)?.passed === true;
-  const hadPassed = ({ id }: LessonCheck) => baseline.passed?.includes(id) === true;
+function isAsBefore(step: LessonStep, results: SessionState['results'], baseline: Baseline): boolean {
+  const held = step.invariants.filter(({ id }) => baseline.passed?.includes(id));
   return (
-    [...step.checks, ...step.mistakes]
-      .filter((check) => passes(check) && !isAwaited(check, baseline.passed))
-      .every(hadPassed) && step.invariants.filter(hadPassed).every(passes)
+    findNewlyPassed([...step.checks, ...step.mistakes], results, baseline).length === 0 &&
+    held.every(({ id }) => results.get(id)?.passed)
+  );
+}
+
+/** The checks that pass now, did not before the restart, and don't ask for it. */
+function findNewlyPassed(
+  checks: readonly LessonCheck[],
+  results: SessionState['results'],
+  { passed }: Baseline,
+): readonly LessonCheck[] {
+  return checks.filter(
+    (check) => results.get(check.id)?.passed && !passed?.includes(check.id) && !isAwaited(check, passed),
   );
 }
 

@@ -9,6 +9,7 @@ import type { ProjectState } from '../project.ts';
 import { doneStepsOf } from '../progress/readings.ts';
 import { personalLesson, shownStepOf } from '../progress/step-goals.ts';
 import type { Damage } from '../damage/find-damage.ts';
+import { commandsAfterRestart } from './restart-commands.ts';
 
 const terminalLinesMax = 100;
 
@@ -178,7 +179,7 @@ export const isResuming = (state: SessionState): boolean =>
 /** The scene as the panel shows it. */
 export function shownSceneOf(state: SessionState): LessonState['scene'] {
   if (!isResuming(state)) return state.scene === 'unused' ? 'set' : state.scene;
-  return state.step.afterRestart.length > 0 && !state.hasAcceptedCommands ? 'restarted' : 'setting';
+  return commandsAfterRestart(state).length > 0 && !state.hasAcceptedCommands ? 'restarted' : 'setting';
 }
 
 /** The progress in which a check does not count some requests. The same progress if its step is no longer open. */

@@ -25,17 +25,15 @@ const losses: Readonly<Record<string, Readonly<Record<string, RestartLoss>>>> = 
   raft: {
     election: { isRepeated },
     replicate: { unseen: ['configmaps/note'] },
-    back: { isRepeated },
     'four-properties': { isRepeated },
   },
-  quorum: { 'one-down': { isRepeated }, 'two-down': { isRepeated }, heal: { isRepeated } },
+  quorum: { 'one-down': { isRepeated }, 'two-down': { isRepeated } },
   // Containers start anew, and the logs of those that have ended are gone.
   pods: { restart: { isRepeated } },
   jobs: {
     failing: { unseen: ['No such file or directory'] },
     write: { isRepeated, repair: [{ run: 'kubectl delete job mail' }] },
   },
-  monitoring: { mend: { error: 'NotFound' } },
   configuration: {
     change: {
       isRepeated,
@@ -56,3 +54,11 @@ for (const id of await usualLessonIds())
   if (isSampled(id, sample))
     it(`finishes ${id} with a reload after each step’s first command`, () =>
       playLesson(id, { program, reloads: 'afterFirstCommand', losses: losses[id] }));
+
+/** A pod that the restart makes ready, and an app that it heals. */
+const lookSample = ['probes', 'monitoring'];
+
+for (const id of await usualLessonIds())
+  if (isSampled(id, lookSample))
+    it(`ticks nothing in ${id} at a reload after a line that only looks`, () =>
+      playLesson(id, { program, reloads: 'afterLook' }));

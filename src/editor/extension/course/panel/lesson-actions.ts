@@ -1,6 +1,12 @@
 /** The buttons of a lesson's page that change its run. `lesson-requests.ts` has those that only use the window. */
 import * as vscode from 'vscode';
-import { isFinished, type Lesson, lessonReferenceOf, type LessonSession } from '../../../lessons/index.ts';
+import {
+  commandsAfterRestart,
+  isFinished,
+  type Lesson,
+  lessonReferenceOf,
+  type LessonSession,
+} from '../../../lessons/index.ts';
 import type { LessonPanelMessage } from '../../../protocol/index.ts';
 import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
 import { ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
@@ -117,11 +123,12 @@ async function restoreAndShow({ run, tools, panel }: OpenLesson, file: string): 
 /** Does what the scene's button offers. That may be to clean up another lesson, which uses the whole cluster. */
 async function removeObstacle(open: OpenLesson): Promise<void> {
   const { run, tools } = open;
-  const { scene, step } = run.state;
+  const { scene } = run.state;
   const session = run.live?.session;
   if (scene === 'lost') return tools.library.canReplay(run.lesson) ? retry(open) : startOverAfterAsking(open);
   if (!(scene instanceof Error)) {
-    if (scene === 'restarted') for (const command of step.afterRestart) await runInTerminal(tools, run.lesson, command);
+    if (scene === 'restarted')
+      for (const command of commandsAfterRestart(run.state)) await runInTerminal(tools, run.lesson, command);
     return session?.resume();
   }
 

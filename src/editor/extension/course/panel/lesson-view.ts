@@ -1,5 +1,6 @@
 import { say } from '../../../../base/index.ts';
 import {
+  commandsAfterRestart,
   areQuestionsWaiting,
   drawPicture,
   examplesOf,
@@ -150,12 +151,14 @@ export function findLessonsAfter(
   return { next: offered[0], nextCore: course && offered.find(({ id }) => isCoreLesson(course, id)) };
 }
 
-function waitOf({ scene, step, wait }: LessonState): LessonView['wait'] {
+function waitOf({ scene, step, progress, wait }: LessonState): LessonView['wait'] {
   if (scene === 'restarted')
     return {
       text: t(
         'The cluster has restarted. This step needs earlier work again: {0}',
-        step.afterRestart.map(({ run }) => run).join('; '),
+        commandsAfterRestart({ step, progress })
+          .map(({ run }) => run)
+          .join('; '),
       ),
       button: t('Run it and go on'),
     };

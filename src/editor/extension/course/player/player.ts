@@ -5,6 +5,7 @@ import type { Client } from '../../../../kubernetes/client/index.ts';
 import { setSpeed } from '../../cluster/break/break-choices.ts';
 import type { ShellEvent } from '../../../../formats/messages/index.ts';
 import {
+  commandsAfterRestart,
   adviceOf,
   fillIn,
   fillInKnown,
@@ -131,16 +132,16 @@ export async function reportCommand(session: LessonSession, event: ShellEvent): 
   if (event.type === 'ended') await session.commandEnded(event.command, event.exitCode);
 }
 
-/** Waits until the scene is set, and the open step has its first results. `expected` is as for `act`. */
-export async function waitForStep(desk: Desk, expected: readonly string[] = []): Promise<void> {
+/** Waits until the scene is set, and the open step has its first results. */
+export async function waitForStep(desk: Desk): Promise<void> {
   // Building the project's images can take longer than any other wait.
   if (desk.lesson.milestone && desk.sessions[0].state.scene === 'setting') await desk.scene.set();
   await waitFor(desk, 'the scene is not set', (now) => now.scene !== 'setting' && !now.isChoosingPorts);
-  const { scene, step } = desk.sessions[0].state;
-  if (scene === 'restarted') {
+  const { state } = desk.sessions[0];
+  if (state.scene === 'restarted') {
     // The panel has a button for this. It does not wait for the commands either.
     for (const session of desk.sessions) session.resume();
-    await act(desk, step.afterRestart, expected);
+    await act(desk, commandsAfterRestart(state), []);
   }
   await waitFor(desk, 'the step does not begin', (now) => {
     if (now.scene instanceof Error) throw now.scene;
