@@ -81,7 +81,7 @@ steps:
     options: [once, five]
     right: five
     checks:
-      - { id: one, object: deployments.apps/shop, equals: { spec.replicas: 1 } }
+      - { id: one, object: deployments.apps/shop, equals: { spec.replicas: 1, status.replicas: 1 } }
       - { id: removed, event: ScaleDown, about: nodes/node-, namespace: default, after: one }
       - { id: speed, object: clocks.lab.drydock.dev/cluster, equals: { spec.speed: 1 }, after: removed }
     keeps:

@@ -71,7 +71,7 @@ steps:
       - id: healed
         object: applications.argoproj.io/board
         has: [status.operationState.operation.sync.autoHealAttemptsCount]
-      - { id: three, after: healed, object: deployments.apps/board, equals: { spec.replicas: 3 } }
+      - { id: three, after: healed, object: deployments.apps/board, equals: { spec.replicas: 3, status.replicas: 3 } }
   - id: revert
     type: do
     commands:

@@ -30,6 +30,7 @@ steps:
     checks:
       - { id: release, object: "secrets -l owner=helm,name=web,status=deployed" }
       - { id: page, after: release, http: "http://web", from: run=client, contains: Welcome }
+      - { id: asked, after: page, packet: "from=client,to=web,sent=true,verdict=Delivered" }
     mistakes:
       - { id: other, cel: "!object.data['index.html'].contains('Welcome')", of: configmaps/web }
   - id: second

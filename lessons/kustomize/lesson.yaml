@@ -38,7 +38,7 @@ steps:
       - id: two
         after: image
         object: deployments.apps/dev-web
-        equals: { spec.replicas: 2, status.updatedReplicas: 2, status.readyReplicas: 2 }
+        equals: { spec.replicas: 2, status.replicas: 2, status.updatedReplicas: 2, status.readyReplicas: 2 }
   - id: environments
     type: read
     optional: true

@@ -97,14 +97,19 @@ steps:
       - { run: kubectl uncordon node-9, shown: "" }
       - { run: kubectl apply -f files/train.yaml, shown: "" }
     checks:
-      - { id: tainted, cel: "object.spec.taints.exists(t, t.key == 'team' && t.value == 'ml' && t.effect == 'NoSchedule')", of: nodes/node-9 }
+      # Without the filter, the cordon's taint would be called a wrong try.
+      - id: tainted
+        cel: >-
+          object.spec.?taints.orValue([]).filter(t, !t.key.startsWith('node.kubernetes.io/'))
+          .exists(t, t.key == 'team' && t.value == 'ml' && t.effect == 'NoSchedule')
+        of: nodes/node-9
       - { id: open, after: tainted, object: nodes/node-9, equals: { spec.unschedulable: false } }
       - id: tolerates
         cel: >-
           object.spec.template.spec.tolerations.exists(t, t.key == 'team' && t.?effect.orValue('') in ['', 'NoSchedule']
           && (t.?operator.orValue('') == 'Exists' || t.value == 'ml'))
         of: deployments.apps/train
-      - { id: runs, after: tolerates, podsOf: deployments.apps/train, node: node-9, ready: 1 }
+      - { id: runs, after: tolerates, podsOf: deployments.apps/train, node: node-9, ready: 1, updated: true }
   - id: recap
     type: recap
     questions:

@@ -44,7 +44,7 @@ steps:
       - { run: "kubectl exec client -- curl -sS http://shop", hasButton: true }
     checks:
       - { id: pods, pods: site=shop, ready: 2 }
-      - { id: answers, http: "http://shop", from: run=client, after: pods }
+      - { id: answers, packet: "from=client,to=shop,sent=true,verdict=Delivered", after: pods }
   - id: reconcile
     type: do
     files: [files/shop.yaml]

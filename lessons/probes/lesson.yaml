@@ -69,7 +69,8 @@ steps:
   - id: back
     type: repair
     afterRestart:
-      - "kubectl exec {{shop}} -- rm -f /tmp/ready"
+      - run: "kubectl exec {{shop}} -- rm -f /tmp/ready"
+        unless: "kubectl exec {{shop}} -- touch /tmp/ready"
     about: shop
     commands:
       - { run: "kubectl exec {{shop}} -- touch /tmp/ready", shown: "" }
@@ -113,7 +114,7 @@ steps:
           spec.template.spec.containers.0.readinessProbe.tcpSocket.port: 6379
           spec.template.spec.containers.0.readinessProbe.periodSeconds: 2
           spec.template.spec.containers.0.readinessProbe.failureThreshold: 4
-      - { id: ready, podsOf: deployments.apps/cache, ready: 1, after: probe }
+      - { id: ready, podsOf: deployments.apps/cache, ready: 1, updated: true, after: probe }
   - id: write
     type: do
     optional: true
@@ -193,7 +194,7 @@ steps:
           object.spec.template.spec.containers.exists(c,
           c.startupProbe.?initialDelaySeconds.orValue(0) + c.startupProbe.periodSeconds * c.startupProbe.failureThreshold >= 60)
         of: deployments.apps/slow
-      - { id: ready, podsOf: deployments.apps/slow, ready: 1, after: patient }
+      - { id: ready, podsOf: deployments.apps/slow, ready: 1, updated: true, after: patient }
     keeps:
       - { id: live, after: patient, object: deployments.apps/slow, has: [spec.template.spec.containers.0.livenessProbe] }
   - id: recap

@@ -13,7 +13,7 @@ steps:
       - { run: kubectl apply -f web.yaml, shown: "" }
     checks:
       - { id: image, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.metadata.labels.app: web } }
-      - { id: ready, podsOf: deployments.apps/web, ready: 2 }
+      - { id: ready, podsOf: deployments.apps/web, ready: 2, updated: true }
     mistakes:
       - { id: pull, object: deployments.apps/web, equals: { spec.template.spec.containers.0.image: "guestbook-web:1", spec.template.spec.containers.0.imagePullPolicy: Always } }
   - id: service

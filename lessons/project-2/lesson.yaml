@@ -27,7 +27,7 @@ steps:
       - { run: kubectl apply -f db.yaml, shown: "" }
     checks:
       - { id: deployment, object: deployments.apps/db, equals: { spec.replicas: 1, spec.template.spec.containers.0.image: "redis:7-alpine" } }
-      - { id: endpoints, endpoints: db, of: deployments.apps/db, ready: 1, port: 6379 }
+      - { id: endpoints, endpoints: db, of: deployments.apps/db, ready: 1, port: 6379, updated: true }
       - { id: variable, env: DB_PASSWORD, from: app=db }
       - id: secret
         after: variable
@@ -48,7 +48,7 @@ steps:
       - { run: kubectl apply -f api.yaml, shown: "" }
     checks:
       - { id: deployment, object: deployments.apps/api, equals: { spec.replicas: 2, spec.template.spec.containers.0.image: "guestbook-api:1" } }
-      - { id: endpoints, endpoints: api, of: deployments.apps/api, ready: 2, port: 8080 }
+      - { id: endpoints, endpoints: api, of: deployments.apps/api, ready: 2, port: 8080, updated: true }
       - id: map
         of: pods -l app=api
         cel: >-

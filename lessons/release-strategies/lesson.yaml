@@ -17,7 +17,10 @@ steps:
         keepsRunning: true
       - kubectl set env deployment/ledger ECHO_TEXT=v2
     checks:
-      - { id: answers, http: "http://ledger", from: run=client, contains: v2 }
+      - id: released
+        cel: size(objects) > 0 && objects.all(p, p.spec.containers[0].env.exists(e, e.name == 'ECHO_TEXT' && e.value == 'v2'))
+        of: pods -l app=ledger
+      - { id: answers, after: released, logs: app=ledger, contains: GET }
   - id: blue-green
     type: read
   - id: preview
@@ -38,7 +41,8 @@ steps:
       - { run: "kubectl exec client -- curl -sS http://shop", shown: "" }
     checks:
       - { id: selected, object: services/shop, equals: { spec.selector.slot: green } }
-      - { id: answers, http: "http://shop", from: run=client, contains: v2, times: 5 }
+      - { id: asked, after: selected, logs: slot=green, contains: GET, grows: true }
+      - { id: answers, after: asked, http: "http://shop", from: run=client, contains: v2, times: 5 }
     keeps:
       - { id: blue, pods: slot=blue, ready: 2 }
     mistakes:

@@ -40,7 +40,7 @@ steps:
       - { run: kubectl scale deployment/sleepy --replicas=9, shown: "" }
     checks:
       - { id: wanted, object: deployments.apps/sleepy, equals: { spec.replicas: 9, "spec.template.spec.containers.0.resources.requests.cpu": "{{cpu}}m" } }
-      - { id: ready, object: deployments.apps/sleepy, equals: { status.updatedReplicas: 9, status.readyReplicas: 9 } }
+      - { id: ready, object: deployments.apps/sleepy, equals: { status.replicas: 9, status.updatedReplicas: 9, status.readyReplicas: 9 } }
     keeps:
       - id: largest
         after: ready

@@ -45,7 +45,7 @@ steps:
           status.updatedReplicas: 3
           status.availableReplicas: 3
           status.replicas: 3
-      - { id: answers, http: "http://kubia", from: run=client, contains: This is v2 }
+      - { id: answers, after: done, logs: app=kubia, contains: Received request, grows: true }
     covers: [rollout-release, unit-release]
   - id: rolling
     type: read

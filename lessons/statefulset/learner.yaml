@@ -71,6 +71,17 @@ write:
       meets: address
       undo: [kubectl delete -f files/db.yaml]
     - do:
+        - kubectl delete pvc data-db-0 data-db-1 --ignore-not-found
+        - { file: files/db.yaml, from: solutions/db.yaml, replace: 1Gi, with: 2Gi }
+        - kubectl apply -f files/db.yaml
+        - { passed: reached }
+        - kubectl delete -f files/db.yaml
+        - { file: files/db.yaml, from: solutions/db.yaml }
+        - kubectl apply -f files/db.yaml
+        - { passed: reached }
+      meets: earlier
+      undo: [kubectl delete -f files/db.yaml, kubectl delete pvc data-db-0 data-db-1]
+    - do:
         - { file: files/db.yaml, from: solutions/db.yaml, replace: "/data", with: "/pages" }
         - kubectl apply -f files/db.yaml
       meets: mount

@@ -44,7 +44,8 @@ steps:
       - { id: disk, object: persistentvolumeclaims/www-web-1 }
     checks:
       - { id: fresh, pods: statefulset.kubernetes.io/pod-name=web-1, ready: 1, replaced: true }
-      - { id: kept, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}", after: fresh }
+      - { id: asked, logs: statefulset.kubernetes.io/pod-name=web-1, contains: GET, after: fresh }
+      - { id: kept, http: "http://web-1.web", from: statefulset.kubernetes.io/pod-name=web-0, contains: "{{word}}", after: asked }
   - id: identity
     type: read
     provokes: [home-page, mount-elsewhere]
@@ -102,13 +103,16 @@ steps:
       - { run: kubectl apply -f files/db.yaml, shown: "" }
     checks:
       - { id: headless, cel: "object.spec.clusterIP == 'None' && object.spec.ports.exists(p, p.port == 6379)", of: services/db }
-      - { id: ready, object: statefulsets.apps/db, equals: { spec.replicas: 2, status.readyReplicas: 2 } }
+      - { id: ready, podsOf: statefulsets.apps/db, ready: 2, updated: true }
+      # A PVC outlives its StatefulSet, so it need not be what the template says.
       - id: claims
         after: ready
         cel: >-
-          object.spec.volumeClaimTemplates.exists(t, quantity(t.spec.resources.requests.storage).compareTo(quantity('1Gi')) == 0
-          && object.spec.template.spec.containers.exists(c, c.volumeMounts.exists(m, m.name == t.metadata.name && m.mountPath in ['/data', '/data/'])))
-        of: statefulsets.apps/db
+          ['db-0', 'db-1'].all(name, objects.exists(p, p.metadata.name == name && p.spec.containers.exists(c, c.volumeMounts.exists(m,
+          m.mountPath in ['/data', '/data/'] && others.exists(v, v.metadata.name == m.name + '-' + name
+          && quantity(v.status.capacity.storage).compareTo(quantity('1Gi')) == 0)))))
+        of: pods
+        with: persistentvolumeclaims
       - { id: reached, after: ready, exec: redis-cli -h db-1.db ping, from: statefulset.kubernetes.io/pod-name=db-0, contains: PONG }
     keeps:
       - { id: service, after: ready, cel: "object.spec.serviceName == 'db'", of: statefulsets.apps/db }
@@ -117,8 +121,11 @@ steps:
         of: statefulsets.apps
       - id: writable
         after: claims
-        cel: object.spec.volumeClaimTemplates.all(t, t.spec.accessModes != ['ReadOnlyMany'])
+        cel: >-
+          object.spec.volumeClaimTemplates.all(t, others.all(v,
+          !(v.metadata.name in [t.metadata.name + '-db-0', t.metadata.name + '-db-1']) || v.spec.accessModes != ['ReadOnlyMany']))
         of: statefulsets.apps/db
+        with: persistentvolumeclaims
     mistakes:
       - { id: address, cel: "object.spec.clusterIP != 'None'", of: services/db }
       - { id: port, cel: "!object.spec.?ports.orValue([]).exists(p, p.port == 6379)", of: services/db }
@@ -130,6 +137,12 @@ steps:
       - id: size
         cel: "!object.spec.?volumeClaimTemplates.orValue([]).exists(t, quantity(t.spec.resources.requests.storage).compareTo(quantity('1Gi')) == 0)"
         of: statefulsets.apps/db
+      - id: earlier
+        cel: >-
+          object.spec.volumeClaimTemplates.exists(t, others.exists(v, v.metadata.name in [t.metadata.name + '-db-0', t.metadata.name + '-db-1']
+          && quantity(v.spec.resources.requests.storage).compareTo(quantity(t.spec.resources.requests.storage)) != 0))
+        of: statefulsets.apps/db
+        with: persistentvolumeclaims
       - id: mount
         cel: >-
           !object.spec.volumeClaimTemplates.exists(t, object.spec.template.spec.containers.exists(c,

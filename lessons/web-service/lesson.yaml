@@ -48,7 +48,7 @@ steps:
       - { run: "curl http://localhost:{{door.spec.ports.0.nodePort}}", hasButton: true }
     checks:
       - { id: image, object: deployments.apps/backend, equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2" } }
-      - { id: endpoints, endpoints: backend, of: deployments.apps/backend, all: true, ready: 3, port: 80 }
+      - { id: endpoints, endpoints: backend, of: deployments.apps/backend, all: true, ready: 3, port: 80, updated: true }
       - { id: asked, logs: app=backend, contains: Received request, grows: true }
     mistakes:
       - { id: other-image, cel: "!object.spec.template.spec.containers[0].image.endsWith('luksa/kubia:v2')", of: deployments.apps/backend }
@@ -95,7 +95,12 @@ steps:
       - id: back
         after: revision
         object: deployments.apps/shop-backend
-        equals: { spec.template.spec.containers.0.image: "luksa/kubia:v2", spec.replicas: 2 }
+        equals:
+          spec.template.spec.containers.0.image: "luksa/kubia:v2"
+          spec.replicas: 2
+          status.replicas: 2
+          status.updatedReplicas: 2
+          status.readyReplicas: 2
     covers: [helm]
   - id: recap
     type: recap

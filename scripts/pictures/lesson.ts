@@ -35,5 +35,6 @@ async function rollOut(page: Page, language: 'en' | 'ko'): Promise<void> {
   await terminal.shows('image updated');
   await type('kubectl rollout status deployment/kubia');
   await terminal.shows('successfully rolled out');
+  await type('kubectl exec client -- curl -sS http://kubia');
   await lesson.locator('.result').waitFor();
 }

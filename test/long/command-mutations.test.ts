@@ -15,6 +15,8 @@ const program = await buildProgram();
 const explainedByCheck = [
   'login: skip docker login -u {{user}}\n  push:',
   'pipeline: skip git commit -am "Change the notice"\n  sync:',
+  'write: correct ConfigMap/pay data.CURRENCY changed\n  write: In pay, CURRENCY has another value. After you correct it, recreate',
+  'write: correct Secret/pay stringData.TOKEN changed\n  write: In pay, TOKEN has another value. After you correct it, recreate',
 ];
 
 const lessonIds: string[] = [];

@@ -48,6 +48,7 @@ export function evaluateStep(
   for (const check of step.checks) {
     const result = results.get(check.id);
     if (check.unmet === undefined || !result || result.passed || result.order || result.isPending) continue;
+    if (result.lacksPod) continue;
     // A false expression may have no sentence of its own to replace.
     if (result.missing || (checkKindOf(check).explain !== undefined && isDue(check, results)))
       results.set(check.id, missing('{0}', check.unmet.replaceAll('`', '')));

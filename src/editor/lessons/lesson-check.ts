@@ -48,6 +48,8 @@ export interface CheckResult {
   readonly isPending?: true;
   /** `missing` only says what the check waits for. Nothing wrong was found. */
   readonly isWaiting?: true;
+  /** The check has found no running pod to look into. `missing` says so, and the lesson's `unmet` would mislead. */
+  readonly lacksPod?: true;
   /** For a check with `inOrder` whose work is done: if that came before its turn. */
   readonly order?: 'early' | 'right';
   /** Why the check has not passed. The session's host translates it. */

@@ -109,6 +109,23 @@ it.each([
 it('says what is missing in the words of the lesson', () =>
   expect(verdictOf('object: secrets/x', {}, '- unmet c: No release yet.')).toBe('No release yet.'));
 
+it.each(['env: MESSAGE, is: Open', 'exec: id, contains: root'])(
+  'does not blame `%s` for a pod that does not run',
+  (goal) => {
+    const pod = {
+      metadata: { name: 'day', labels: { app: 'day' } },
+      spec: { containers: [] },
+      status: { phase: 'Pending' },
+    };
+    const verdictFor = (pods: readonly object[]) =>
+      verdictOf(`${goal}, from: app=day`, { list: () => pods, answer: () => '' }, '- unmet c: Set it.');
+    expect([verdictFor([]), verdictFor([pod])]).toEqual([
+      'There are no pods with the label app=day yet.',
+      'day is not ready. Its status is Pending.',
+    ]);
+  },
+);
+
 it('says so too for an expression that names no differing field', async () => {
   await loadCel();
   const view = { list: () => [{ metadata: { name: 'a' } }] };

@@ -99,7 +99,11 @@ it('rollout: the given undo passes after a rollback to revision 1', () =>
   }));
 
 const greetByUpgrade = {
-  instead: ['helm install web ./files/greeter', 'helm upgrade web ./files/greeter --set page.greeting=Welcome'],
+  instead: [
+    'helm install web ./files/greeter',
+    'helm upgrade web ./files/greeter --set page.greeting=Welcome',
+    'kubectl exec client -- curl -sS http://web',
+  ],
   sees: [],
 };
 const reinstall = ['helm uninstall web', 'helm install web ./files/greeter --set page.greeting=Welcome'];

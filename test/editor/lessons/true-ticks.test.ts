@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
 import { readLessonAt, readLessons } from '../../../scripts/lesson/course.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
 import type { LessonCheck } from '../../../src/editor/lessons/check-table.ts';
 import { evaluateStep } from '../../../src/editor/lessons/evaluate-step.ts';
 import { adviceOf, type ClusterView, fillIn, type LessonStep, loadCel } from '../../../src/editor/lessons/index.ts';
 
 await loadCel();
 
-/** The ids of a step's checks that pass, and of its warnings. The learner has entered `blue` in each box. */
+/** The ids of a step's checks that pass and of its warnings, and why its first check fails. The learner has entered `blue` in each box. */
 async function judge(lessonId: string, stepId: string, objects: Readonly<Record<string, readonly object[]>>) {
   const { steps } = await readLessonAt(lessonId, 'en');
   const step = fillIn(steps.find(({ id }) => id === stepId) as LessonStep, { word: 'blue', other: 'blue' });
@@ -17,7 +18,9 @@ async function judge(lessonId: string, stepId: string, objects: Readonly<Record<
     answer: () => undefined,
   } as unknown as ClusterView;
   const results = evaluateStep(step, view, { seen: {}, logLines: {} });
+  const { missing } = results.get(step.checks[0]?.id ?? '') ?? {};
   return {
+    reason: missing && say(missing, inEnglish),
     passed: step.checks.flatMap(({ id }) => (results.get(id)?.passed ? id : [])),
     advice: adviceOf(step, results).map(({ id }) => id),
   };
@@ -83,3 +86,43 @@ it('reads the replicas in each step that scales a workload and counts its pods',
   expect(steps.length).toBeGreaterThan(10);
   expect(steps.filter(({ checks }) => !checks.some(readsReplicas)).map(({ id }) => id)).toEqual([]);
 }, 120_000);
+
+it.each([
+  [{ observedGeneration: 2, replicas: 1, updatedReplicas: 1 }, ['probe', 'ready']],
+  [{ observedGeneration: 2, replicas: 2, updatedReplicas: 1 }, ['probe']],
+  [{ observedGeneration: 1, replicas: 1, updatedReplicas: 1 }, ['probe']],
+])('takes no pod of an earlier template for the result of a change: %j', async (status, passed) => {
+  const readinessProbe = { tcpSocket: { port: 6379 }, periodSeconds: 2, failureThreshold: 4 };
+  const spec = { replicas: 1, template: { spec: { containers: [{ readinessProbe }] } } };
+  const ownedBy = (uid: string) => ({ ownerReferences: [{ uid, controller: true }] });
+  const objects = {
+    deployments: [{ kind: 'Deployment', metadata: { name: 'cache', uid: 'cache', generation: 2 }, spec, status }],
+    replicasets: [{ metadata: { uid: 'set', ...ownedBy('cache') } }],
+    pods: [{ metadata: ownedBy('set'), status: { conditions: [{ type: 'Ready', status: 'True' }] } }],
+  };
+  expect((await judge('probes', 'complete', objects)).passed).toEqual(passed);
+});
+
+it('waits for the rollout in each step that reads a template and counts its pods', async () => {
+  const fieldsOf = (check: LessonCheck): string =>
+    check.kind === 'cel' ? check.expression : check.kind === 'object' ? [...check.equals.keys()].join() : '';
+  const counts = (check: LessonCheck): boolean =>
+    ('workload' in check && check.workload !== undefined) || /readyReplicas|availableReplicas/.test(fieldsOf(check));
+  const waits = (check: LessonCheck): boolean =>
+    'isUpdated' in check || ['status.replicas', 'status.updatedReplicas'].every((one) => fieldsOf(check).includes(one));
+  const steps = (await readLessons('en'))
+    .flatMap((lesson) => lesson.steps.map((step) => ({ ...step, id: `${lesson.id}/${step.id}` })))
+    .filter(({ checks }) => checks.some((check) => fieldsOf(check).includes('spec.template')) && checks.some(counts));
+  expect(steps.length).toBeGreaterThan(10);
+  expect(steps.filter(({ checks }) => !checks.some(waits)).map(({ id }) => id)).toEqual([]);
+}, 120_000);
+
+it.each([
+  [[], 'The node node-9 does not meet this goal yet.'],
+  [[{ key: 'teem', value: 'ml', effect: 'NoSchedule' }], 'key is teem. It should be team.'],
+  [[{ key: 'team', value: 'ml', effect: 'NoSchedule' }], undefined],
+])('blames only a taint that the learner has set: %j', async (own, reason) => {
+  const taints = [{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }, ...own];
+  const nodes = [{ kind: 'Node', metadata: { name: 'node-9' }, spec: { taints } }];
+  expect((await judge('node-down', 'reserve', { nodes })).reason).toBe(reason);
+});

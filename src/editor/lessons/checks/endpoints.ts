@@ -11,7 +11,14 @@ import type { CheckKind, PollContext, StepContext } from './shared/check-kind.ts
 import { missing, notThere, passed, pending } from './shared/check-result.ts';
 import { type ClusterView, nameReader, objectsOf, podsOf } from './shared/cluster-view.ts';
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
-import { belongsTo, evaluateReplicas, topOwnerName, workloadKinds } from './shared/workload-pods.ts';
+import {
+  belongsTo,
+  evaluateReplicas,
+  evaluateRollout,
+  topOwnerName,
+  updatedAt,
+  workloadKinds,
+} from './shared/workload-pods.ts';
 
 /** Exactly this many endpoints of a Service are ready. port: they accept the connections to this port of it. */
 export interface EndpointsCheck extends BaseCheck {
@@ -21,6 +28,8 @@ export interface EndpointsCheck extends BaseCheck {
   readonly workload?: LessonResource;
   /** The endpoints are all the pods that the workload wants. */
   readonly all?: true;
+  /** The workload has no pod of an earlier template. */
+  readonly isUpdated?: true;
 }
 
 /** Where a Service sends the connections to one of its ports. */
@@ -37,13 +46,14 @@ const serviceKind = { group: '', resource: 'services' } as const;
 const sliceKind = { group: 'discovery.k8s.io', resource: 'endpointslices' } as const;
 
 export const endpointsCheck: CheckKind<EndpointsCheck> = {
-  fields: ['ready', 'port', 'of', 'all'],
+  fields: ['ready', 'port', 'of', 'all', 'updated'],
   parse: (place) => ({
     service: place.at('endpoints').text(),
     ready: numberAt(place.at('ready')),
     ...(place.has('port') && { port: numberAt(place.at('port')) }),
     ...(place.has('of') && { workload: workloadAt(place.at('of')) }),
     ...(place.at('all').flag() && { all: place.has('of') || place.at('all').fail('all needs of') }),
+    ...(place.has('updated') && (place.has('of') ? updatedAt(place) : place.at('updated').fail('updated needs of'))),
   }),
   watch: ({ workload }) => [...workloadKinds(workload), serviceKind, sliceKind],
   target: ({ service }) => serviceNamed(service),
@@ -51,7 +61,10 @@ export const endpointsCheck: CheckKind<EndpointsCheck> = {
   slotReader: ({ service, namespace }) => nameReader(serviceNamed(service), namespace),
   needsPolling: ({ port }) => port !== undefined,
   poll: probeEndpoints,
-  evaluate: evaluateEndpoints,
+  evaluate(check, view, context) {
+    const result = evaluateEndpoints(check, view, context);
+    return result.passed ? evaluateRollout(check, view) : result;
+  },
 };
 
 function evaluateEndpoints(check: EndpointsCheck, view: ClusterView, { tellsAnswer }: StepContext): CheckResult {

@@ -6,7 +6,7 @@ import { type ClusterView, objectsOf, podKind, podsOf, podsWith } from './shared
 import type { BaseCheck, CheckResult, LessonNumber, LessonResource } from '../lesson-check.ts';
 import { slot } from '../match-command.ts';
 import type { Place } from '../place.ts';
-import { belongsTo, evaluateReplicas, workloadKinds } from './shared/workload-pods.ts';
+import { belongsTo, evaluateReplicas, evaluateRollout, updatedAt, workloadKinds } from './shared/workload-pods.ts';
 
 /**
  * Exactly this many pods with the label are ready. replaced: also, all pods from the start of the step must be gone;
@@ -19,6 +19,8 @@ export interface PodsCheck extends BaseCheck {
   readonly none: boolean;
   /** Only the pods that it controls count. */
   readonly workload?: LessonResource;
+  /** The workload has no pod of an earlier template. */
+  readonly isUpdated?: true;
   /** Only the pods on this node count. */
   readonly node: string | undefined;
 }
@@ -28,8 +30,8 @@ export const podsCheck: CheckKind<PodsCheck> = {
   parse: (place) => podsGoal(place, selectorAt(place.at('pods'))),
   shorthands: {
     podsOf: {
-      fields: ['ready', 'replaced', 'node'],
-      parse: (place) => ({ ...podsGoal(place, ''), workload: workloadAt(place.at('podsOf')) }),
+      fields: ['ready', 'replaced', 'node', 'updated'],
+      parse: (place) => ({ ...podsGoal(place, ''), workload: workloadAt(place.at('podsOf')), ...updatedAt(place) }),
     },
   },
   watch: ({ workload }) => [...workloadKinds(workload), podKind],
@@ -43,7 +45,10 @@ export const podsCheck: CheckKind<PodsCheck> = {
   needs: ({ labelSelector, none }) => (none ? [] : [podsWith(labelSelector)]),
   removes: ({ labelSelector, none, replaced, workload }) =>
     (none || replaced) && !workload ? [podsWith(labelSelector)] : [],
-  evaluate: evaluatePods,
+  evaluate(check, view, context) {
+    const result = evaluatePods(check, view, context);
+    return result.passed ? evaluateRollout(check, view) : result;
+  },
 };
 
 function podsGoal(place: Place, labelSelector: string): Goal<PodsCheck> {

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { lessonsFolder, readLessonAt } from '../../../../scripts/lesson/course.ts';
 import { withLab } from '../../../../scripts/lesson/lab.ts';
 import { openDesk, shellOptionsOf, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
+import { inEnglish, say } from '../../../../src/base/index.ts';
 import { setSpeed } from '../../../../src/editor/extension/cluster/break/break-choices.ts';
 import {
   type Action,
@@ -63,6 +64,8 @@ export interface MutantPlayer {
   attempt(candidates: readonly CommandMutant[]): Promise<{ tried: readonly CommandMutant[]; hasTicked: boolean }>;
   /** The warnings of the open step. */
   readAdvice(): Promise<string>;
+  /** What its unmet checks say. */
+  readReasons(): string;
 }
 
 /** Opens a lesson of the course in virtual time. `solve` notes in `durationsMs` how long each step first took. */
@@ -138,6 +141,13 @@ function createPlayer(desk: Desk, scripts: readonly StepScript[], durationsMs: M
       const hasTicked = isDone(session.state);
       session.next();
       return { tried, hasTicked };
+    },
+    readReasons() {
+      const { step, results } = session.state;
+      return step.checks
+        .flatMap(({ id }) => results.get(id)?.missing ?? [])
+        .map((reason) => say(reason, inEnglish))
+        .join(' ');
     },
     async readAdvice() {
       await session.evaluated();

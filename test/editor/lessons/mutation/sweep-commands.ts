@@ -23,7 +23,14 @@ type Play = <T>(use: (player: MutantPlayer) => Promise<T>) => Promise<T>;
 
 /** Tries the mutants of a lesson's commands whose ids match. Rejects if the lesson's own solution fails. */
 export async function sweepCommands(lessonId: string, program: Program, only: RegExp): Promise<CommandSweepReport> {
-  const report: CommandSweepReport = { refused: [], harmless: [], advised: [], deadEnds: [], corrected: [], wrongTicks: [] };
+  const report: CommandSweepReport = {
+    refused: [],
+    harmless: [],
+    advised: [],
+    deadEnds: [],
+    corrected: [],
+    wrongTicks: [],
+  };
   const durationsMs = new Map<string, number>();
   const play: Play = (use) => withMutantPlayer(lessonId, program, durationsMs, use);
   const corrections = new Set<Correction>();
@@ -70,7 +77,7 @@ async function tryCorrections(
     untried.delete(wrong);
     if (!hasTicked) {
       const advice = await player.readAdvice();
-      report[advice ? 'advised' : 'deadEnds'].push(`${wrong.id}\n  ${stepId}: ${advice}`);
+      report[advice ? 'advised' : 'deadEnds'].push(`${wrong.id}\n  ${stepId}: ${advice || player.readReasons()}`);
       return;
     }
     if (leftovers.length === 0) report.corrected.push(wrong.id);

@@ -31,9 +31,11 @@ export function selectedPods(check: ContainerCheck, view: ClusterView): readonly
 
 /** The result of a check whose pod is missing or not ready. */
 export function notRunning(check: ContainerCheck, pod: Pod | undefined): CheckResult {
-  return pod === undefined
-    ? notThere(selectionOf(check), check.namespace)
-    : missing('{0} is not ready. Its status is {1}.', pod.metadata.name, podStatusText(pod));
+  const result =
+    pod === undefined
+      ? notThere(selectionOf(check), check.namespace)
+      : missing('{0} is not ready. Its status is {1}.', pod.metadata.name, podStatusText(pod));
+  return { ...result, lacksPod: true };
 }
 
 /** The pods that a check looks into. */

@@ -2,6 +2,8 @@ import { controllerOf, type OwnerReference, type Pod } from '../../../../kuberne
 import { missing, passed } from './check-result.ts';
 import { type ClusterView, objectsOf, podKind, valueAt } from './cluster-view.ts';
 import type { CheckResult, LessonKind, LessonResource } from '../../lesson-check.ts';
+import type { Place } from '../../place.ts';
+import { describeObject } from './object-words.ts';
 
 const replicaSetKind = { group: 'apps', resource: 'replicasets' } as const;
 
@@ -24,6 +26,28 @@ export function evaluateReplicas(
   const [object] = workload ? objectsOf(view, workload, namespace) : [];
   const replicas = Number((object && valueAt(object, 'spec.replicas')) ?? count);
   return replicas === count ? passed : missing('{0} is {1}. It should be {2}.', 'spec.replicas', replicas, count);
+}
+
+/** The field `updated` of a check that names a workload. */
+export const updatedAt = (place: Place): { readonly isUpdated?: true } =>
+  place.at('updated').flag() ? { isUpdated: true } : {};
+
+/** For a check with `updated`: passes once all pods of its workload are made from the present template. */
+export function evaluateRollout(
+  {
+    workload,
+    namespace,
+    isUpdated,
+  }: { readonly workload?: LessonResource; readonly namespace: string; readonly isUpdated?: true },
+  view: ClusterView,
+): CheckResult {
+  const [object] = workload && isUpdated ? objectsOf(view, workload, namespace) : [];
+  if (object === undefined) return passed;
+  const statusAt = (field: string): number => Number(valueAt(object, `status.${field}`) ?? 0);
+  const isStatusNew = statusAt('observedGeneration') >= (object.metadata.generation ?? 0);
+  return isStatusNew && statusAt('updatedReplicas') === statusAt('replicas')
+    ? passed
+    : missing('The {0} still has pods from before the last change.', describeObject(object));
 }
 
 /** What has to be deleted so that a pod stays away, such as `deployment/web`. */
