@@ -3,7 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Action } from '../../../../src/editor/extension/course/player/learner-script.ts';
 import { act, type Desk, isDone } from '../../../../src/editor/extension/course/player/player.ts';
-import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { type KubernetesObject, type ResourceRef, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import type { Client } from '../../../../src/kubernetes/client/index.ts';
 import { type Mutant, mutantsOf } from './mutants.ts';
 import { editsYaml, readManifests, writeManifests } from './sweep-lesson.ts';
@@ -15,7 +15,11 @@ const replacementMs = 45_000;
 /** A wrong name or label makes other objects, or none. `lesson-mutations` tries those. */
 const identifyingKeys = new Set(['name', 'namespace', 'labels', 'selector', 'matchLabels', 'kind', 'apiVersion']);
 /** The kinds that controllers make from a template. */
-const products = [resourceRefs.Pod, resourceRefs.PersistentVolumeClaim, resourceRefs.Job];
+const products: readonly ResourceRef<KubernetesObject>[] = [
+  resourceRefs.Pod,
+  resourceRefs.PersistentVolumeClaim,
+  resourceRefs.Job,
+];
 
 /** A wrong value that the learner applies before the solution of a step. */
 export interface Correction {
