@@ -161,6 +161,22 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
     await go('?lesson=teacher.helm');
     await beginLesson(page);
   });
+  await step('another browser goes on with a published lesson, and saving asks before it replaces that', async () => {
+    const other = await visit(browser, host, host.url);
+    await webviewWith(other, '.summary');
+    await command(other, 'newLesson');
+    await other.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
+    await other.keyboard.type('helm\n');
+    await webviewWith(other, `.facts:has-text("${title}")`);
+    await focusFirstGroup(other);
+    await openFile(other, 'ko.md');
+    await replaceAll(other, koreanText.replace(title, '다른 제목'));
+    await command(other, 'saveLessons');
+    const keep = other.locator('.monaco-dialog-box .monaco-button', { hasText: t('Keep the site’s') });
+    const saved = readFileSync(await download(other, scratch, () => keep.click()), 'utf8');
+    assert.deepEqual([saved.includes(title), saved.includes('다른 제목')], [true, false]);
+    await other.context().close();
+  });
   await step('the lesson goes on without the host', async () => {
     host.connection = 'refusing';
     await go();

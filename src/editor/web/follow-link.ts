@@ -32,6 +32,8 @@ export function followLink(link: Link, globalState: vscode.Memento, site: Hostin
       await vscode.workspace.getConfiguration('drydock').update('language', language, true);
     const reference = lesson === undefined ? undefined : await findLesson(lesson, site);
     if (reference !== undefined) await executeCommand('drydock.openLesson', reference);
+    else if (lesson !== undefined && isTeachers(lesson) && !(await site.publishedLessons()).isCurrent)
+      warn(t('Your teacher’s lessons could not be loaded. Check your connection, and open the link again.'));
     else if (lesson !== undefined || malformed === 'lesson')
       warn(t('The link names no lesson of this course. You can choose one on the course map.'));
     return reference;
@@ -65,7 +67,7 @@ const isInCourse = (id: string): boolean => hasLesson(path.join(extensionPath, '
 /** The commands' argument for a link's lesson, if that exists. A bare name is the course's, whatever a teacher adds. */
 async function findLesson(id: string, site: HostingSite): Promise<string | undefined> {
   if (!isTeachers(id)) return isInCourse(id) ? lessonReferenceOf(id) : undefined;
-  const folders = [...workspaceLessonFolders(), await site.publishedLessons()];
+  const folders = [...workspaceLessonFolders(), (await site.publishedLessons()).folder];
   return folders.some((folder) => hasLesson(folder, id)) ? id : undefined;
 }
 

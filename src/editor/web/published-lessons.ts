@@ -1,11 +1,12 @@
 /** The teacher's lessons beside index.html. Their address is fixed, so no link can make the site load others. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { messageOf } from '../../base/index.ts';
 import { decodeTextFile } from '../../formats/index.ts';
 import { tabFiles } from '../../platform/browser/files/tab-files.ts';
 import { realClock } from '../../platform/real/clock.ts';
+import type { PublishedLessons } from '../extension/runtime/runtime.ts';
 import { t } from '../extension/ui/l10n.ts';
 import { showWarning } from '../extension/ui/notifications.ts';
 import { type ExportedFile, lessonsFileBytesMax, lessonsFileName, parseLessonsFile } from '../lessons/index.ts';
@@ -14,17 +15,17 @@ import { isHtml } from './offline/download.ts';
 
 /** It is not stored, so it has only what the host or the copy has at this start. */
 const publishedFolder = path.join(extensionPath, 'published-lessons');
-/** The course map waits for the host. A Wi-Fi without a connection gives no error. */
+/** The course map waits for the host, and a Wi-Fi without a connection gives no error. A first visit waits longer. */
 const answerMsMax = 4000;
 const downloadMsMax = 30_000;
 
 type Fetched = { readonly type: 'bytes'; readonly bytes: Uint8Array } | { readonly type: 'missing' | 'unreachable' };
 
 /**
- * Fetches the site's lessons, and resolves with the folder that has a folder for each. If the host is gone, or its file
- * is broken, it takes the copy of the last good one. Never rejects.
+ * Fetches and unpacks the site's lessons. If the host is gone, or its file is broken, it takes the copy of the last good
+ * one. An empty copy means that the host had no file. Never rejects.
  */
-export async function loadPublishedLessons(site: string): Promise<string> {
+export async function loadPublishedLessons(site: string): Promise<PublishedLessons> {
   // Several sites on one host share the stored files.
   const copy = path.join(homedir(), '.drydock', 'published', `${encodeURIComponent(new URL(site).pathname)}.json`);
   const report = (error: unknown) =>
@@ -37,34 +38,33 @@ export async function loadPublishedLessons(site: string): Promise<string> {
       t('Close'),
     );
   try {
-    const fetched = await fetchLessons(site, existsSync(copy));
-    if (fetched.type === 'missing') rmSync(copy, { force: true });
-    if (fetched.type === 'bytes') {
-      unpack(parse(fetched.bytes));
-      storeCopy(copy, fetched.bytes);
-      return publishedFolder;
+    const fetched = await fetchLessons(site, existsSync(copy) ? statSync(copy).size : undefined);
+    if (fetched.type === 'bytes') unpack(parse(fetched.bytes));
+    if (fetched.type !== 'unreachable') {
+      storeCopy(copy, fetched.type === 'bytes' ? fetched.bytes : new Uint8Array());
+      return { folder: publishedFolder, isCurrent: true };
     }
   } catch (error) {
     report(error);
   }
   try {
-    if (existsSync(copy)) unpack(parse(readFileSync(copy)));
+    if (existsSync(copy) && statSync(copy).size > 0) unpack(parse(readFileSync(copy)));
   } catch (error) {
     report(error); // a newer Drydock has stored it
   }
-  return publishedFolder;
+  return { folder: publishedFolder, isCurrent: false };
 }
 
-async function fetchLessons(site: string, hasCopy: boolean): Promise<Fetched> {
+async function fetchLessons(site: string, copyBytes: number | undefined): Promise<Fetched> {
   const stopping = new AbortController();
   const options = { cache: 'no-cache', signal: stopping.signal } as const;
-  let deadline = realClock.schedule(answerMsMax, () => stopping.abort());
+  let deadline = realClock.schedule(copyBytes === undefined ? downloadMsMax : answerMsMax, () => stopping.abort());
   try {
     const answer = await fetch(site + lessonsFileName, options);
     if (answer.status >= 500) return { type: 'unreachable' };
     // Some hosts answer a missing file with 200 and index.html. One that has lost the whole site lacks that too.
     if (!answer.ok || isHtml(answer))
-      return { type: !hasCopy || (await fetch(site, options)).ok ? 'missing' : 'unreachable' };
+      return { type: !copyBytes || (await fetch(site, options)).ok ? 'missing' : 'unreachable' };
 
     deadline.dispose();
     deadline = realClock.schedule(downloadMsMax, () => stopping.abort());

@@ -9,8 +9,16 @@ import { startShellProcess } from './shell-process.ts';
 export interface HostingSite {
   /** With a slash at the end. */
   readonly url: string;
-  /** Resolves with the folder of the lessons that a teacher has put beside the site. It may not exist. Never rejects. */
-  publishedLessons(): Promise<string>;
+  /** Never rejects. */
+  publishedLessons(): Promise<PublishedLessons>;
+}
+
+/** The lessons that a teacher has put beside the site. */
+export interface PublishedLessons {
+  /** It has a folder for each lesson, and may not exist. */
+  readonly folder: string;
+  /** False if the host's file was out of reach or broken. The folder then has the last good one's lessons. */
+  readonly isCurrent: boolean;
 }
 
 /** All that depends on where the extension runs. Other files use it, and never ask where they are. */

@@ -51,7 +51,10 @@ export const beginsLikeProgressFile = (text: string): boolean =>
   text.slice(0, 100).replace(/\s/g, '').startsWith(`{"kind":"${fileKind}"`);
 
 /** Without the baseline, the inventory and the terminal's lines, which hold for one cluster only. The ticks stay. */
-function portable({ inventory: _, terminalLines: _lines, baseline, ...progress }: LessonProgress): LessonProgress {
+function portable({ inventory: _, terminalLines = [], baseline, ...progress }: LessonProgress): LessonProgress {
   const ticks = Array.isArray(baseline?.value.passed) && { stepId: baseline.stepId, passed: baseline.value.passed };
-  return { ...progress, ...(ticks && { ticks }), baseline: undefined };
+  // A lesson that was only opened has failing goals too.
+  const traces = [terminalLines, progress.doneSteps, progress.commands, Object.keys(progress.hints)];
+  const isWorkedOn = traces.some(({ length }) => length > 0);
+  return { ...progress, ...(ticks && isWorkedOn && { ticks }), baseline: undefined };
 }

@@ -130,7 +130,13 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { progress: event.progress };
     case 'lineStarted': {
       const started = { line: event.line, isAwaited: event.isAwaited, isAfterTick: isShownStepDone(state) };
-      const terminalLines = [...(state.progress.terminalLines ?? []), started].slice(-terminalLinesMax);
+      const earlier = state.progress.terminalLines ?? [];
+      // What is typed after the tick must not push out the solution.
+      const dropped = Math.max(
+        0,
+        earlier.findIndex(({ isAfterTick }) => isAfterTick),
+      );
+      const terminalLines = [...(earlier.length < terminalLinesMax ? earlier : earlier.toSpliced(dropped, 1)), started];
       return { progress: { ...state.progress, terminalLines } };
     }
     case 'lineEnded': {

@@ -61,7 +61,8 @@ export class BuildCache {
   async preload(): Promise<void> {
     if (this.current !== 'incomplete') return;
     const downloaded = this.readList().then(({ start }) => this.downloadLacking(start));
-    await Promise.all([this.storeIndex(indexKeysOf(this.site)[1]), downloaded]);
+    const stored = this.fetchIndex().then((index) => this.store(indexKeysOf(this.site)[1], index));
+    await Promise.all([stored, downloaded]);
   }
 
   /** Downloads all that the cache lacks. Rejects if the connection or a file is missing, and can be called again. */
@@ -71,14 +72,18 @@ export class BuildCache {
     await this.downloadLacking([...start, ...rest]);
     if (this.current === 'off') return 'off';
     // The service worker may still be storing the last ones, or the browser has refused them.
-    for (const url of await this.listLacking([...start, ...rest])) await this.store(url, await fetchQuietly(url));
-    for (const page of pages) await this.store(site + page, await fetchQuietly(site + page));
-    await this.storeIndex(indexKeysOf(site)[0]);
+    for (const url of await this.listLacking([...start, ...rest])) await this.store(url, await fetchOrThrow(url));
+    const index = await this.fetchIndex();
+    for (const page of pages) {
+      const answer = await fetchInBackground(site + page);
+      if (answer.ok) await this.store(site + page, answer); // the course works without any of these
+    }
+    await this.store(indexKeysOf(site)[0], index);
     if (this.state === 'off') return 'off';
 
     this.current = 'complete';
     await deleteCachesBut([pagesPart, ...this.folders], site);
-    return 'complete';
+    return this.state;
   }
 
   /** Deletes all caches of the site, and stores nothing more in this visit. Resolves with false if there were none. */
@@ -89,12 +94,12 @@ export class BuildCache {
 
   /** True if the host's index.html starts another build. Rejects without a connection. */
   async isOutdated(): Promise<boolean> {
-    const folders = listBuildFolders(await (await fetchQuietly(this.site)).text());
+    const folders = listBuildFolders(await (await fetchOrThrow(this.site)).text());
     return folders.length > 0 && folders.join() !== this.folders.join();
   }
 
   private async readList(): Promise<DownloadList> {
-    const answer = await fetchQuietly(`${this.site}${this.folders[1]}/${downloadListFile}`);
+    const answer = await fetchOrThrow(`${this.site}${this.folders[1]}/${downloadListFile}`);
     return (await answer.json()) as DownloadList;
   }
 
@@ -109,17 +114,17 @@ export class BuildCache {
   private async downloadLacking(files: readonly string[]): Promise<void> {
     const queue = (await this.listLacking(files)).values();
     const work = async () => {
-      for (const url of queue) if (this.current !== 'off') await (await fetchQuietly(url)).arrayBuffer();
+      for (const url of queue) if (this.current !== 'off') await (await fetchOrThrow(url)).arrayBuffer();
     };
     await Promise.all(Array.from({ length: downloadsMax }, work));
   }
 
-  /** Stores the host's index.html. Rejects if it is that of another build by now. */
-  private async storeIndex(key: string): Promise<void> {
-    const answer = await fetchQuietly(this.site);
+  /** The host's index.html. Rejects if it is that of another build by now. */
+  private async fetchIndex(): Promise<Response> {
+    const answer = await fetchOrThrow(this.site);
     const folders = listBuildFolders(await answer.clone().text());
     if (folders.join() !== this.folders.join()) throw new Error('The host has another build.');
-    await this.store(key, answer);
+    return answer;
   }
 
   /** A part of the cache is of little use, so without room for all, the learner's work gets it. */
@@ -135,9 +140,13 @@ async function hasRoom(): Promise<boolean> {
   return quota - usage >= freeBytesMin;
 }
 
-async function fetchQuietly(url: string): Promise<Response> {
+function fetchInBackground(url: string): Promise<Response> {
   const signal = AbortSignal.timeout(downloadMsMax);
-  const answer = await fetch(url, { headers: { [backgroundHeader]: '1' }, cache: 'no-cache', signal });
+  return fetch(url, { headers: { [backgroundHeader]: '1' }, cache: 'no-cache', signal });
+}
+
+async function fetchOrThrow(url: string): Promise<Response> {
+  const answer = await fetchInBackground(url);
   if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
   return answer;
 }

@@ -1,6 +1,7 @@
 import type { Listen } from '../../../base/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { ShellProcess, ShellProcessOptions } from '../../extension/runtime/shell-process.ts';
+import { isEndless } from '../../lessons/command-line.ts';
 import { type DownloadNews, reportMsMax } from './protocol.ts';
 
 /** What `stopWaitingCommands` needs from its surroundings. */
@@ -16,7 +17,8 @@ const silenceMsMax = 4000;
 
 /**
  * Starts a shell whose commands do not wait for a connection. Nobody knows which command needs a download, so one gets
- * Ctrl-C and a reason if it is new and silent while a download waits.
+ * Ctrl-C and a reason if it is new and silent while a download waits. One that is meant to run on, or that the
+ * user works with, is left alone.
  */
 export function stopWaitingCommands(
   options: ShellProcessOptions,
@@ -29,8 +31,9 @@ export function stopWaitingCommands(
     ...options,
     onEvent(event) {
       const nowMs = clock.elapsedMs();
-      if (event.type === 'started') command = { startedMs: nowMs, activeMs: nowMs };
-      else if (event.type === 'ended') command = undefined;
+      if (event.type === 'started')
+        command = isEndless(event.command) ? undefined : { startedMs: nowMs, activeMs: nowMs };
+      else if (['ended', 'edit', 'perform'].includes(event.type)) command = undefined;
       else if (command !== undefined) command.activeMs = nowMs;
       options.onEvent(event);
     },
@@ -41,14 +44,17 @@ export function stopWaitingCommands(
     const sinceMs = waiting !== undefined && nowMs - waiting.lastMs < reportMsMax ? waiting.sinceMs : nowMs;
     waiting = news === 'waiting' ? { sinceMs, lastMs: nowMs } : undefined;
     if (waiting === undefined || command === undefined) return;
-    const hasItsCode = command.startedMs < sinceMs - reportMsMax; // such as an earlier port-forward
+    const hasItsCode = command.startedMs < sinceMs - reportMsMax;
     if (hasItsCode || nowMs - command.activeMs < silenceMsMax) return;
     command = undefined;
     options.onEvent({ type: 'output', text: `${describeStop()}\r\n` });
     shell.send({ type: 'keys', text: '\x03' });
   });
   return {
-    send: (request) => shell.send(request),
+    send(request) {
+      if (request.type === 'keys') command = undefined; // it may wait for the user
+      shell.send(request);
+    },
     stop() {
       listener.dispose();
       return shell.stop();

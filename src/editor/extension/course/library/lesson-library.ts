@@ -179,7 +179,7 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
   const workspace = () => read.workspace();
   const readWorkspace = async () => {
     const own = await readShelf(workspaceLessonFolders());
-    const siteFolder = await runtime().site?.publishedLessons();
+    const siteFolder = (await runtime().site?.publishedLessons())?.folder;
     // A teacher goes on working on a lesson that is published.
     const isOwn = (name: string) => workspaceLessonFolders().some((folder) => existsSync(path.join(folder, name)));
     const published = await readShelf(siteFolder === undefined ? [] : [siteFolder], isOwn);

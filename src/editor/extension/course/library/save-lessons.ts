@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
@@ -8,32 +9,32 @@ import {
   formatLessonsFile,
   isHiddenName,
   isPortablePath,
-  type Lesson,
-  lessonNameOf,
   lessonsFileBytesMax,
   lessonsFileName,
   parseLessonsFile,
 } from '../../../lessons/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
+import { agrees, ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { saveAs } from '../map/course-progress.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
+/** The files of each lesson, by its name. */
+type LessonFiles = ReadonlyMap<string, readonly ExportedFile[]>;
+
 /** Saves the teacher's lessons as the one file that a site gives to its visitors. Throws if one has a mistake. */
 export async function saveLessonsForSite(library: LessonLibrary): Promise<void> {
   if (!(await vscode.workspace.saveAll())) return;
   library.forget();
-  const { own, published, problems } = await library.teachersLessons();
+  const { own, problems } = await library.teachersLessons();
   for (const [name, problem] of problems)
     throw new Error(t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, problem));
-  if (own.length + published.length === 0)
-    throw new Error(t('There is no lesson of yours yet. Begin with “Drydock: Write a New Lesson…”.'));
-  const lessons = published.length === 0 ? own : await pickLessons([...published, ...own]);
+  const written = await readLessons(own.map((lesson) => library.sourceOf(lesson)));
+  const lessons = await mergeWithSite(written);
   if (lessons === undefined) return;
 
-  const files: ExportedFile[] = [];
-  for (const lesson of lessons) files.push(...(await readFiles(lessonNameOf(lesson.id), library.sourceOf(lesson))));
+  const files = [...lessons.values()].flat();
   const text = formatLessonsFile(files);
   if (files.length > exportedFilesMax || Buffer.byteLength(text) > lessonsFileBytesMax)
     throw new Error(
@@ -57,13 +58,43 @@ export async function saveLessonsForSite(library: LessonLibrary): Promise<void> 
   );
 }
 
-/** The new file replaces the site's. So lessons that only the site has are kept, unless the teacher removes them. */
-async function pickLessons(lessons: readonly Lesson[]): Promise<readonly Lesson[] | undefined> {
+/** The new file replaces the site's, so it asks before a published lesson is changed or lost. Undefined if cancelled. */
+async function mergeWithSite(written: LessonFiles): Promise<LessonFiles | undefined> {
+  const { folder = '', isCurrent = true } = (await runtime().site?.publishedLessons()) ?? {};
+  const names = existsSync(folder) ? await readdir(folder) : [];
+  const published = await readLessons(names.map((name) => path.join(folder, name)));
+  if (written.size + published.size === 0)
+    throw new Error(t('There is no lesson of yours yet. Begin with “Drydock: Write a New Lesson…”.'));
+  const doubt = {
+    message: t('Drydock could not read the file that the site has now.'),
+    detail: t('The new file may lack lessons that are published. Keep the old file, or reload the page and try again.'),
+    yes: t('Save anyway'),
+  };
+  if (!isCurrent && !(await agrees(doubt))) return undefined;
+
+  const merged = new Map([...published, ...written]);
+  const [mine, theirs] = [t('Use the one in this folder'), t('Keep the site’s')];
+  for (const [name, files] of published) {
+    if (formatLessonsFile(files) === formatLessonsFile(merged.get(name) ?? [])) continue;
+    const message = t('The lesson {0} in this folder differs from the one on the site.', name);
+    const answer = await ask({ message, choices: [mine, theirs] });
+    if (answer === undefined) return undefined;
+    if (answer === theirs) merged.set(name, files);
+  }
+  if (merged.size === written.size) return merged;
+
+  // Only here can a teacher remove a lesson that this folder lacks.
   const picked = await vscode.window.showQuickPick(
-    lessons.map((lesson) => ({ label: lesson.title, description: lessonNameOf(lesson.id), picked: true, lesson })),
-    { canPickMany: true, title: t('Which lessons shall the site have?') },
+    [...merged].map(([label, files]) => ({ label, files, picked: true })),
+    { canPickMany: true, ignoreFocusOut: true, title: t('Which lessons shall the site have?') },
   );
-  return picked?.map(({ lesson }) => lesson);
+  return picked && new Map(picked.map(({ label, files }) => [label, files]));
+}
+
+async function readLessons(sources: readonly string[]): Promise<LessonFiles> {
+  const lessons = new Map<string, readonly ExportedFile[]>();
+  for (const source of sources) lessons.set(path.basename(source), await readFiles(path.basename(source), source));
+  return lessons;
 }
 
 /** Hidden files, such as `.DS_Store`, are left out. */

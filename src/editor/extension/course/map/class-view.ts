@@ -138,7 +138,10 @@ function describePractice({ record }: Pupil, catalog: Catalog): Pick<PupilView, 
       .filter(({ dueAtMs }) => dueAtMs !== undefined)
       .sort((a, b) => b.helpCount - a.helpCount)
       .map(({ id, helpCount }) => `${titles.get(id) ?? id} ×${helpCount}`),
-    codes: record.attempts.toReversed().map((attempt) => withHints(sayOutcome(attempt), attempt.hintCount)),
+    codes: record.attempts
+      .toReversed()
+      .map((attempt) => record.openedByCode?.find(({ code, isSolved }) => isSolved && code === attempt.code) ?? attempt)
+      .map((attempt) => withHints(sayOutcome(attempt), attempt.hintCount)),
     exams: record.exams.toReversed().map((exam) => ({
       code: exam.code,
       percent: scoreOf(exam).percent,

@@ -1,5 +1,7 @@
 /** The questions before an exercise or an exam takes the place of what the learner is doing. */
 import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as vscode from 'vscode';
 import { type Exam, examTargetPercent, type Exercise, minutesLeftOf } from '../../../practice/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
@@ -85,5 +87,7 @@ async function isBegun(library: LessonLibrary, { lesson }: Exercise): Promise<bo
   const traces = [commands, terminalLines, Object.keys(hints), Object.keys(texts), note];
   if (traces.some(({ length }) => length > 0)) return true;
   const folder = library.folderPathOf(lesson);
+  if (vscode.workspace.textDocuments.some(({ isDirty, uri }) => isDirty && uri.fsPath.startsWith(folder + path.sep)))
+    return true;
   return existsSync(folder) && (await listChanges(library.sourceOf(lesson), folder)).length > 0;
 }

@@ -131,6 +131,7 @@ describe('a class', () => {
 describe('a failing goal', () => {
   const at = (stepId: string, passed: readonly string[]): Partial<LessonProgress> => ({
     baseline: { stepId, value: { seen: {}, logLines: {}, passed } },
+    terminalLines: [{ line: 'ls', isAwaited: false }],
   });
   const standingOf = (progress: Partial<LessonProgress>) =>
     classOf({ 가: exportOf({ a: progress }) }).pupils[0]?.standings[0];
@@ -142,6 +143,9 @@ describe('a failing goal', () => {
   ])('is the first that is not among %j, also in a lesson’s first step', (passed, failingGoal) =>
     expect(standingOf(at('why', passed))).toMatchObject({ state: 'begun', failingGoal }),
   );
+
+  it('is not reported of a lesson that was only opened', () =>
+    expect(standingOf({ ...at('why', []), terminalLines: [] })).toMatchObject({ state: 'new' }));
 
   it('is not guessed if all pass, if another step was evaluated, or if the export does not say', () => {
     const unknown = [at('added', ['one', 'two', 'kept']), at('why', []), {}, { ticks: { stepId: 'added' } as never }];
