@@ -151,6 +151,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await page.locator('.quick-input-title', { hasText: inKorean('Code of a puzzle, a task or an exam') }).waitFor();
     await page.keyboard.insertText(formatCode({ task: number, seed: 1 }));
     await page.keyboard.press('Enter');
+    await agree(page, 'Open the exercise'); // a command has begun the puzzle before it
     const panel = await webviewWith(page, `.type:text("${inKorean('Task')}")`);
     await panel.locator('[data-focus=scratch]').click();
     await page.locator('.tab.active', { hasText: 'task.yaml' }).waitFor();

@@ -23,6 +23,7 @@ import {
 } from '../support/site/site-tab.ts';
 import { outputOf } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
+import { inKorean } from '../support/window/korean.ts';
 import { goOn } from '../support/window/take-lesson.ts';
 import { partsOf, waitMsMax } from '../support/window/walk.ts';
 
@@ -94,7 +95,9 @@ it(`the work in the site of ${firstSite} opens whole in today’s`, async ({
     await focusFirstGroup(page);
     await runCommand(page, koreanTitleOf('command.welcome'));
     await showTab(page, '시작 안내');
-    const name = await openApp(await webviewWith(page, 'button.start'));
+    const welcome = await webviewWith(page, '.go-on');
+    await welcome.getByRole('button', { name: inKorean('Show my first app') }).click();
+    const name = await openApp(welcome);
     assert.ok(podNames.includes(name), `${name} is none of ${podNames}`);
   });
   await step('nothing has thrown', async () => assert.deepEqual(failures, []));

@@ -42,7 +42,7 @@ const skip = element('button', { class: 'link', onclick: beginDockerTest });
 const inside = element('button', { class: 'link', onclick: () => post({ type: 'showInside' }) });
 const more = element('div', { class: 'more' }, inside, skip);
 const ring = progressRing();
-const buttons = element('div', { class: 'begin' }, start, next, ring, more);
+const buttons = element('div', { class: 'begin', hidden: true }, start, next, ring, more);
 const goOn = element('button', { class: 'start go-on', onclick: continueCourse });
 const review = element('button', { class: 'start secondary', onclick: () => post({ type: 'review' }) });
 const backButtons = element('div', { class: 'begin' });
