@@ -76,7 +76,7 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await teacher.keyboard.insertText('클러스터 범위의 권한');
     await teacher.locator('.quick-input-list-entry', { hasText: '클러스터 범위의 권한' }).first().click();
     await teacher.keyboard.press('Enter');
-    links.task = await copiedBy(teacher, () => map.getByText(t('Copy the link')).click());
+    links.task = await copiedBy(teacher, () => map.locator('.assignment').getByText(t('Copy the link')).click());
   });
   await step('Mina finishes the lesson’s task, and solves the exercise', async () => {
     const mina = await visit(browser, site, links.lesson);
@@ -87,7 +87,7 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await mina.goto(links.task);
     const task = await webviewWith(mina, 'main:has-text("look-")');
     await untilShown(mina, '$');
-    const [user, , resource, name] = await task.locator('main code').allInnerTexts();
+    const [user, resource, , name] = await task.locator('main code').allInnerTexts();
     await runInTerminal(mina, `kubectl create clusterrole ${name} --verb=list --resource=${resource}`, 'created');
     await runInTerminal(
       mina,
