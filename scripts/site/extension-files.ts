@@ -1,7 +1,8 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
-import type { Language } from '../../src/base/index.ts';
+import englishTexts from '../../package.nls.json' with { type: 'json' };
+import { type Language, ownValue } from '../../src/base/index.ts';
 import { availableContributions } from '../../src/editor/web/available.ts';
 import type { PackedFiles } from '../../src/editor/web/files/own-files.ts';
 import { panelFolder, tabScheme } from '../../src/editor/web/page/page-commands.ts';
@@ -24,12 +25,13 @@ export function writeExtension(folder: string, language: Language, loaderFile: s
   cpSync(loaderFile, path.join(folder, 'loader.js'));
   const texts = language === 'en' ? 'package.nls.json' : `package.nls.${language}.json`;
   cpSync(path.join(root, texts), path.join(folder, 'package.nls.json'));
-  writeFileSync(path.join(folder, 'package.json'), JSON.stringify(createSiteManifest()));
+  writeFileSync(path.join(folder, 'package.json'), JSON.stringify(createSiteManifest(language)));
 }
 
-function createSiteManifest(): object {
+function createSiteManifest(language: Language): object {
   const { name, displayName, description, version, publisher, icon, license, engines } = manifest;
   const contributes = availableContributions(manifest.contributes);
+  const commands = language === 'en' ? contributes.commands : contributes.commands.map(withEnglishAlias);
   const pathLabel = { scheme: tabScheme, formatting: { label: '${path}', separator: '/' } };
   return {
     ...{ name, displayName, description, version, publisher, icon, license, engines },
@@ -37,8 +39,18 @@ function createSiteManifest(): object {
     activationEvents: ['*', `onFileSystem:${tabScheme}`, `onSearch:${tabScheme}`, ...manifest.activationEvents],
     enabledApiProposals: ['fileSearchProvider', 'textSearchProvider'],
     capabilities: { virtualWorkspaces: true },
-    contributes: { ...contributes, resourceLabelFormatters: [...contributes.resourceLabelFormatters, pathLabel] },
+    contributes: {
+      ...contributes,
+      commands,
+      resourceLabelFormatters: [...contributes.resourceLabelFormatters, pathLabel],
+    },
   };
+}
+
+/** The palette then also finds a command by the English name that the manual gives, as it does on the desktop. */
+function withEnglishAlias(command: { readonly title: string }): object {
+  const original = ownValue<string>(englishTexts, command.title.replaceAll('%', ''));
+  return original === undefined ? command : { ...command, title: { value: command.title, original } };
 }
 
 /** The text of files.json. Throws if a file is not UTF-8. */

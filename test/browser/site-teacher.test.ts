@@ -46,7 +46,10 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
 
   await step('the teacher writes a lesson', async () => {
     await webviewWith(teacher, '.summary');
-    await command(teacher, 'newLesson');
+    await focusFirstGroup(teacher);
+    await teacher.keyboard.press('F1');
+    await teacher.keyboard.type('Drydock: Write a New Lesson');
+    await teacher.locator('.quick-input-list-entry', { hasText: koreanTitleOf('command.newLesson') }).click();
     await teacher.locator('.quick-input-title', { hasText: t('Name of the new lesson') }).waitFor();
     await teacher.keyboard.type('week-1\n');
     await webviewWith(teacher, '.facts:has-text("내 레슨")');
@@ -55,6 +58,18 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await replaceAll(teacher, koreanText);
     await webviewWith(teacher, `.facts:has-text("${title}")`);
     await picture('site-teacher-writes');
+  });
+  await step('a mistake is reported when it is saved, and one in the other language when it is published', async () => {
+    await replaceAll(teacher, koreanText.replace('## scale:', '## scael:'));
+    await toast(t('The lesson {0} has a mistake: {1}', 'week-1', '').trim()).waitFor();
+    await picture('site-teacher-mistake');
+    await replaceAll(teacher, koreanText);
+    await openFile(teacher, 'en.md');
+    await replaceAll(teacher, '# Left behind\n');
+    await command(teacher, 'saveLessons');
+    await toast(t('If you teach in one language, delete {0}.', 'en.md')).waitFor();
+    await focusFirstGroup(teacher);
+    await replaceAll(teacher, readTemplate('en.md'));
   });
   await step('the teacher saves it as one file, and puts that beside index.html', async () => {
     const file = await download(teacher, scratch, () => command(teacher, 'saveLessons'));
@@ -113,7 +128,7 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
   await step('the teacher sees who is stuck where, and who has solved the exercise', async () => {
     await focusFirstGroup(teacher);
     const map = await showClass(teacher, exports, 'ko');
-    await enterClassCode(map, new URL(links.task).searchParams.get('code') ?? '');
+    await enterClassCode(map, links.task);
     const rows = await readClassGrid(map);
     await picture('site-teacher-class');
     assert.deepEqual(

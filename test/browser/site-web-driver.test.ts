@@ -55,15 +55,17 @@ async function takeFirstMinute(name: string, driver: Driver, scratch: string, st
     await tab.type(`kubectl get pods${keys.enter}`);
     await tab.find(terminal, /(hello-\S+\s+1\/1\s+Running.*){2}/);
   });
-  await pictured('with the host gone, a reload keeps the pods', 'reloaded', async () => {
+  await pictured('with the host gone, the app’s page still opens', 'offline-page', async () => {
     await tab.find('[id$="drydock.offline"] .codicon-check');
     site.stop();
+    await openApp(tab, site.url);
+  });
+  await pictured('the panels follow the window’s size, a move and a split', 'layout', () => changeLayout(tab));
+  await pictured('a reload without the host keeps the pods', 'reloaded', async () => {
     await tab.send('POST', '/url', { url: site.url }); // in Firefox, the command `refresh` bypasses the service worker
     await tab.find('html[data-notice=none]');
     await tab.find('.summary', '파드 2개 중 2개 준비됨');
   });
-  await pictured('the app’s page still opens', 'offline-page', () => openApp(tab, site.url));
-  await pictured('the panels follow the window’s size, a move and a split', 'layout', () => changeLayout(tab));
   await tab.send('DELETE', '');
 }
 

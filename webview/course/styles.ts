@@ -78,6 +78,7 @@ pre code { display: block; padding: 8px 12px; white-space: pre-wrap; }
 .score .verdict { display: flex; gap: 14px; padding: 12px 16px; border: 1px solid var(--tone); border-radius: 4px; background: color-mix(in srgb, var(--tone) 8%, transparent); }
 .score .verdict .sign { flex: none; width: 36px; height: 36px; border: 1px solid transparent; border-radius: 50%; color: var(--vscode-editor-background); background: var(--tone); font-size: 22px; line-height: 34px; text-align: center; }
 .score .verdict h2 { margin: 0; outline: none; font-size: 20px; }
+.callout .button:not(.primary) { border-color: var(--line); background: var(--vscode-editor-background); color: inherit; }
 .assignment code { padding: 0 8px 0 0; background: none; font-size: 24px; font-weight: 600; user-select: all; }
 body:has(.class) :is(header, nav) { padding-top: 0; }
 body:has(.class) header h1 { position: absolute; clip-path: inset(50%); }

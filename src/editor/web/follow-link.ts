@@ -40,12 +40,10 @@ export function followLink(link: Link, globalState: vscode.Memento, site: Hostin
   };
   // The page must show the editor first, because this may ask a question.
   const goOn = async (reference: string | undefined) => {
-    if (code !== undefined || malformed === 'code') {
-      await executeCommand('drydock.openExercise', code ?? '');
-      // After a wrong code or a refused exam, the window would be empty.
-      if (vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0))
-        await executeCommand('drydock.openCourse');
-    }
+    if (code !== undefined || malformed === 'code') await executeCommand('drydock.openExercise', code ?? '');
+    // After a wrong code, a refused exam or a broken lesson, the window would be empty.
+    const isEmpty = vscode.window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
+    if (mayOpen && isEmpty) return void (await executeCommand('drydock.openCourse'));
     if (reference === undefined) return;
     const outcome = step && (await executeCommand('drydock.openLesson', reference, step));
     if (outcome === 'unknown-step' || malformed === 'step')

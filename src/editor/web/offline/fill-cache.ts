@@ -18,6 +18,7 @@ export function fillCacheWhenIdle(state: CacheState): Disposable {
   noteCacheState(state);
   const stopping = new AbortController();
   if (state === 'incomplete') void fill(stopping.signal);
+  if (state === 'complete') showComplete();
   return toDisposable(() => {
     stopping.abort();
     item?.dispose();
@@ -40,8 +41,6 @@ export async function dropCache(): Promise<boolean> {
 async function fill(signal: AbortSignal): Promise<void> {
   await untilIdle(signal);
   if (signal.aborted) return;
-  item = vscode.window.createStatusBarItem('drydock.offline', vscode.StatusBarAlignment.Right);
-  item.name = t('Offline use');
   show(
     `$(cloud-download) ${t('Needs the network')}`,
     t('Drydock is downloading its remaining parts. Until then, it needs the network.'),
@@ -55,13 +54,17 @@ async function fill(signal: AbortSignal): Promise<void> {
     state = await tryToFill();
   }
   noteCacheState(state);
-  if (state === 'off') item.hide();
-  else show(`$(check) ${t('Works offline')}`, t('This address now opens in this browser without a network.'));
+  if (state === 'off') item?.hide();
+  else showComplete();
+}
+
+function showComplete(): void {
+  show(`$(check) ${t('Works offline')}`, t('This address now opens in this browser without a network.'));
 }
 
 function show(text: string, tooltip: string): void {
-  if (item === undefined) return;
-  Object.assign(item, { text, tooltip, accessibilityInformation: { label: tooltip } });
+  item ??= vscode.window.createStatusBarItem('drydock.offline', vscode.StatusBarAlignment.Right);
+  Object.assign(item, { name: t('Offline use'), text, tooltip, accessibilityInformation: { label: tooltip } });
   item.show();
 }
 

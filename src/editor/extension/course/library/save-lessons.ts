@@ -9,14 +9,17 @@ import {
   formatLessonsFile,
   isHiddenName,
   isPortablePath,
+  type LessonFolder,
   lessonsFileBytesMax,
   lessonsFileName,
   parseLessonsFile,
+  readTeachersLesson,
 } from '../../../lessons/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
 import { agrees, ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
+import { sayReadError } from '../../ui/user-text.ts';
 import { saveAs } from '../map/course-progress.ts';
 import type { LessonLibrary } from './lesson-library.ts';
 
@@ -30,6 +33,7 @@ export async function saveLessonsForSite(library: LessonLibrary): Promise<void> 
   const { own, problems } = await library.teachersLessons();
   for (const [name, problem] of problems)
     throw new Error(t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, problem));
+  for (const lesson of own) await checkBothLanguages(await library.openSource(lesson));
   const written = await readLessons(own.map((lesson) => library.sourceOf(lesson)));
   const lessons = await mergeWithSite(written);
   if (lessons === undefined) return;
@@ -56,6 +60,19 @@ export async function saveLessonsForSite(library: LessonLibrary): Promise<void> 
     ),
     t('Close'),
   );
+}
+
+/** The teacher sees only one language, and the template's other text is easily left behind. */
+async function checkBothLanguages(folder: LessonFolder): Promise<void> {
+  for (const language of ['en', 'ko'] as const)
+    await readTeachersLesson(folder, language).catch((error: unknown) => {
+      const mistake = t(
+        'Nothing was saved, because the lesson {0} has a mistake: {1}',
+        folder.name,
+        sayReadError(error),
+      );
+      throw new Error(`${mistake} · ${t('If you teach in one language, delete {0}.', `${language}.md`)}`);
+    });
 }
 
 /** The new file replaces the site's, so it asks before a published lesson is changed or lost. Undefined if cancelled. */

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { createMutex, type Disposable, lazyLoad, messageOf } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
-import { type Lesson, lessonReferenceOf } from '../../../lessons/index.ts';
+import { type Lesson, lessonNameOf, lessonReferenceOf } from '../../../lessons/index.ts';
 import { labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
 import { isExercise } from '../library/exercise-shelf.ts';
 import type { TerminalPlace } from '../../views/terminal/terminal-tab.ts';
@@ -14,7 +14,7 @@ import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from '../workplace/start-over.ts';
 import { WindowLayout } from '../layout/window-layout.ts';
-import { showError, showInformation } from '../../ui/notifications.ts';
+import { hideErrorToasts, showError, showInformation } from '../../ui/notifications.ts';
 import { LessonRuns } from '../run/lesson-runs.ts';
 import { createRunTools } from './window-run-tools.ts';
 import { pointNowhere } from '../scene/lesson-pointer.ts';
@@ -60,6 +60,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
     deleteUnusedLabs(tools).catch((error: unknown) => tools.log.warn(messageOf(error))),
   );
   let host: LessonHost | undefined;
+  let shownMistake: string | undefined;
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
     graph.guide('lesson', true);
@@ -85,7 +86,11 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   /** Shows a lesson in the open panel. Without one, it calls `createFor`. */
   const show = async (lessonId: string, createFor: (lesson: Lesson) => Promise<void>) => {
     const lesson = await find(lessonId);
-    if (lesson === undefined) return void showError(t('There is no lesson {0}.', lessonId));
+    if (lesson === undefined)
+      return void showError(
+        (await sayMistake(library, lessonId)) ?? t('There is no lesson {0}.', lessonId),
+        t('Close'),
+      );
     if (!canTake(lesson)) return readInstead(lesson);
     void context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
     terminal.leaveOtherLessons(lessonId);
@@ -157,6 +162,13 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       mutex(async () => {
         const lesson = await find(host?.lesson.id);
         if (lesson !== undefined && lesson.id === host?.lesson.id && lesson !== host.lesson) host.change(lesson);
+        // The page keeps the last version that could be read, so its author would notice nothing.
+        const mistake =
+          lesson === undefined && host !== undefined ? await sayMistake(library, host.lesson.id) : undefined;
+        if (mistake === shownMistake) return;
+        if (shownMistake !== undefined) hideErrorToasts();
+        if (mistake !== undefined) void showError(mistake, t('Close'));
+        shownMistake = mistake;
       }),
     async reset(lessonId) {
       const lesson = await find(lessonId);
@@ -170,6 +182,13 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       close();
     },
   };
+}
+
+/** Why a teacher's lesson could not be read. Undefined if there is no such lesson. */
+async function sayMistake(library: LessonTools['library'], lessonId: string): Promise<string | undefined> {
+  const name = lessonNameOf(lessonId);
+  const mistake = (await library.course()).coming.get(`${name}/`)?.needs;
+  return mistake && t('The lesson {0} has a mistake: {1}', name, mistake);
 }
 
 /** Says why a lesson cannot be taken here, and opens its page for reading. */
