@@ -18,7 +18,7 @@ import { createWorkFolder, extensionPath, unpackOwnFiles } from './files/own-fil
 import { stateFile, storageFolder } from './files/stored-paths.ts';
 import { followLanguage, followLink } from './follow-link.ts';
 import { guardAgainstCrashes } from './lab/crash-guard.ts';
-import { stopTabLabs } from './lab/tab-labs.ts';
+import { loadLab, stopTabLabs } from './lab/tab-labs.ts';
 import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
 import { fillCacheWhenIdle } from './offline/fill-cache.ts';
 import { watchDownloads } from './offline/watch-downloads.ts';
@@ -34,6 +34,7 @@ const siteUrl = new URL('../..', import.meta.url).href;
 
 /** Resolves with the extension's API, or with undefined if the tab can't store its files. The page then says why. */
 export async function activate(given: vscode.ExtensionContext): Promise<extensionMain.DrydockApi | undefined> {
+  loadLab().catch(() => undefined); // it loads meanwhile, and its start reports a failure
   const [isOpen] = await Promise.all([openStorage(handOver), unpackOwnFiles()]);
   if (!isOpen) return undefined;
   await createWorkFolder();

@@ -1,4 +1,10 @@
-import { backgroundHeader, type CacheState, type DownloadList, downloadListFile } from './protocol.ts';
+import {
+  backgroundHeader,
+  type BackgroundMode,
+  type CacheState,
+  type DownloadList,
+  downloadListFile,
+} from './protocol.ts';
 import {
   deleteCachesBut,
   indexKeysOf,
@@ -57,7 +63,7 @@ export class BuildCache {
     }
   }
 
-  /** Downloads what VS Code and the lab will ask for, while the line has nothing else to do. */
+  /** Downloads what VS Code and the lab will ask for, while the browser compiles VS Code. Call it once that is requested. */
   async preload(): Promise<void> {
     if (this.current !== 'incomplete') return;
     const downloaded = this.readList().then(({ start }) => this.downloadLacking(start));
@@ -71,7 +77,7 @@ export class BuildCache {
     const { start, rest, pages } = await this.readList();
     await this.downloadLacking([...start, ...rest]);
     if (this.current === 'off') return 'off';
-    // The service worker may still be storing the last ones, or the browser has refused them.
+    // The browser may have refused to store some.
     for (const url of await this.listLacking([...start, ...rest])) await this.store(url, await fetchOrThrow(url));
     const index = await this.fetchIndex();
     for (const page of pages) {
@@ -110,11 +116,10 @@ export class BuildCache {
     return files.map((file) => new URL(file, this.site).href).filter((url) => !stored.has(url));
   }
 
-  /** The service worker stores each file that passes. Firefox reports a body that is cancelled as an error. */
   private async downloadLacking(files: readonly string[]): Promise<void> {
     const queue = (await this.listLacking(files)).values();
     const work = async () => {
-      for (const url of queue) if (this.current !== 'off') await (await fetchOrThrow(url)).arrayBuffer();
+      for (const url of queue) if (this.current !== 'off') await fetchOrThrow(url, 'store');
     };
     await Promise.all(Array.from({ length: downloadsMax }, work));
   }
@@ -140,13 +145,13 @@ async function hasRoom(): Promise<boolean> {
   return quota - usage >= freeBytesMin;
 }
 
-function fetchInBackground(url: string): Promise<Response> {
+function fetchInBackground(url: string, mode: BackgroundMode = 'read'): Promise<Response> {
   const signal = AbortSignal.timeout(downloadMsMax);
-  return fetch(url, { headers: { [backgroundHeader]: '1' }, cache: 'no-cache', signal });
+  return fetch(url, { headers: { [backgroundHeader]: mode }, cache: 'no-cache', signal });
 }
 
-async function fetchOrThrow(url: string): Promise<Response> {
-  const answer = await fetchInBackground(url);
+async function fetchOrThrow(url: string, mode?: BackgroundMode): Promise<Response> {
+  const answer = await fetchInBackground(url, mode);
   if (!answer.ok) throw new Error(`${url}: ${answer.status}`);
   return answer;
 }

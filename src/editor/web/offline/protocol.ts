@@ -21,8 +21,12 @@ export const largeFileName = 'workbench.js';
 /** It is not `.gz`, which some hosts would unpack by themselves. */
 export const packedEnding = '.packed';
 
-/** A request with this header fails at once without a connection, and nobody is notified. */
+/**
+ * A request with this header waits until the tab's own downloads are done. It fails at once without a connection, and
+ * nobody is notified. With the value `store`, it ends when the file is in the cache, and has no body.
+ */
 export const backgroundHeader = 'x-drydock-background';
+export type BackgroundMode = 'read' | 'store';
 
 /** How long the service worker holds a request before it redirects it to itself. Safari and Firefox allow a minute. */
 export const holdMs = 45_000;

@@ -5,7 +5,7 @@
 import { realClock } from '../../../platform/real/clock.ts';
 import { type Download, download } from './download.ts';
 import { fetchPage } from './fetch-page.ts';
-import { backgroundHeader, type DownloadNews, holdMs, newsChannelOf } from './protocol.ts';
+import { backgroundHeader, type BackgroundMode, type DownloadNews, holdMs, newsChannelOf } from './protocol.ts';
 import { findBuildFolder, indexKeysOf, readCached, writeCached } from './site-cache.ts';
 
 interface WorkerEvent {
@@ -21,13 +21,21 @@ interface WorkerScope {
   addEventListener(name: 'install' | 'activate' | 'message' | 'fetch', listener: (event: WorkerEvent) => void): void;
 }
 
+interface RunningDownload {
+  readonly outcome: Promise<Download>;
+  /** Resolves when the file is in the cache, or will not get there. */
+  readonly ended: Promise<unknown>;
+  /** True if a tab has asked for it, and not the filling of the cache. */
+  readonly isNeeded: boolean;
+}
+
 const retryMs = 2000;
 
 const scope = globalThis as unknown as WorkerScope;
 const site = new URL('.', scope.location.href).href;
 const news = new BroadcastChannel(newsChannelOf(site));
 /** The downloads that have not reached the cache yet, by their method and URL. */
-const running = new Map<string, Promise<Download>>();
+const running = new Map<string, RunningDownload>();
 /** The files that a tab waits for, and whose last download has failed. */
 const awaited = new Set<string>();
 
@@ -48,16 +56,17 @@ scope.addEventListener('fetch', (event) => {
 /** A failed `import()` stays failed, and VS Code loads each of its parts only once. So a request waits for the host. */
 async function answerFile(event: WorkerEvent, url: string): Promise<Response> {
   const { request } = event;
+  const mode = request.headers.get(backgroundHeader) as BackgroundMode | null;
   const stored = request.method === 'GET' ? await readCached(url, site) : undefined;
-  if (stored !== undefined) return stored;
+  if (stored !== undefined) return mode === 'store' ? new Response() : stored;
+  if (mode !== null) return answerInBackground(event, url, mode);
   // A picture that waited would hold up its page's event `load`.
-  const isOptional = request.headers.has(backgroundHeader) || ['image', 'audio'].includes(request.destination);
-  if (isOptional) return toResponse(await shareDownload(event, url));
+  if (['image', 'audio'].includes(request.destination)) return toResponse(await shareDownload(event, url).outcome);
 
   const untilMs = realClock.elapsedMs() + holdMs;
   const timeUp = realClock.sleep(holdMs).then(() => undefined);
   while (realClock.elapsedMs() < untilMs) {
-    const outcome = await Promise.race([shareDownload(event, url), timeUp]);
+    const outcome = await Promise.race([shareDownload(event, url).outcome, timeUp]);
     if (outcome === undefined) break;
     report(url, outcome);
     if (outcome.type !== 'unreachable') return toResponse(outcome);
@@ -68,21 +77,31 @@ async function answerFile(event: WorkerEvent, url: string): Promise<Response> {
   return Response.redirect(request.url, 307);
 }
 
+async function answerInBackground(event: WorkerEvent, url: string, mode: BackgroundMode): Promise<Response> {
+  await Promise.all([...running.values()].flatMap(({ isNeeded, ended }) => (isNeeded ? ended : [])));
+  // The tab may have asked for this file meanwhile.
+  if (mode === 'store' && (await readCached(url, site)) !== undefined) return new Response();
+  const { outcome, ended } = shareDownload(event, url);
+  await ended;
+  return mode === 'store' && (await outcome).type === 'arrived' ? new Response() : toResponse(await outcome);
+}
+
 /** Joins the download of this file, or starts it. */
-function shareDownload(event: WorkerEvent, url: string): Promise<Download> {
-  const { method } = event.request;
+function shareDownload(event: WorkerEvent, url: string): RunningDownload {
+  const { method, headers } = event.request;
   const key = `${method} ${url}`;
   const joined = running.get(key);
   if (joined !== undefined) return joined;
 
-  const started = download(url, method);
-  running.set(key, started);
-  const stored = started.then((outcome) =>
-    outcome.type === 'arrived' && method === 'GET' ? writeCached(url, outcome.response.clone(), site) : undefined,
+  const outcome = download(url, method);
+  const stored = outcome.then((one) =>
+    one.type === 'arrived' && method === 'GET' ? writeCached(url, one.response.clone(), site) : undefined,
   );
   // Without room, the file is only passed on. The page notices what the cache lacks.
   const forget = () => running.delete(key);
-  event.waitUntil(stored.then(forget, forget));
+  const started = { outcome, ended: stored.then(forget, forget), isNeeded: !headers.has(backgroundHeader) };
+  running.set(key, started);
+  event.waitUntil(started.ended);
   return started;
 }
 

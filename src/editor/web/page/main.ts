@@ -1,5 +1,5 @@
 /** The script in index.html. It checks the browser, starts VS Code, and covers it with a notice where needed. */
-import { messageOf } from '../../../base/index.ts';
+import { lazyLoad, messageOf } from '../../../base/index.ts';
 import { acquireTabLock, takeOverTabLock } from '../../../platform/browser/storage/tab-lock.ts';
 import { realClock } from '../../../platform/real/clock.ts';
 import { listen } from '../lab-pages/exchange.ts';
@@ -59,10 +59,11 @@ async function start(): Promise<void> {
   listen<DownloadNews>(new BroadcastChannel(newsChannelOf(site)), (news) => news !== 'arrived' && showFailedStart());
 
   const folders: Folders = { vscode: site + folderNameOf('vscode'), drydock: site + folderNameOf('drydock') };
+  const preload = lazyLoad(() => cache.preload().catch(() => undefined)); // each file is asked for again when needed
   const workbench = await loadWorkbench(folders, language, (share) => {
+    void preload();
     for (const bar of document.querySelectorAll('#notices progress')) bar.value = share * editorShare;
   });
-  cache.preload().catch(() => undefined); // each file is asked for again when it is needed
   void show(link.lesson === undefined ? 'starting' : 'opening');
   startWorkbench(workbench, folders, language, createCommands(), resolveLink);
   realClock.schedule(startMsMax, showFailedStart);
