@@ -21,10 +21,9 @@ export interface ClassCode {
   resultOf(record: PracticeRecord): CodeResult;
 }
 
-/** Reads a code as people type it, or in the site's link. Undefined if the text is no code. */
+/** Reads a code as people type it. Undefined if the text is no code. */
 export function parseClassCode(typed: string, catalog: Catalog): ClassCode | undefined {
-  const code = (URL.canParse(typed) && new URL(typed).searchParams.get('code')) || typed;
-  const named = parseCode(code) ?? parseExamCode(code);
+  const named = parseCode(typed) ?? parseExamCode(typed);
   if (named === undefined) return undefined;
 
   const isExam = 'tasks' in named;

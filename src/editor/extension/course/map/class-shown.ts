@@ -43,7 +43,8 @@ export async function loadClass(source: ClassSource, { library, practice }: Tool
   return {
     folder,
     view: () => view,
-    async enterCode(text) {
+    async enterCode(typed) {
+      const text = (URL.canParse(typed) && new URL(typed).searchParams.get('code')) || typed; // the site's link has it
       const codeProblem = text.trim() === '' ? undefined : await practice.checkCode(text);
       view = { ...viewWith(codeProblem === undefined ? text : undefined), codeProblem };
     },
