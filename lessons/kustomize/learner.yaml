@@ -48,6 +48,11 @@ own:
       meets: prefix
       undo: ["kubectl delete deployment,service web"]
     - do:
+        - { file: *prod, from: solutions/prod.yaml, replace: "namePrefix: prod-", with: "namePrefix: prd-" }
+        - kubectl apply -k files/prod
+      meets: leftover
+      undo: ["kubectl delete deployment,service -l env=prod"]
+    - do:
         - { file: *prod, from: solutions/prod.yaml, replace: "name: nginx", with: "name: server" }
         - kubectl apply -k files/prod
       meets: image

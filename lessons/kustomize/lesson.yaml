@@ -95,6 +95,9 @@ steps:
         cel: object.spec.selector.matchLabels.?env.orValue('') != 'prod' && others[0].spec.selector.env == 'prod'
         of: deployments.apps/prod-web
         with: services/prod-web
+      - id: leftover
+        cel: objects.exists(d, !(d.metadata.name in ['web', 'prod-web']))
+        of: deployments.apps -l env=prod
   - id: kustomize-or-helm
     type: read
   - id: recap
