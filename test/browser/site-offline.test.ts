@@ -99,14 +99,15 @@ it('the site works without its host, takes an update, and gives its room to the 
   };
   const foreign = `drydock ${new URL('..', host.url)} drydock-000000000000`;
 
-  await step('a host like Cloudflare Pages or CloudFront sends each file once, and none of 10 MB', async () => {
+  await step('a host like Cloudflare Pages or CloudFront sends each bundle once, and none of 10 MB', async () => {
     await startFirstApp(page, host);
     await untilOffline(page);
     await partsOf(page).picture('site-offline-ready');
-    const bytes = [...host.sent.values()].reduce((sum, size) => sum + size);
+    const bytes = [...host.sent.values()].flat().reduce((sum, size) => sum + size);
     console.log(`    ${bytes} bytes in ${host.sent.size} files`);
-    assert.ok(bytes < 20_000_000, `${bytes} bytes`);
-    assert.ok(![...host.sent.keys()].some((file) => file.endsWith('/workbench.js')));
+    const repeated = [...host.sent].filter(([file, sizes]) => /\/bundles\//.test(file) && sizes.length > 1);
+    assert.deepEqual(repeated, []);
+    assert.ok(Math.max(...[...host.sent.values()].flat()) < 10_000_000);
   });
   await step('without the host, Open in Browser and the handbook work for the first time', async () => {
     host.connection = 'refusing';

@@ -97,8 +97,8 @@ async function openApp(tab: Session, site: string): Promise<void> {
 async function changeLayout(tab: Session): Promise<void> {
   await expectPanelsToFollow(tab, () => resize(tab, 1200, 780));
   await tab.click('.tab.active .label-name');
-  // The first moves the panels, and leaves their sizes as they are.
-  for (const title of ['Toggle Primary Side Bar Position', 'Move Editor Group Right', 'New Editor Group Above'])
+  // The first moves the panels, and leaves their sizes as they are. A panel that is moved would take the next keys.
+  for (const title of ['Toggle Primary Side Bar Position', 'New Editor Group Above', 'Move Editor Group Right'])
     await expectPanelsToFollow(tab, async () => {
       await tab.press(keys.f1);
       await tab.find('.quick-input-widget input:focus');

@@ -21,8 +21,8 @@ export interface OddHost extends Site {
   hidesEndings: boolean;
   /** As CloudFront does, it compresses only files of up to 10 MB. */
   compresses: boolean;
-  /** The bytes that were sent, by path. */
-  readonly sent: Map<string, number>;
+  /** The size of each answer, by path. */
+  readonly sent: Map<string, number[]>;
   /** Closes its port. */
   stop(): void;
 }
@@ -32,7 +32,7 @@ const compressedBytesMax = 10_000_000;
 /** Serves a site at another port until the test ends. No answer may be stored in the browser's own cache. */
 export async function startOddHost(site: Site): Promise<OddHost> {
   const { origin, pathname: base } = new URL(site.url);
-  const answer = async ({ url = '/' }: IncomingMessage, response: ServerResponse) => {
+  const answer = async ({ url = '/', method }: IncomingMessage, response: ServerResponse) => {
     if (host.connection === 'silent') return;
     if (host.connection === 'refusing' || host.refuses(url)) return void response.destroy();
     const { pathname, search } = new URL(url, origin);
@@ -46,7 +46,7 @@ export async function startOddHost(site: Site): Promise<OddHost> {
     const bytes = Buffer.from(await found.arrayBuffer());
     const isPacked = host.compresses && bytes.length <= compressedBytesMax;
     const body = isPacked ? gzipSync(bytes, { level: 1 }) : bytes;
-    host.sent.set(pathname, (host.sent.get(pathname) ?? 0) + body.length);
+    if (method === 'GET') host.sent.set(pathname, [...(host.sent.get(pathname) ?? []), body.length]);
     const headers = { 'content-type': found.headers.get('content-type') ?? '', 'cache-control': 'no-store' };
     response.writeHead(200, { ...headers, ...(isPacked && { 'content-encoding': 'gzip' }) });
     if (host.stalls(url)) response.write(body.subarray(0, body.length / 2));
