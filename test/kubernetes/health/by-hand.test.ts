@@ -149,6 +149,24 @@ it.each([
   expect(reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(log) })?.id).toBe(id);
 });
 
+it.each([
+  [
+    labIsFullText,
+    'crash-lab-full',
+    'The lab cannot run more programs of this kind at a time. Scale down, or delete pods and containers that you do not need.',
+  ],
+  [
+    notStartedText('EMFILE'),
+    'lab-no-start',
+    'The lab itself could not start this program. The cause is in the lab or your computer, and the log names it.',
+  ],
+])('the words for the log %s', (log, id, words) => {
+  const pod = waiting('CrashLoopBackOff', '');
+  Object.assign(pod.status?.containerStatuses?.[0] ?? {}, { lastState: { terminated: { exitCode: 126 } } });
+  const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(log) });
+  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([id, words]);
+});
+
 it('a ReplicaSet whose pods the full store refuses, like its events', () => {
   const conditions = [{ type: 'ReplicaFailure', message: 'etcdserver: mvcc: database space exceeded' }];
   const set = { metadata: { name: 'web', uid: '1' }, spec: { replicas: 3 }, status: { replicas: 1, conditions } };

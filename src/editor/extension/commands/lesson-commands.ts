@@ -121,7 +121,7 @@ export function lessonCommands({
       await lessonPanel.close();
       await lessonPanel.preview(teacherLessonId(id));
     },
-    'drydock.saveLessons': async () => (await import('../course/library/save-lessons.ts')).saveLessonsForSite(library),
+    'drydock.saveLessons': async () => (await import('../course/map/save-lessons.ts')).saveLessonsForSite(library),
     'drydock.resetLesson': async ([entry]) => {
       const lessonId =
         typeof entry === 'string'

@@ -103,20 +103,12 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
     const source = folder === undefined ? await chooseClassSource() : { folder };
     if (source === undefined) return;
     await showClass(source);
-    // The grid needs the whole window. The other groups come back when one of them gets the focus.
-    await vscode.commands.executeCommand('workbench.action.closePanel');
-    await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
+    await maximizeEditor();
   };
   const pickTasks = async (drawCount: number) => {
     const { pickAssignment } = await import('../practice/task-picker.ts');
     assignment = (await pickAssignment(library, drawCount, Math.random)) ?? assignment;
     await show();
-  };
-  const copyLink = async (code: string | undefined) => {
-    const { copyCodeLink, pickAndCopyLink } = await import('./copy-link.ts');
-    await (code === undefined
-      ? pickAndCopyLink(library, practice, practiceStore.get().latest?.code)
-      : copyCodeLink(code));
   };
   const answer = async (message: Asked<CoursePanelMessage>) => {
     switch (message.type) {
@@ -167,7 +159,7 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
         await vscode.env.clipboard.writeText(message.code);
         return tell(t('Copied: {0}', message.code));
       case 'copyLink':
-        return copyLink(message.code);
+        return copyLink(tools, message.code);
       case 'saveClass':
         return shownClass?.saveCsv();
       case 'showClassCode':
@@ -203,6 +195,19 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
     },
     dispose: () => current?.panel.dispose(),
   };
+}
+
+/** The class's grid needs the whole window. The other groups come back when one of them gets the focus. */
+async function maximizeEditor(): Promise<void> {
+  await vscode.commands.executeCommand('workbench.action.closePanel');
+  await vscode.commands.executeCommand('workbench.action.maximizeEditorHideSidebar');
+}
+
+async function copyLink({ library, practice, practiceStore }: CourseTools, code: string | undefined): Promise<void> {
+  const { copyCodeLink, pickAndCopyLink } = await import('./copy-link.ts');
+  await (code === undefined
+    ? pickAndCopyLink(library, practice, practiceStore.get().latest?.code)
+    : copyCodeLink(code));
 }
 
 async function readCourseView({ library }: Workplace): Promise<CourseView> {

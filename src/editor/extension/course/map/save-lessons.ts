@@ -20,8 +20,8 @@ import { agrees, ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { sayReadError } from '../../ui/user-text.ts';
-import { saveAs } from '../map/course-progress.ts';
-import type { LessonLibrary } from './lesson-library.ts';
+import { saveAs } from './course-progress.ts';
+import type { LessonLibrary } from '../library/lesson-library.ts';
 
 /** The files of each lesson, by its name. */
 type LessonFiles = ReadonlyMap<string, readonly ExportedFile[]>;
