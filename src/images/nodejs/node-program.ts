@@ -68,6 +68,13 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
 const codeFolders = new WeakMap<ProcessFiles, CodeFolders>();
 
 async function runNode(world: World, files: ProcessFiles, process: Process): Promise<number> {
+  let args: readonly string[] = process.args.slice(1);
+  if (args[0]?.startsWith('-') === true || process.environment.has('NODE_OPTIONS')) {
+    const { checkNodeOptions } = await process.block(import('./node-options.ts'));
+    const checked = checkNodeOptions(process.args, process.environment);
+    if ('errors' in checked) return process.complain(checked.errors.join('\n'), 9);
+    args = checked.args;
+  }
   const folders = codeFolders.get(files) ?? new CodeFolders(world.processes, files.rootFolder);
   codeFolders.set(files, folders);
   // A forked child and its parent tell each other paths of modules, so they need the same copy.
@@ -79,7 +86,7 @@ async function runNode(world: World, files: ProcessFiles, process: Process): Pro
   try {
     return await new ChildRun(world, files, process).run({
       name: 'node',
-      args: process.args.slice(1),
+      args,
       entryPath: files.preloadPath,
       codeFolder: code.folder.then(({ path }) => path),
       filled: code.filled,

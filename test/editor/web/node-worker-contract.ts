@@ -134,6 +134,14 @@ export function describeNodeWorker(
       expect(await inTab(command)).toEqual(wanted);
     });
 
+    it('refuses an option that Node.js does not know, and skips the value of a known one', async () => {
+      for (const run of [inTab, onDesktop]) {
+        const refused = { code: 9, stdout: '', stderr: 'node: bad option: --greeting\n' };
+        expect(await run(['node', '--greeting', 'welcome'])).toEqual(refused);
+        expect(await run(['node', '--title', 'web', '-p', '1'])).toEqual({ code: 0, stdout: '1\n', stderr: '' });
+      }
+    });
+
     const syntaxError = [
       ['node', '/app/broken.js'],
       /^\/app\/broken\.js:2\nconst b = ;\n {10}\^\n\nSyntaxError: /,
