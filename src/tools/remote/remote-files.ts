@@ -43,8 +43,8 @@ export async function openRepository(url: string, downloader: Downloader): Promi
 async function downloadCommit(downloader: Downloader, url: string, ref: string): Promise<CommitFiles> {
   const repository = await openRepository(url, downloader);
   try {
-    // kustomize runs `git fetch`, which prefers the tag.
-    return (await repository.open(await repository.resolve(ref, 'tags'))).files;
+    // kustomize runs `git fetch`.
+    return (await repository.open(await repository.resolve(ref, 'git'))).files;
   } catch (error) {
     throw error instanceof UnknownRevisionError ? new Error(`${url}: couldn't find remote ref ${ref}`) : error;
   }

@@ -20,6 +20,18 @@ import { UnknownRevisionError } from './unknown-revision.ts';
 
 const entriesMax = 100_000;
 
+/** The refs that a name may mean. The first one that exists counts. */
+const fullRefsOf = {
+  // git: refs.c, ref_rev_parse_rules
+  git: (name: string) => [
+    name,
+    ...['refs', 'refs/tags', 'refs/heads', 'refs/remotes'].map((folder) => `${folder}/${name}`),
+    `refs/remotes/${name}/HEAD`,
+  ],
+  // Argo CD compares only the full and the shortest name, so it does not find `tags/v1`.
+  argoCd: (name: string) => [name, `refs/heads/${name}`, `refs/tags/${name}`],
+};
+
 /** A public repository on an HTTPS server. It needs no git, and reads none of the user's git settings or logins. */
 export class RemoteRepository {
   private readonly store = { fs: createMemoryFs(), gitdir: '/git', cache: {} };
@@ -41,10 +53,10 @@ export class RemoteRepository {
   }
 
   /**
-   * Asks the server for the hash of a branch or a tag. A hash stands for itself. first: where to look first, if a branch
-   * and a tag have the same name.
+   * Asks the server for the hash of a branch or a tag. A hash stands for itself. `rules` names the program whose rules
+   * make a full ref of a short name.
    */
-  async resolve(target: string, first: 'heads' | 'tags' = 'heads'): Promise<string> {
+  async resolve(target: string, rules: keyof typeof fullRefsOf = 'argoCd'): Promise<string> {
     const info = await getRemoteInfo2({ ...this.server, protocolVersion: 1 }).catch((error: unknown) => {
       // The library's message would quote the page.
       if (!/^(?:SmartHttp|Parse|EmptyServerResponse)Error$/.test(codeOf(error) ?? '')) throw error;
@@ -56,8 +68,7 @@ export class RemoteRepository {
     this.canFilter = partialCapabilities.every((name) => name in capabilities);
     if (refs.length === 0) throw new Error(serverText('The repository has no commit yet. Run git push.'));
     if (/^[\da-f]{40}$/.test(target)) return target;
-    const names = [target, `refs/${first}/${target}`, `refs/heads/${target}`, `refs/tags/${target}`];
-    const [found] = names.flatMap((name) => refs.filter(({ ref }) => ref === name));
+    const [found] = fullRefsOf[rules](target).flatMap((name) => refs.filter(({ ref }) => ref === name));
     if (found === undefined && !/^[\da-f]{7,39}$/.test(target)) throw new UnknownRevisionError(target);
     return found?.oid ?? target;
   }

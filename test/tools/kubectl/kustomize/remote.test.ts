@@ -70,6 +70,19 @@ it('takes the tag, if a branch has the same name', async () => {
   expect(await build(`${url}?ref=refs/heads/v1`)).toBe(configMap('later'));
 });
 
+it('resolves a ref by the rules of git fetch', async () => {
+  const { url, git, commit, build } = await startServer();
+  const refs = ['tags/v1', 'heads/v1', 'heads/tags/v1', 'pull/1/head', 'remotes/origin/main', 'remotes/origin/HEAD'];
+  for (const [index, ref] of refs.entries()) {
+    commit(ref, { 'kustomization.yaml': 'resources: [a.yaml]', 'a.yaml': configMap(`c${index}`) });
+    git('update-ref', `refs/${ref}`, 'HEAD');
+  }
+  for (const name of ['tags/v1', 'heads/v1', 'heads/tags/v1', 'pull/1/head', 'origin/main', 'origin']) {
+    git('fetch', '--quiet', '.', name);
+    expect(await build(`${url}?ref=${name}`), name).toBe(`${git('show', 'FETCH_HEAD:a.yaml').trim()}\n`);
+  }
+});
+
 it('keeps a remote base from local files, and from itself', async () => {
   const { url, folder, commit, build } = await startServer();
   const cases = [
