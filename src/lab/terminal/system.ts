@@ -28,6 +28,7 @@ import { checkCmdVariables } from './cmd-variables.ts';
 import type { TerminalContext } from './context.ts';
 import { DrivePathHints } from './drive-paths.ts';
 import { learner, mapComputerPath } from './folders.ts';
+import { createHiddenProgramNote } from './hidden-program-note.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { mapLessonFile } from './lesson-file-names.ts';
 import { MemoryFilesHint } from './memory-files-hint.ts';
@@ -105,6 +106,7 @@ export function createSystem(
       translateHint: context.translateServerTexts,
       missingCommandHint: (name, isTyped) => missingCommandHint(context, name, files.list('/usr/bin'), isTyped),
       mapCommandName: plainToolName,
+      wrapMappedProgram: createHiddenProgramNote(context),
       lineHints: {
         startLine(line) {
           for (const hint of pathHints) hint.startLine(line);

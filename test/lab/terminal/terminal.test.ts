@@ -92,8 +92,15 @@ describe("The lab's terminal", () => {
 
   it('runs its own tools under their names on Windows, also if the computer has such a program', async () => {
     install('kubectl.exe', 'console.log("the computer’s")');
+    const get = (name: string) => terminal.run(`${name} get ns default -o name`);
+    // Neither a search nor a run whose errors go into a file uses up the note.
+    expect(await terminal.run('which kubectl.exe')).toBe('/usr/bin/kubectl\n');
+    expect(await terminal.run('kubectl.exe get ns default -o name 2>&1 | cat')).toBe('namespace/default\n');
+    expect(await get('kubectl.exe')).toBe(
+      "note: kubectl.exe runs Drydock's built-in kubectl. To run your own program, type /computer/kubectl.exe\nnamespace/default\n",
+    );
     for (const name of ['kubectl.exe', 'Kubectl', 'sudo KUBECTL.EXE', 'env k.exe'])
-      expect(await terminal.run(`${name} get ns default -o name`)).toBe('namespace/default\n');
+      expect(await get(name)).toBe('namespace/default\n');
     expect(await terminal.run('which Docker.exe helm.exe curl.exe')).toBe(
       '/usr/bin/docker\n/usr/bin/helm\n/usr/bin/curl\n',
     );

@@ -135,6 +135,8 @@ export interface SystemSpec {
   readonly missingCommandHint?: (name: string, isTyped: boolean) => string | undefined;
   /** Gives some commands further names. It applies before the search in PATH. */
   readonly mapCommandName?: (name: string) => string;
+  /** Replaces the program that was found by such a further name. */
+  readonly wrapMappedProgram?: (name: string, program: Program) => Program;
   /** Looks at a word of a command that may be a path or a variable of Windows, before the shell expands it. */
   readonly checkTypedPath?: (word: TypedWord, workingFolder: string, command: string) => TypedPathVerdict | undefined;
   /** Follows the lines that a person types at the prompt. The shell prints what `endLine` returns. */
@@ -409,7 +411,11 @@ export class System {
   findExecutable(args: readonly string[], searchPath: string | undefined, workingFolder: string): FindResult {
     const name = args[0] ?? '';
     const mapped = this.spec.mapCommandName?.(name) ?? name;
-    if (mapped !== name) return this.findExecutable(args.with(0, mapped), searchPath, workingFolder);
+    if (mapped !== name) {
+      const found = this.findExecutable(args.with(0, mapped), searchPath, workingFolder);
+      if ('error' in found) return found;
+      return { ...found, program: this.spec.wrapMappedProgram?.(name, found.program) ?? found.program };
+    }
     if (name.includes('/'))
       return this.loadExecutable(name.startsWith('/') ? name : joinPath(workingFolder, name), args, 0);
     if (name === '') return { error: 'not found' };
