@@ -28,6 +28,8 @@ export interface ReadOptions {
   readonly onAlias?: (values: number) => void;
   /** Is told each key that its map has already. The last value counts. */
   readonly onDuplicateKey?: (key: string, mark: Mark) => void;
+  /** Is told each further `<<` of a map, with the first one. All are merged, although go-yaml 3 refuses them. */
+  readonly onRepeatedMerge?: (mark: Mark, first: Mark) => void;
   /** Is told where Go stops reading without a word: at a line that is indented less than the first, or after `...`. */
   readonly onLeftover?: (mark: Mark) => void;
   /** Replaces what a value without quotes and without a tag means. */
@@ -220,6 +222,7 @@ export class Parser {
     const map: YamlMap = {};
     /** The keys whose values come from a merge. */
     let merged: Set<string> | undefined;
+    let firstMerge: Mark | undefined;
     for (let isFirst = true; this.hasPair(style, isFirst); isFirst = false) {
       const simple = tokens.take('key');
       const hasMark = simple === undefined && tokens.take('?') !== undefined;
@@ -237,8 +240,11 @@ export class Parser {
         (this.tag ? this.tag === '!!merge' || this.tag === '!' : start.kind !== 'quoted');
       const name = typeof key === 'object' ? undefined : this.keyText(key);
       const value = simple || (hasMark && tokens.take(':')) ? this.readUnless(ends, isBlock) : null;
-      if (isMerge) this.merge(map, value, (merged ??= new Set()), start);
-      else if (name === undefined) this.refuseKey(key, value, start);
+      if (isMerge) {
+        if (firstMerge !== undefined) this.options.onRepeatedMerge?.(start, firstMerge);
+        firstMerge ??= start;
+        this.merge(map, value, (merged ??= new Set()), start);
+      } else if (name === undefined) this.refuseKey(key, value, start);
       else {
         if (Object.hasOwn(map, name) && !merged?.delete(name)) this.reportDuplicate(name, start);
         setKey(map, name, value);

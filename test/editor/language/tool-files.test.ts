@@ -58,6 +58,15 @@ async function expectMarks(name: string, marked: string, others = {}): Promise<v
   expect(applyEdits(text, edits)).toBe(marked);
 }
 
+it.each([
+  '    <<: {user: a}\n    ‹<<›: {restart: always}',
+  '    <<: {user: a}\r\n    ‹<<›: {restart: always}\r\n    depends_on: [«cache»]',
+  '    <<: {user: a}\n    ‹<<›: {restart: always}\n    «port»: []',
+  '    <<: [{user: a}, {restart: always}]',
+])('a second merge key in a Compose file gets a warning, which hides no error: %j', (rest) =>
+  expectMarks('compose.yaml', `${service}${rest}\n`),
+);
+
 describe('a problem stands at its field', () => {
   it.each([
     '«namePrefx»: a-\nimages:\n  - name: a\n    «tag»: b\n    newTag: «1.20»',

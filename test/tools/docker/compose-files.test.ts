@@ -13,10 +13,10 @@ import { asCp949, savedForms } from '../../saved-forms.ts';
 import { javaScriptError, mutantsOf, realVerdicts } from '../../wrong-values.ts';
 
 /** The services of a project, or the message of its error. */
-async function load(files: SavedFiles) {
+async function load(files: SavedFiles, warn = async (_line: string): Promise<unknown> => undefined) {
   const groupFlags = { 'env-file': [], file: [], profile: ['*'], 'project-directory': '', 'project-name': '' };
   const machine = machineWith(files);
-  const docker = { machine, userFiles: new UserFiles(machine.files), groupFlags, warn: async () => undefined };
+  const docker = { machine, userFiles: new UserFiles(machine.files), groupFlags, warn };
   return loadProject(docker as unknown as Docker, 'file').then(({ services }) => services, messageOf);
 }
 
@@ -40,6 +40,16 @@ describe('the files of Compose', () => {
 
   it.each(Object.entries(texts))('are refused if %s is in CP949', async (name, text) => {
     expect(await environmentOf({ ...texts, [name]: asCp949(text) })).toMatch(`/work/${name} is not UTF-8: line `);
+  });
+
+  it.each([
+    ['<<: *a\n    <<: *b', ['WARN[0000] /work/compose.yaml: line 6: mapping key "<<" already defined at line 5']],
+    ['<<: [*b, *a]\n    labels: {<<: *a, "<<": x}', []],
+  ])('get a warning if a map has two merge keys, and still load: %j', async (merges, wanted) => {
+    const warnings: string[] = [];
+    const text = `x-a: &a {image: a}\nx-b: &b {image: b}\nservices:\n  w:\n    ${merges}\n`;
+    expect(await load({ 'compose.yaml': text }, async (line) => warnings.push(line))).toMatchObject([{ image: 'b' }]);
+    expect(warnings.map((line) => line.split('. ')[0])).toEqual(wanted);
   });
 
   // The results are those of the real Compose.

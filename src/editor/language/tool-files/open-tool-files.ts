@@ -68,8 +68,10 @@ export class OpenToolFiles {
     const ofText = this.checkText(uri, text);
     // The tool has failed for the same mistake, and its words must not show up after the fix.
     if (ofText.length > 0) this.failures.delete(uri);
-    if (ofText.length > 0 || failure === undefined) return ofText;
-    return this.features?.placeFailure(text, tool, failure, this.around.translate) ?? [];
+    const { translate } = this.around;
+    const warnings = (tool === 'compose' && this.features?.findRepeatedMerges(text, translate)) || [];
+    if (ofText.length > 0 || failure === undefined) return [...ofText, ...warnings];
+    return [...(this.features?.placeFailure(text, tool, failure, translate) ?? []), ...warnings];
   }
 
   /** The text after the fixes of all its errors. */

@@ -1,5 +1,5 @@
-import { message, MessageError, messageOf } from '../../../base/index.ts';
-import { goTimeOf, readYamlStream, type YamlScalar } from '../../../formats/index.ts';
+import { inEnglish, message, MessageError, messageOf } from '../../../base/index.ts';
+import { goTimeOf, type Mark, readYamlStream, type YamlScalar } from '../../../formats/index.ts';
 import { inField, type Machine } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { composeWarning } from './compose-reports.ts';
@@ -58,11 +58,26 @@ export class ProjectReader {
   /** The YAML documents of a Compose file, with their tags marked. */
   async readDocuments(path: string): Promise<readonly Mapping[]> {
     if (++this.filesParsed > filesMax) throw tooLarge(`with ${path}, it reads more than ${filesMax} files`);
-    const options = { version: 3, withBigints: true, onTag: markTag, onPlain } as const;
-    return Array.from(readYamlStream(await this.readText(path), options), (document) => {
+    let repeated: { readonly mark: Mark; readonly first: Mark } | undefined;
+    const onRepeatedMerge = (mark: Mark, first: Mark) => (repeated ??= { mark, first });
+    const options = { version: 3, withBigints: true, onTag: markTag, onPlain, onRepeatedMerge } as const;
+    const documents = Array.from(readYamlStream(await this.readText(path), options), (document) => {
       if (!isMapping(document)) throw new Error('top-level object must be a mapping');
       return this.count(document);
     });
+    if (repeated !== undefined) await this.warnOfRepeatedMerge(path, repeated.mark, repeated.first);
+    return documents;
+  }
+
+  /** Compose refuses this since 2.17. Earlier releases of the lab ran such files, so they still run. */
+  private warnOfRepeatedMerge(path: string, mark: Mark, first: Mark): Promise<void> {
+    const t = this.machine.errors?.t ?? inEnglish;
+    const problem = `line ${mark.line + 1}: mapping key "<<" already defined at line ${first.line + 1}`;
+    const advice = t(
+      'With real Docker, a second << in a map would fail. Write one list, in which the first map wins: {0}',
+      '<<: [*b, *a]',
+    );
+    return this.warnOnce(`${path}: ${problem}. ${advice}`);
   }
 
   /** Adds the variables of env files, or else of the folder's .env. Those of the scope take precedence. */

@@ -1,0 +1,28 @@
+import type { Translate } from '../../../base/index.ts';
+import { type Mark, readYamlStream, YamlError } from '../../../formats/index.ts';
+import { type Problem, problemsMax } from '../problem.ts';
+
+/** Warns of each second `<<` in a map of a Compose file. The built-in Compose takes it, but the real one does not. */
+export function findRepeatedMerges(text: string, translate: Translate): readonly Problem[] {
+  if (text.indexOf('<<') === text.lastIndexOf('<<')) return [];
+  const marks: Mark[] = [];
+  try {
+    Array.from(readYamlStream(text, { version: 3, onRepeatedMerge: (mark) => marks.push(mark) }));
+  } catch (error) {
+    if (!(error instanceof YamlError)) throw error;
+  }
+
+  const lineStarts = [0, ...Array.from(text.matchAll(/\r\n?|[\n\x85]/g), (end) => end.index + end[0].length)];
+  return marks.slice(0, problemsMax).map(({ line, column }) => {
+    const start = text.indexOf('<<', (lineStarts[line] ?? 0) + column);
+    return {
+      range: { start, end: start + '<<'.length },
+      severity: 'warning',
+      code: 'duplicate-key',
+      message: translate(
+        'With real Docker, a second << in a map would fail. Write one list, in which the first map wins: {0}',
+        '<<: [*b, *a]',
+      ),
+    };
+  });
+}
