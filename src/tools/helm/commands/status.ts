@@ -4,7 +4,7 @@ import { toYaml } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { acceptTable, pathOf, placePath, TablePrinter, toTable } from '../../kubectl/index.ts';
 import { manifestText } from '../chart/manifests.ts';
-import { type Item, itemsOf } from '../release/objects.ts';
+import { type Item, storedItemsOf } from '../release/objects.ts';
 import type { Cluster, Release, StoredHook } from '../release/release.ts';
 import { revisionOf } from '../release/secret-storage.ts';
 import { computedValues } from '../release/content.ts';
@@ -84,7 +84,7 @@ async function resourcesOf(cluster: Cluster, { manifest }: Release, asTables: bo
     if (answer === undefined || (answer.rows ?? answer.items)?.length === 0) return;
     addTo(groups, kind, asTables ? toTable(answer, api.nowMs()) : answer);
   };
-  for (const item of await itemsOf(cluster, manifest)) {
+  for (const item of await storedItemsOf(cluster, manifest)) {
     if (item.name !== '') await add(`${item.mapping.version}/${item.mapping.kind}`, placePath(item));
     const selector = podSelectorOf(item);
     if (selector) await add('v1/Pod(related)', pathOf(await mapper.ofKind('v1', 'Pod'), item.namespace), selector);

@@ -24,6 +24,20 @@ export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly
   return items;
 }
 
+/** Earlier releases of the lab took these kinds with `apiVersion: v1`, and stored the release that had failed. */
+const formerCoreKinds: ReadonlyMap<string, string> = new Map([
+  ...['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'].map((kind) => [kind, 'apps/v1'] as const),
+  ...['Job', 'CronJob'].map((kind) => [kind, 'batch/v1'] as const),
+]);
+
+/** `itemsOf` for the manifest of a stored release, which must always open again. */
+export function storedItemsOf(cluster: Cluster, manifest?: string): Promise<readonly Item[]> {
+  const { mapper } = cluster;
+  const ofKind = (apiVersion: string, kind: string) =>
+    mapper.ofKind(apiVersion === 'v1' ? (formerCoreKinds.get(kind) ?? apiVersion) : apiVersion, kind);
+  return itemsOf({ ...cluster, mapper: { ...mapper, ofKind } }, manifest);
+}
+
 async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesObject): Promise<Item> {
   checkTypeMeta(object);
   checkName(object);
@@ -62,6 +76,7 @@ export async function ownItems(cluster: Cluster, release: Release, whose: string
 export async function newItems(cluster: Cluster, release: Release, whose: string): Promise<readonly Item[]> {
   try {
     checkNewManifest(release.manifest);
+    await itemsOf(cluster, release.manifest);
   } catch (error) {
     throw wrapped(`unable to build kubernetes objects from ${whose} manifest`, error);
   }
@@ -70,7 +85,7 @@ export async function newItems(cluster: Cluster, release: Release, whose: string
 
 /** The objects of a release as its manifest has them. `whose` is for the error: 'current release'. */
 export const plainItems = (cluster: Cluster, { manifest }: Release, whose: string) =>
-  itemsOf(cluster, manifest).catch(failWith(`unable to build kubernetes objects from ${whose} manifest`));
+  storedItemsOf(cluster, manifest).catch(failWith(`unable to build kubernetes objects from ${whose} manifest`));
 
 const marksOf = ({ name, namespace }: Release) => ({
   labels: { 'app.kubernetes.io/managed-by': 'Helm' },

@@ -14,6 +14,8 @@ export interface ManifestObject {
   readonly object: KubernetesObject;
   /** The file's name as the user wrote it, a URL, or STDIN. */
   readonly source: string;
+  /** True for an item of a List. */
+  readonly isItem?: boolean;
 }
 
 /** The values of -f, -k and --recursive. Kubernetes: resource.FilenameOptions. */
@@ -128,7 +130,7 @@ export async function* readObjects(
 
 /** Kubernetes: kubectl/pkg/validation, getObjectKind. */
 function validate(document: unknown, source: string): void {
-  const fields = document as { readonly apiVersion?: unknown; readonly kind?: unknown };
+  const fields = document as { readonly apiVersion?: unknown; readonly kind?: unknown; readonly items?: unknown };
   const missing = (['apiVersion', 'kind'] as const).flatMap((name) => {
     if (fields[name] === undefined || fields[name] === null) return [`${name} not set`];
     return typeof fields[name] === 'string' ? [] : [`${name} isn't string type`];
@@ -138,14 +140,22 @@ function validate(document: unknown, source: string): void {
       ? 'invalid object to validate'
       : missing.length === 2
         ? `[${missing.join(', ')}]`
-        : missing[0];
+        : (missing[0] ?? findMalformedVersion(fields));
   if (problem !== undefined)
     throw new CommandError(
       `error validating ${JSON.stringify(source)}: error validating data: ${problem}; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
 }
 
-function* unpack(document: unknown, source: string): Iterable<ManifestObject> {
+/** An apiVersion has at most one slash, also in the items of a List. Kubernetes: schema.ParseGroupVersion. */
+function findMalformedVersion(fields: { readonly kind?: unknown; readonly items?: unknown }): string | undefined {
+  const items: readonly unknown[] = fields.kind === 'List' && Array.isArray(fields.items) ? fields.items : [];
+  const versions = [fields, ...items].map((object) => (object as { readonly apiVersion?: unknown } | null)?.apiVersion);
+  const malformed = versions.find((version) => typeof version === 'string' && version.split('/').length > 2);
+  return malformed === undefined ? undefined : `unexpected GroupVersion string: ${malformed}`;
+}
+
+function* unpack(document: unknown, source: string, isItem = false): Iterable<ManifestObject> {
   const fields = (document ?? {}) as {
     readonly apiVersion?: unknown;
     readonly kind?: unknown;
@@ -160,7 +170,7 @@ function* unpack(document: unknown, source: string): Iterable<ManifestObject> {
     if (typeof value !== 'string' || value === '') fail(`Object '${name}' is missing in '${toCompactJson(document)}'`);
   const isList = fields.kind === 'List' ? fields.apiVersion === 'v1' : String(fields.kind).endsWith('List');
   if (isList && (Array.isArray(fields.items) || fields.items === null)) {
-    for (const item of fields.items ?? []) yield* unpack(item, source);
+    for (const item of fields.items ?? []) yield* unpack(item, source, true);
     return;
   }
   try {
@@ -169,7 +179,7 @@ function* unpack(document: unknown, source: string): Iterable<ManifestObject> {
     fail(messageOf(error));
   }
   const object = document as KubernetesObject;
-  yield { object: object.metadata ? object : { ...object, metadata: {} as never }, source };
+  yield { object: object.metadata ? object : { ...object, metadata: {} as never }, source, isItem };
 }
 
 /** Expands patterns such as `*.yaml` that the shell did not expand, because of quotes or on Windows. */

@@ -1,6 +1,6 @@
 import { apiVersionOf, hasReason, type KubernetesObject, parseLabelSelector } from '../../../kubernetes/api/index.ts';
 import { messageOf, unknownKindHint } from '../../../base/index.ts';
-import { CommandError, fail, isAboutLab, throwErrors } from '../errors.ts';
+import { CommandError, fail, isAboutLab, throwErrors, unmarked } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { findSources, type ManifestObject, type ManifestSources, readObjects } from '../manifests/read-manifests.ts';
 import { type Place, placePath } from '../server/write-objects.ts';
@@ -198,9 +198,10 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
     // As upstream: an unknown kind costs only its object, and a syntax error only the rest of its file.
     for (const source of sources) {
       try {
-        for await (const { object } of readObjects(kubectl, source, selection.isValidated)) {
+        for await (const entry of readObjects(kubectl, source, selection.isValidated)) {
+          const { object } = entry;
           if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
-          yield { object: selection.isTyped ? await typed(object, source.name) : object, source: source.name };
+          yield selection.isTyped ? { ...entry, object: await typed(object, source.name) } : entry;
         }
       } catch (error) {
         yield { error };
@@ -211,7 +212,7 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
     for await (const entry of readEntries()) {
       if ('error' in entry) yield entry;
       else
-        yield await targetOf(kubectl, entry.object, entry.source, selection.local === true).catch((error) => ({
+        yield await targetOf(kubectl, entry, selection).catch((error) => ({
           error,
         }));
     }
@@ -241,9 +242,8 @@ export function requireNamespace(kubectl: Kubectl, namespace: string): void {
 /** Finds the resource and namespace of an object from a file. Throws if the user named another namespace. */
 async function targetOf(
   kubectl: Kubectl,
-  object: KubernetesObject,
-  source: string,
-  isLocal: boolean,
+  { object, source, isItem }: ManifestObject,
+  { local: isLocal = false, continueOnError }: Selection,
 ): Promise<LoadedTarget> {
   const { metadata, apiVersion = '', kind = '' } = object;
   const mapping = isLocal
@@ -251,8 +251,13 @@ async function targetOf(
     : await kubectl.mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
         if (!(error instanceof CommandError)) throw error; // the server has not said that it lacks the kind
         const name = metadata.name ?? '';
+        const hint = unknownKindHint(apiVersion, kind, kubectl.machine.errors.t);
+        if (isItem) {
+          const text = `unable to recognize ${messageOf(error)}${hint}`;
+          throw continueOnError ? unmarked(text) : new CommandError(text);
+        }
         fail(
-          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source}": ${messageOf(error)}\nensure CRDs are installed first${unknownKindHint(apiVersion, kind, kubectl.machine.errors.t)}`,
+          `resource mapping not found for name: "${name}" namespace: "${metadata.namespace ?? ''}" from "${source}": ${messageOf(error)}\nensure CRDs are installed first${hint}`,
         );
       });
   if (!mapping.namespaced) {

@@ -1,3 +1,4 @@
+import { apiVersionOf } from '../../../kubernetes/api/index.ts';
 import type { Mapping } from './mapping.ts';
 
 /**
@@ -43,9 +44,8 @@ for (const line of lines.split('\n').slice(1, -1)) {
     verbs,
     subresources: [],
   };
-  const kinds = [`${version}/${kind}`, `${group}/${version}/${kind}`];
-  for (const name of [resource, mapping.singular, ...mapping.shortNames, ...kinds])
-    if (!byName.has(name)) byName.set(name, mapping);
+  for (const name of [resource, mapping.singular, ...mapping.shortNames, `${apiVersionOf(mapping)}/${kind}`])
+    byName.set(name, mapping);
 }
 
 /** Finds a resource by its plural, singular or short name, or by apiVersion/Kind. */

@@ -13,7 +13,10 @@ export interface Mapper {
    * server does not have it.
    */
   ofArgument(name: string): Promise<Mapping>;
-  /** The resource of an object in a file. Throws with upstream's text. */
+  /**
+   * The resource of an object in a file. Throws with upstream's text. As upstream, it also finds a kind that is all in
+   * lower case, which the server then refuses.
+   */
   ofKind(apiVersion: string, kind: string): Promise<Mapping>;
   /** The resources of a category such as `all`. Resolves with undefined if the category does not exist. */
   ofCategory(name: string): Promise<readonly Mapping[] | undefined>;
@@ -48,7 +51,7 @@ export function createMapper(api: Pick<Api, 'get'>, t: Translate): Mapper {
       if (known !== undefined) return known;
       const { group, version } = splitApiVersion(apiVersion);
       const found = (await all()).find(
-        (mapping) => mapping.kind === kind && mapping.group === group && mapping.version === version,
+        (mapping) => hasKind(mapping, kind) && mapping.group === group && mapping.version === version,
       );
       if (found === undefined)
         throw new CommandError(`no matches for kind ${JSON.stringify(kind)} in version ${JSON.stringify(apiVersion)}`);
@@ -86,11 +89,14 @@ function findResource(mappings: readonly Mapping[], argument: string): Mapping |
   );
 }
 
+const hasKind = (mapping: Mapping, kind: string): boolean =>
+  mapping.kind === kind || mapping.kind.toLowerCase() === kind;
+
 /** Kind, Kind.group or Kind.version.group. The kind may also be all in lower case. */
 function findKind(mappings: readonly Mapping[], argument: string): Mapping | undefined {
   const [kind = '', ...rest] = argument.split('.');
   const [version, ...group] = rest;
-  const ofKind = mappings.filter((item) => item.kind === kind || item.kind.toLowerCase() === kind);
+  const ofKind = mappings.filter((item) => hasKind(item, kind));
   return (
     ofKind.find((item) => item.version === version && item.group === group.join('.')) ??
     ofKind.find((item) => rest.length === 0 || item.group === rest.join('.'))

@@ -1,6 +1,7 @@
 // @module-tag core
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { copyCharts, openHelmShell, testdata } from './play.ts';
 import { firstTurns, releasesIn, saveLine, starterObjects } from './stored.ts';
@@ -36,6 +37,37 @@ it.each([
   expect(await run(`helm rollback shop 2 ${flag}\n${state}`)).toBe(
     'Rollback was a success! Happy Helming!\n/tmp blue 0\n',
   );
+});
+
+it('opens a stored release that has a Deployment in v1, but installs no new one', async () => {
+  const folder = copyCharts();
+  const { run } = await openHelmShell(folder);
+  for (const [name, line, result] of [
+    ['a', 'helm status a', 'v1/Deployment'],
+    ['b', 'helm upgrade b ./web --set replicas=0', 'REVISION: 2'],
+    ['c', 'helm uninstall c', 'release "c" uninstalled'],
+  ] as const) {
+    await run(`helm install ${name} ./web --set replicas=0`);
+    const secret = `secret/sh.helm.release.v1.${name}.v1`;
+    const { data } = JSON.parse(await run(`kubectl get ${secret} -o json`));
+    const json = gunzipSync(Buffer.from(atob(data.release), 'base64')).toString();
+    expect(json).toContain('apiVersion: apps/v1');
+    const release = gzipSync(json.replaceAll('apiVersion: apps/v1', 'apiVersion: v1')).toString('base64');
+    expect(await run(`kubectl patch ${secret} -p '{"stringData":{"release":"${release}"}}'`)).toContain('patched');
+    expect(await run(line)).toContain(result);
+  }
+  writeFileSync(path.join(folder, 'web/templates/job.yaml'), 'apiVersion: v1\nkind: Job\nmetadata: {name: a}');
+  expect(await run('helm install d ./web')).toContain(
+    'unable to build kubernetes objects from release manifest: resource mapping not found for name: "a"',
+  );
+});
+
+it('looks up nothing for a kind that its group lacks, as Helm 4 does', async () => {
+  const folder = copyCharts();
+  const { run } = await openHelmShell(folder);
+  const found = ['Namespace', 'namespace', 'Deployment'].map((kind) => `{{ empty (lookup "v1" "${kind}" "" "") }}`);
+  writeFileSync(path.join(folder, 'web/templates/NOTES.txt'), `empty: ${found.join(' ')}`);
+  expect(await run('helm install a ./web --dry-run=server')).toContain('empty: false true true');
 });
 
 it("has a starter chart with the same values and objects as Helm's", async () => {

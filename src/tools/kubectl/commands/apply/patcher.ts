@@ -22,6 +22,8 @@ export interface PatchOptions extends ChangeOptions {
 /** Like threeWayPatch. Its error shows all three versions. */
 function createApplyPatch(current: KubernetesObject, modified: KubernetesObject, overwrite: boolean): ApplyPatch {
   try {
+    // The server would call such a custom object invalid, and --force would then delete it.
+    if (modified.kind !== current.kind) throw new Error(`precondition failed for: map[kind:${modified.kind}]`);
     return threeWayPatch(current, modified, overwrite);
   } catch (error) {
     fail(
@@ -64,6 +66,6 @@ export async function applyPatch(
 }
 
 /** How errors name an object. Kubernetes: cli-runtime's resource.Info.String. */
-export function describeTarget({ mapping, name, namespace }: LoadedTarget): string {
-  return `Resource: "${groupVersionResource(mapping)}", GroupVersionKind: "${kindText(apiVersionOf(mapping), mapping.kind)}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}`;
+export function describeTarget({ mapping, name, namespace, object }: LoadedTarget): string {
+  return `Resource: "${groupVersionResource(mapping)}", GroupVersionKind: "${kindText(apiVersionOf(mapping), object.kind ?? mapping.kind)}"\nName: ${JSON.stringify(name)}, Namespace: ${JSON.stringify(namespace)}`;
 }
