@@ -19,6 +19,8 @@ export const commandIds = [
   'drydock.changeLanguage',
   'drydock.apply',
   'drydock.applyAll',
+  'drydock.checkAndApply',
+  'drydock.checkAndApplyAll',
   'drydock.createNamespace',
   'drydock.manifestMenu',
   'drydock.diff',

@@ -38,6 +38,8 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.changeLanguage': [],
   'drydock.apply': [],
   'drydock.applyAll': [],
+  'drydock.checkAndApply': [],
+  'drydock.checkAndApplyAll': [],
   'drydock.createNamespace': [],
   'drydock.manifestMenu': [],
   'drydock.diff': [],

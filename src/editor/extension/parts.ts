@@ -181,7 +181,7 @@ function createActions(core: Core) {
       return ref === undefined ? undefined : run(session, ref);
     });
   const shownTask = keep(new ShownTask());
-  return { texts, files, forwards, manifests, objects, reasons, practiceStore, shownTask, withObject };
+  return { texts, files, forwards, manifests, objects, recreations, reasons, practiceStore, shownTask, withObject };
 }
 
 /** The terminal, the trees, the graph and dashboards. */

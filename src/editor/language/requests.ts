@@ -47,6 +47,8 @@ export const questions = {
 export interface FieldProblem {
   readonly field: string;
   readonly message: string;
+  /** The list items that cause the error. Only the live object has them, so the manifest itself is right. */
+  readonly foreignItems?: string;
 }
 
 export interface DryRunParams {

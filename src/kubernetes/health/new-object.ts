@@ -20,7 +20,8 @@ export function asNew(object: KubernetesObject): NewObject<KubernetesObject> & {
   const { status: _status, spec, ...rest } = object as Pod | Job;
   const { name, namespace = '', labels = {}, annotations = {} } = object.metadata;
   const metadata = { name, namespace, labels, annotations };
-  if ('roleRef' in object || 'serviceName' in spec) return { ...rest, metadata, ...(spec && { spec }) };
+  if ('roleRef' in object || 'serviceName' in spec || object.apiVersion === 'apps/v1')
+    return { ...rest, metadata, ...(spec && { spec }) };
   if (!('template' in spec)) {
     const { nodeName: _nodeName, ...podSpec } = spec;
     return { ...rest, metadata, spec: podSpec };

@@ -8,8 +8,11 @@ import { t } from '../ui/l10n.ts';
 import { tell } from '../ui/short-notices.ts';
 import { saveUnlessMisread } from '../ui/user-text.ts';
 import { createNamespace } from '../cluster/apply/create-namespace.ts';
+import type { ClusterSession } from '../cluster/connection/session.ts';
 import { isOfLesson } from '../editing/documents/file-namespace.ts';
 import { fixAll } from '../editing/manifests/fix-all.ts';
+import type { Review } from '../editing/manifests/manifest-actions.ts';
+import type { ManifestInFile } from '../editing/manifests/manifest-in-file.ts';
 import { pickManifests, pickOneManifest } from '../editing/manifests/pick-manifests.ts';
 import { offerKustomization } from '../editing/tool-files/patches.ts';
 
@@ -17,23 +20,25 @@ import { offerKustomization } from '../editing/tool-files/patches.ts';
 export function manifestCommands(parts: Parts) {
   const { graph, language, manifests, withSession } = parts;
   const confirmLab = createLabQuestion(parts);
+  const apply = async (args: readonly unknown[], review?: typeof reviewForUser) => {
+    graph.showNow();
+    const picked = await pickManifests(language, args);
+    if (offerKustomization(picked.map(({ uri }) => uri))) return undefined;
+    if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
+    // A lesson's next command reads the file from the disk.
+    for (const document of new Set(picked.filter(({ uri }) => isOfLesson(uri)).map(({ uri }) => openDocumentOf(uri))))
+      if (document?.isDirty) await saveUnlessMisread(document);
+    if (picked.length === 0) return undefined;
+    return withSession((session) =>
+      manifests.apply(session, picked, review && { review: () => review(parts, session, picked) }),
+    );
+  };
   return {
-    'drydock.apply': async (args) => {
-      graph.showNow();
-      const picked = await pickManifests(language, args);
-      if (offerKustomization(picked.map(({ uri }) => uri))) return undefined;
-      if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
-      // A lesson's next command reads the file from the disk.
-      for (const document of new Set(picked.filter(({ uri }) => isOfLesson(uri)).map(({ uri }) => openDocumentOf(uri))))
-        if (document?.isDirty) await saveUnlessMisread(document);
-      return picked.length === 0 ? undefined : withSession((session) => manifests.apply(session, picked));
-    },
-    // With the file's URI, Apply ignores the selection.
-    'drydock.applyAll': ([given]) =>
-      vscode.commands.executeCommand(
-        'drydock.apply',
-        given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri,
-      ),
+    // VS Code does not say who calls a command. So menus, links and keys have their own, and programs keep these two.
+    'drydock.apply': (args) => apply(args),
+    'drydock.applyAll': ([given]) => apply([wholeFile(given)]),
+    'drydock.checkAndApply': (args) => apply(args, reviewForUser),
+    'drydock.checkAndApplyAll': ([given]) => apply([wholeFile(given)], reviewForUser),
     'drydock.manifestMenu': async ([links, object]) => {
       if (!Array.isArray(links)) return;
       const items = links.map((link: vscode.Command) => ({ label: link.title, description: link.tooltip ?? '', link }));
@@ -47,8 +52,11 @@ export function manifestCommands(parts: Parts) {
       tell(`namespace/${name} ${t('created')}`);
     },
     'drydock.diff': async (args) => {
-      const first = await pickOneManifest(language, args);
-      return first === undefined ? undefined : withSession((session) => manifests.diff(session, first));
+      const picked =
+        args.length === 0
+          ? await pickManifests(language, [wholeFile(undefined)])
+          : [await pickOneManifest(language, args)].filter((file) => file !== undefined);
+      return picked.length === 0 ? undefined : withSession((session) => manifests.diff(session, ...picked));
     },
     'drydock.deleteManifests': async (args) => {
       const picked = await pickManifests(language, args);
@@ -56,7 +64,7 @@ export function manifestCommands(parts: Parts) {
       return picked.length === 0 ? undefined : withSession((session) => manifests.remove(session, picked));
     },
     'drydock.fixAll': ([given]) => {
-      const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
+      const uri = wholeFile(given);
       return uri && fixAll(uri);
     },
     'drydock.newManifest': async ([uri, line]) => {
@@ -65,6 +73,24 @@ export function manifestCommands(parts: Parts) {
       await vscode.commands.executeCommand('editor.action.triggerSuggest');
     },
   } satisfies Partial<Commands>;
+}
+
+/** The given file, or else that of the active editor. With its URI, a command ignores the selection. */
+const wholeFile = (given: unknown): vscode.Uri | undefined =>
+  given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
+
+async function reviewForUser(parts: Parts, session: ClusterSession, files: readonly ManifestInFile[]): Promise<Review> {
+  const { reviewApply } = await import('../views/why/review-apply.ts');
+  const awaitsRefusal = files.some(({ uri }) => isOfLesson(uri)) && (await lessonAwaitsRefusal(parts));
+  return reviewApply(session, { language: parts.language, recreations: parts.recreations, awaitsRefusal }, files);
+}
+
+/** True if an unfinished step of the open lesson checks for a request that fails. */
+async function lessonAwaitsRefusal({ library, lessonPanel: { lessonId } }: Parts): Promise<boolean> {
+  if (lessonId === undefined) return false;
+  const { doneSteps } = library.progressOf(lessonId);
+  const steps = (await library.find(lessonId))?.steps.filter(({ id }) => !doneSteps.includes(id)) ?? [];
+  return steps.some(({ checks }) => checks.some((check) => check.kind === 'request' && (check.code ?? 0) >= 400));
 }
 
 /** Puts the cursor on a line, or on a new one below it if it has text. */

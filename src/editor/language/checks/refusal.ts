@@ -27,7 +27,19 @@ export function explainRefusal(
   problems: readonly Problem[],
   translate: Translate,
 ): Problem {
-  const { field, message } = refusal;
+  const { field, message, foreignItems } = refusal;
+  if (foreignItems !== undefined) {
+    const sentence = translate(
+      'The object in the cluster also has {0}, which clashes with this file. Apply offers to remove it from the cluster.',
+      foreignItems,
+    );
+    return {
+      range: locateField(document, field),
+      severity: 'error',
+      code: 'rejected',
+      message: `${sentence}\n${message}`,
+    };
+  }
   const plain = inPlainWords(message, field, translate);
   const isAboutCluster = field === '' && plain !== message;
   const own = isAboutCluster ? undefined : findSameMistake(document, refusal, problems);

@@ -1,3 +1,4 @@
+export * from './exact-lists.ts';
 export { applyJsonPatch, type JsonPatchOperation } from './json-patch.ts';
 export * from './merge-diff.ts';
 export { applyMergePatch } from './merge-patch.ts';

@@ -11,6 +11,7 @@ import {
   type KubernetesObject,
   type ObjectSchema,
   patchesConflict,
+  type ThreeWays,
 } from '../../../kubernetes/api/index.ts';
 import type { PatchType } from '../../../kubernetes/client/index.ts';
 import { toCompactJson, toYaml } from '../../../formats/index.ts';
@@ -29,9 +30,15 @@ export interface ApplyPatch {
 /**
  * The patch that turns current into modified, and deletes what was applied before but is no longer in the file. Beyond
  * upstream, it takes over what the editor has applied on the server. Throws if an item of a list lacks its merge key,
- * or, without `overwrite`, if it conflicts with a change since the last apply.
+ * or, without `overwrite`, if it conflicts with a change since the last apply. `rewrite` changes the input of a
+ * strategic merge.
  */
-export function threeWayPatch(current: KubernetesObject, modified: KubernetesObject, overwrite = true): ApplyPatch {
+export function threeWayPatch(
+  current: KubernetesObject,
+  modified: KubernetesObject,
+  overwrite = true,
+  rewrite = (ways: ThreeWays, _: ObjectSchema): ThreeWays => ways,
+): ApplyPatch {
   const schema = schemaOf(modified);
   const annotated = JSON.parse(lastAppliedOf(current) || '{}') as JsonObject;
   const byEditor = editorAppliedOf(current);
@@ -40,7 +47,10 @@ export function threeWayPatch(current: KubernetesObject, modified: KubernetesObj
     modified: asJson(modified),
     current: asJson(current),
   };
-  let patch = schema === undefined ? createThreeWayMergePatch(ways) : createThreeWayStrategicMergePatch(ways, schema);
+  let patch =
+    schema === undefined
+      ? createThreeWayMergePatch(ways)
+      : createThreeWayStrategicMergePatch(rewrite(ways, schema), schema);
   if (!overwrite && schema !== undefined) {
     const changes = createStrategicMergePatch(ways.original, ways.current, schema);
     if (patchesConflict(patch, changes, schema))

@@ -1,4 +1,22 @@
+import { messageOf } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
+import type { FieldProblem } from '../../../language/index.ts';
+import { ClashingItems, listItems } from './clashing-items.ts';
+
+/** An error as problems of a manifest. There is at least one. */
+export function problemsIn(error: unknown): readonly FieldProblem[] {
+  if (error instanceof ClashingItems)
+    return [{ field: error.items[0]?.field ?? '', message: error.message, foreignItems: listItems(error.items) }];
+  const fields = fieldsOf(error);
+  return fields.length > 0 ? fields : [{ field: '', message: messageOf(error) }];
+}
+
+/** What a dry run has found wrong with a manifest. An error that says nothing about the manifest gives an empty list. */
+export function refusalsOf(error: StatusError): readonly FieldProblem[] {
+  if (error.message.includes('does not support dry run')) return []; // a webhook with side effects is not called
+  const { code } = error;
+  return code >= 500 || code === 401 || code === 429 ? [] : problemsIn(error);
+}
 
 /** The fields that caused an error, as paths, each with its text. Empty if the error names no fields. */
 export function fieldsOf(error: unknown): readonly { readonly field: string; readonly message: string }[] {

@@ -5,11 +5,13 @@ import {
   clientSideManager,
   editorManager,
   findOverriddenFields,
+  type ForeignItem,
   hasReason,
   isJsonObject,
   type KubernetesObject,
   type ResourceRef,
   StatusError,
+  withExactLists,
 } from '../../../../kubernetes/api/index.ts';
 import { type ApiRequest, unlessGone } from '../../../../kubernetes/client/index.ts';
 import {
@@ -23,6 +25,7 @@ import { byLesson, ownersCheck } from '../../../lessons/index.ts';
 import type { ServedResource } from '../connection/discovery.ts';
 import type { ClusterSession } from '../connection/session.ts';
 import { keepBuiltImages } from './built-images.ts';
+import { ClashingItems, findClashingItems } from './clashing-items.ts';
 
 /** The command of each change that a lesson's clean-up makes. */
 export const lessonCleanUp = `${byLesson}clean up`;
@@ -55,6 +58,8 @@ export interface SendOptions {
   readonly force?: boolean;
   /** Sends the images as they are, also if the object runs builds of them from Run on a Real Cluster. */
   readonly replacesBuilds?: boolean;
+  /** Removes these items from the live object, whoever owns them. They come from a ClashingItems error. */
+  readonly removes?: readonly ForeignItem[];
   readonly dryRun?: 'All';
   /** Gets the server's warnings. One may come several times. */
   readonly onWarning?: (warning: string) => void;
@@ -78,8 +83,9 @@ type Write = (
 const triesMax = 5;
 
 /**
- * Applies a manifest as `kubectl apply` does. Beyond that, it creates an object that has only a generateName, and applies
- * one that is too large for the annotation. command: what it would be in a terminal, for the cluster's time line.
+ * Applies a manifest as `kubectl apply` does. Beyond that, it creates an object that has only a generateName, applies
+ * one that is too large for the annotation, and tells list items with one merge key apart.
+ * command: what it would be in a terminal, for the cluster's time line.
  */
 export async function sendManifest(
   { transport }: Pick<ClusterSession, 'transport'>,
@@ -90,7 +96,7 @@ export async function sendManifest(
   const place = namespace === undefined ? {} : { namespace };
   const { namespace: _, ...metadata } = { ...body.metadata };
   const manifest = { ...body, metadata: { ...metadata, ...place } };
-  const { force: __, replacesBuilds, onWarning, ...dryRun } = options;
+  const { force: __, removes: ___, replacesBuilds, onWarning, ...dryRun } = options;
   const where = { group: resource.group, version: resource.version, resource: resource.resource, ...place };
   const write: Write = (request) =>
     transport.request({
@@ -136,8 +142,9 @@ async function applyTo(
   before: KubernetesObject | undefined,
   manifest: KubernetesObject,
   write: Write,
-  { force = false, dryRun }: SendOptions,
+  options: SendOptions,
 ): Promise<SentManifest> {
+  const { dryRun } = options;
   const annotated = withLastApplied(manifest);
   const isTooLarge =
     Buffer.byteLength(
@@ -149,7 +156,7 @@ async function applyTo(
   const object =
     before === undefined
       ? await create(write, wanted)
-      : await patch(write, before, wanted, force).catch((error: unknown) => throwForManifest(error, write, manifest));
+      : await patch(write, before, wanted, options).catch((error: unknown) => throwForManifest(error, write, manifest));
   // Without the annotation, managedFields must record what the file has.
   if (isTooLarge && dryRun === undefined)
     await write({
@@ -175,20 +182,42 @@ async function patch(
   write: Write,
   live: KubernetesObject,
   wanted: KubernetesObject,
-  force: boolean,
+  { force = false, removes = [] }: SendOptions,
 ): Promise<KubernetesObject> {
-  const { type, text } = threeWayPatch(live, wanted);
-  const request = { verb: 'patch', name: live.metadata.name, patchType: type, body: text } as const;
+  const { request, foreign } = patchRequest(live, wanted, removes);
   const dryRun = { ...request, query: { dryRun: 'All' } } as const;
-  if (text === '{}') {
+  if (request.body === '{}') {
     await write(dryRun).catch(() => undefined); // changes nothing, but a lesson may wait for the request
     return live;
   }
-  const conflict = force
-    ? undefined
-    : await findOverriddenFields(live, () => write({ ...dryRun, command: ownersCheck }));
-  if (conflict !== undefined) throw conflict;
-  return write(request);
+  try {
+    const conflict =
+      force || removes.length > 0
+        ? undefined
+        : await findOverriddenFields(live, () => write({ ...dryRun, command: ownersCheck }));
+    if (conflict !== undefined) throw conflict;
+    return await write(request);
+  } catch (error) {
+    if (!hasReason(error, 'Invalid')) throw error;
+    const items = await findClashingItems(foreign, (removed) =>
+      write({ ...dryRun, ...patchRequest(live, wanted, removed).request, command: ownersCheck }).then(
+        () => true,
+        () => false,
+      ),
+    );
+    throw items.length === 0 ? error : new ClashingItems(error, items);
+  }
+}
+
+/** The patch, and the list items of the live object that the manifest lacks. The patch keeps those that are not `removed`. */
+function patchRequest(live: KubernetesObject, wanted: KubernetesObject, removed: readonly ForeignItem[]) {
+  const foreign: ForeignItem[] = [];
+  const keeps = (item: ForeignItem): boolean => {
+    foreign.push(item);
+    return !removed.some(({ field, label }) => field === item.field && label === item.label);
+  };
+  const { type, text } = threeWayPatch(live, wanted, true, (ways, schema) => withExactLists(ways, schema, keeps));
+  return { request: { verb: 'patch', name: live.metadata.name, patchType: type, body: text } as const, foreign };
 }
 
 /** The manifest, with a null that deletes the annotation of the live object. */

@@ -8,7 +8,7 @@ import type { ClusterSession } from '../connection/session.ts';
 export const versionOf = ({ metadata }: KubernetesObject): string =>
   `${metadata.uid}/${metadata.generation ?? metadata.resourceVersion}`;
 
-/** Calls `run` when somebody creates or changes an object, e.g. with kubectl. Also if its kind comes only later. */
+/** Calls `run` when somebody creates, changes or deletes an object, e.g. with kubectl. Also if its kind comes later. */
 export function whenApplied(session: ClusterSession, ref: ObjectRef, run: () => void): Disposable {
   const { discovery, objects } = session;
   const disposables = new DisposableStore();
@@ -21,14 +21,20 @@ export function whenApplied(session: ClusterSession, ref: ObjectRef, run: () => 
     const now = isNewKind ? undefined : informer.lister.get(namespace, ref.name);
     let before = now && versionOf(now);
     let isKnown = isNewKind || informer.hasSynced;
-    const see = (object: KubernetesObject) => {
+    const see = (object: KubernetesObject, isDeleted = false) => {
       if (object.metadata.name !== ref.name || object.metadata.namespace !== namespace) return;
-      const version = versionOf(object);
+      const version = isDeleted ? undefined : versionOf(object);
       if (isKnown && version !== before) run();
       before = version;
     };
     void informer.waitForSync().then(() => (isKnown = true));
-    disposables.add(informer.addEventHandler({ onAdd: see, onUpdate: (_, object) => see(object) }));
+    disposables.add(
+      informer.addEventHandler({
+        onAdd: (object) => see(object),
+        onUpdate: (_, object) => see(object),
+        onDelete: (object) => see(object, true),
+      }),
+    );
   };
   const resource = discovery.ofKind(ref.apiVersion, ref.kind);
   const definitions = findDefinitions(discovery);

@@ -6,7 +6,6 @@ import { missingNamespaceIn, chooseNeighbours } from '../../../language/index.ts
 import type {
   DryRunParams,
   DryRunResult,
-  FieldProblem,
   LiveObject,
   LiveObjectsParams,
   LiveObjectsResult,
@@ -18,7 +17,7 @@ import type {
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { namespaceOfFile } from '../documents/file-namespace.ts';
-import { fieldsOf } from '../../cluster/apply/refused-fields.ts';
+import { refusalsOf } from '../../cluster/apply/refused-fields.ts';
 import { sendManifest, targetIn } from '../../cluster/apply/send-manifest.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { readSmallFile } from '../../ui/user-text.ts';
@@ -62,7 +61,7 @@ export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
         const [namespaces, name] = [session.discovery.ofKind('v1', 'Namespace'), missingNamespaceIn(error.message)];
         if (namespaces !== undefined && name !== undefined) watch.add(session, namespaces, { name });
         else watch.add(session, resource, { namespace: target.namespace, name: body.metadata?.name ?? '' });
-        return { problems: problemsOf(error) };
+        return { problems: refusalsOf(error) };
       }
     },
     async liveObjects({ kind }) {
@@ -104,15 +103,6 @@ export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
       };
     },
   };
-}
-
-/** What is wrong with a manifest. An error that says nothing about the manifest gives an empty list. */
-function problemsOf(error: StatusError): readonly FieldProblem[] {
-  if (error.message.includes('does not support dry run')) return []; // a webhook with side effects is not called
-  const { code = 500 } = error.status;
-  if (code >= 500 || code === 401 || code === 429) return [];
-  const fields = fieldsOf(error);
-  return fields.length > 0 ? fields : [{ field: '', message: error.message }];
 }
 
 async function listObjects(session: ClusterSession, resource: ServedResource): Promise<readonly KubernetesObject[]> {

@@ -1,8 +1,9 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore, messageOf } from '../../../../base/index.ts';
+import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { type ExplainedProblem, missingNamespaceIn } from '../../../language/index.ts';
 import { type LanguageService, toVsCodeRange } from '../language/language-service.ts';
-import { fieldsOf } from '../../cluster/apply/refused-fields.ts';
+import { problemsIn } from '../../cluster/apply/refused-fields.ts';
 
 /** Shows the API server's errors about a manifest on the lines that caused them. An edit of the file removes them. */
 export interface ApplyProblems extends Disposable {
@@ -23,6 +24,9 @@ export interface ApplyProblems extends Disposable {
   /** Removes the errors of all files. */
   clearAll(): void;
 }
+
+/** The code of an error that no API server has given, such as one in the YAML. */
+const notSent = 'not-sent';
 
 /** The errors of a file by document. */
 type ByDocument = ReadonlyMap<number, readonly vscode.Diagnostic[]>;
@@ -45,7 +49,9 @@ export function createApplyProblems(language: LanguageService): ApplyProblems {
   };
   /** Leaves out what the language server shows already: it asks the API server too, while the user types. */
   const visible = (uri: vscode.Uri) => {
-    const others = vscode.languages.getDiagnostics(uri).filter(({ source }) => source === 'drydock');
+    const others = vscode.languages
+      .getDiagnostics(uri)
+      .filter(({ source, code }) => source === 'drydock' && code !== notSent);
     const own = [...(known.get(uri.toString())?.values() ?? [])].flat();
     return own.filter(
       ({ message, range }) => !others.some((other) => message.startsWith(other.message) && other.range.isEqual(range)),
@@ -73,17 +79,13 @@ export function createApplyProblems(language: LanguageService): ApplyProblems {
   disposables.add(files.onDidDelete((uri) => set(uri, new Map())));
   return {
     async report(uri, text, index, error, watch) {
-      const fields = fieldsOf(error);
-      const problems = await language.explain(
-        text,
-        index,
-        fields.length === 0 ? [{ field: '', message: messageOf(error) }] : fields,
-      );
+      const problems = await language.explain(text, index, problemsIn(error));
+      const isFromServer = error instanceof StatusError;
       const severity = vscode.DiagnosticSeverity[missingNamespaceIn(messageOf(error)) ? 'Warning' : 'Error'];
       const found = problems.map(({ range, message }) => {
         const diagnostic = new vscode.Diagnostic(toVsCodeRange(range), message, severity);
-        diagnostic.source = 'kube-apiserver';
-        diagnostic.code = 'rejected';
+        diagnostic.source = isFromServer ? 'kube-apiserver' : 'drydock';
+        diagnostic.code = isFromServer ? 'rejected' : notSent;
         return diagnostic;
       });
       const before = known.get(uri.toString()) ?? new Map<number, readonly vscode.Diagnostic[]>();

@@ -1,10 +1,8 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { annotationLastApplied, hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { hasReason } from '../../../../kubernetes/api/index.ts';
 import { messageOf, sayError } from '../../../../base/index.ts';
-import { realClock } from '../../../../platform/real/index.ts';
 import { missingNamespaceIn } from '../../../language/index.ts';
-import { findDefinitions, type ServedResource } from '../../cluster/connection/discovery.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { afterAsking } from '../../cluster/other-cluster/confirm.ts';
@@ -18,25 +16,21 @@ import { rememberAppliedFile } from './applied-files.ts';
 import { type ApplyOutcome, tellOutcomes } from './apply-outcomes.ts';
 import type { ApplyProblems } from './apply-problems.ts';
 import { createNamespace } from '../../cluster/apply/create-namespace.ts';
-import { isOfLesson, namespaceOfFile } from '../documents/file-namespace.ts';
+import { isOfLesson } from '../documents/file-namespace.ts';
 import { installKind, missingAddOn } from '../../cluster/apply/install-kind.ts';
-import { type ManifestInFile, refOfFile } from './manifest-in-file.ts';
+import { type ManifestInFile, nameOrPlace, refOfFile, titleOf } from './manifest-in-file.ts';
+import { type NamedTarget, targetOf } from './manifest-target.ts';
 import { conflictDetail } from './conflict-detail.ts';
-import type { RefusedManifests } from './refused-manifests.ts';
+import { awaitedObject, type RefusedManifests } from './refused-manifests.ts';
 import {
   isOwnershipConflict,
   sendManifest,
   type SendOptions,
   type SentManifest,
-  type Target,
-  targetIn,
 } from '../../cluster/apply/send-manifest.ts';
 import { whenApplied } from '../../cluster/apply/when-applied.ts';
 import { hideErrorToasts, showError } from '../../ui/notifications.ts';
 
-/** How long an apply waits for a new kind, if a CustomResourceDefinition before it has created that kind. */
-const newKindMsMax = 5000;
-const newKindPeriodMs = 200;
 /** A dialog has room for so many objects. */
 const listedMax = 20;
 
@@ -50,8 +44,8 @@ export interface ManifestActions {
     manifests: readonly ManifestInFile[],
     options?: ApplyOptions,
   ): Promise<readonly ApplyOutcome[]>;
-  /** Shows what an apply would change. Uses a dry run. */
-  diff(session: ClusterSession, manifest: ManifestInFile): Promise<void>;
+  /** Shows in one diff what an apply of the manifests would change. Uses dry runs. */
+  diff(session: ClusterSession, ...manifests: readonly ManifestInFile[]): Promise<void>;
   /** Asks the user, and then deletes the objects, the last one first. */
   remove(session: ClusterSession, manifests: readonly ManifestInFile[]): Promise<void>;
 }
@@ -59,12 +53,21 @@ export interface ManifestActions {
 export interface ApplyOptions extends Pick<SendOptions, 'replacesBuilds'> {
   /** Also takes fields that other managers own, without asking. */
   readonly force?: boolean;
+  /** Runs before anything is changed. On another cluster, it runs after the user has agreed to send the manifests. */
+  readonly review?: () => Promise<Review>;
 }
 
-interface NamedTarget extends Target {
-  /** As kubectl names it: deployment.apps/web. */
-  readonly name: string;
-}
+/** Whether to go on with an apply. A remedy sends its manifest in another way. If it fails, the apply stops. */
+export type Review =
+  { readonly type: 'cancel' } | { readonly type: 'apply'; readonly remedies: ReadonlyMap<ManifestInFile, Send> };
+
+/** Sends one manifest. */
+export type Send = (
+  session: ClusterSession,
+  target: NamedTarget,
+  options: SendOptions,
+  command: string,
+) => Promise<Pick<SentManifest, 'result' | 'warning'>>;
 
 /**
  * Creates the actions. They report errors to `problems` and `refused`, and show a diff with `texts`.
@@ -78,8 +81,7 @@ export function createManifestActions(
   warnOfOutage: () => boolean,
 ): ManifestActions {
   const report = (session: ClusterSession, file: ManifestInFile, error: unknown) => {
-    const name = missingNamespaceIn(messageOf(error));
-    const awaited = name === undefined ? refOfFile(file, session) : { apiVersion: 'v1', kind: 'Namespace', name };
+    const awaited = awaitedObject(refOfFile(file, session), messageOf(error));
     return problems.report(file.uri, file.text, file.manifest.index, error, (clear) =>
       whenApplied(session, awaited, clear),
     );
@@ -87,7 +89,8 @@ export function createManifestActions(
   const applyOne = async (
     session: ClusterSession,
     file: ManifestInFile,
-    options: ApplyOptions,
+    options: SendOptions,
+    send: Send = options.force === true ? sendManifest : sendOrAsk,
   ): Promise<ApplyOutcome> => {
     const failed = { name: nameOrPlace(file, '/'), result: 'failed', uri: file.uri } as const;
     try {
@@ -95,10 +98,7 @@ export function createManifestActions(
       const command = `kubectl apply -f ${path.basename(file.uri.path)}`;
       const serverWarnings = new Set<string>();
       const onWarning = (text: string): void => void serverWarnings.add(text);
-      const { result, warning } =
-        options.force === true
-          ? await sendManifest(session, target, { ...options, onWarning }, command)
-          : await sendOrAsk(session, target, { ...options, onWarning }, command);
+      const { result, warning } = await send(session, target, { ...options, onWarning }, command);
       refused.remove(refOfFile(file, session));
       rememberAppliedFile(refOfFile(file, session), file.uri);
       return {
@@ -125,35 +125,26 @@ export function createManifestActions(
       return { ...failed, missing: { addOn, kind: ref } };
     }
   };
-  /** Asks the user what to do if another manager owns fields that the manifest sets. */
-  const sendOrAsk = async (
-    session: ClusterSession,
-    target: NamedTarget,
-    options: SendOptions,
-    command: string,
-  ): Promise<SentManifest> => {
-    try {
-      return await sendManifest(session, target, options, command);
-    } catch (error) {
-      if (!isOwnershipConflict(error)) throw error;
-      const message = t('Other managers own fields that {0} sets.', target.name);
-      if (!(await agrees({ message, detail: conflictDetail(error, t), yes: t('Force') }))) throw error;
-      return sendManifest(session, target, { ...options, force: true }, command);
-    }
-  };
   const actions: ManifestActions = {
-    async apply(session, manifests, options = {}) {
+    async apply(session, manifests, { review, ...options } = {}) {
       keepLessonsInLab(session, manifests);
       const message =
         manifests.length === 1 ? t('Apply {0}?', titleOf(manifests[0])) : t('Apply {0} objects?', manifests.length);
       const outcomes: ApplyOutcome[] = [];
       await session.asOneAction({ message, detail: listOf(session, manifests), yes: t('Apply') }, async (allowed) => {
+        const reviewed = await review?.();
+        if (reviewed?.type === 'cancel') return;
         hideErrorToasts();
         for (const { uri, manifest } of manifests) {
           problems.clear(uri, manifest.index);
           refused.removeOfFile(uri, manifest.index);
         }
-        for (const file of manifests) outcomes.push(await applyOne(allowed, file, options));
+        for (const file of manifests) {
+          const remedy = reviewed?.remedies.get(file);
+          const outcome = await applyOne(allowed, file, options, remedy);
+          outcomes.push(outcome);
+          if (remedy !== undefined && outcome.result === 'failed') break;
+        }
       });
       tellOutcomes(outcomes, async (missing) => {
         for (const each of missing)
@@ -164,29 +155,20 @@ export function createManifestActions(
       language.clusterChanged();
       return outcomes;
     },
-    async diff(session, file) {
-      keepLessonsInLab(session, [file]);
-      try {
-        problems.clear(file.uri, file.manifest.index);
-        const target = await targetOf(session, file);
-        const options = { dryRun: 'All', force: true } as const;
-        const { before, object: after } = await sendManifest(session, target, options, 'kubectl diff');
-        const side = async (when: string, object: KubernetesObject | undefined) =>
-          texts.show(
-            `${target.name} (${when}).yaml`,
-            object === undefined ? '' : await language.yamlOf(withoutLastApplied(object)),
-            session,
-          );
-        const sides = [await side(t('in the cluster'), before), await side(t('after apply'), after)];
-        const title = t('{0}: in the cluster ↔ after apply', target.name);
-        await vscode.commands.executeCommand('vscode.diff', ...sides, title, {
-          preview: true,
-          viewColumn: editorColumn(),
-        });
-      } catch (error) {
-        await report(session, file, error);
-        void showError(messageOf(error));
-      }
+    async diff(session, ...manifests) {
+      keepLessonsInLab(session, manifests);
+      for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
+      const { diffManifests } = await import('./file-diff.ts');
+      const { name, sides, failures } = await diffManifests(session, language, manifests);
+      for (const { file, error } of failures) await report(session, file, error);
+      if (sides === undefined) return void showError(messageOf(failures[0]?.error));
+      await vscode.commands.executeCommand(
+        'vscode.diff',
+        texts.show(`${name} (${t('in the cluster')}).yaml`, sides.before, session),
+        texts.show(`${name} (${t('after apply')}).yaml`, sides.after, session),
+        t('{0}: in the cluster ↔ after apply', name),
+        { preview: true, viewColumn: editorColumn() },
+      );
     },
     async remove(asking, manifests) {
       keepLessonsInLab(asking, manifests);
@@ -212,26 +194,27 @@ export function createManifestActions(
   return actions;
 }
 
-/** In a diff, the annotation would show each change a second time. */
-function withoutLastApplied(object: KubernetesObject): KubernetesObject {
-  const { annotations: all, ...metadata } = object.metadata;
-  const { [annotationLastApplied]: _, ...annotations } = all ?? {};
-  return { ...object, metadata: Object.keys(annotations).length === 0 ? metadata : { ...metadata, annotations } };
+/** Asks the user what to do if another manager owns fields that the manifest sets. */
+async function sendOrAsk(
+  session: ClusterSession,
+  target: NamedTarget,
+  options: SendOptions,
+  command: string,
+): Promise<SentManifest> {
+  try {
+    return await sendManifest(session, target, options, command);
+  } catch (error) {
+    if (!isOwnershipConflict(error)) throw error;
+    const message = t('Other managers own fields that {0} sets.', target.name);
+    if (!(await agrees({ message, detail: conflictDetail(error, t), yes: t('Force') }))) throw error;
+    return sendManifest(session, target, { ...options, force: true }, command);
+  }
 }
 
 /** The files of lessons and of the welcome page are written for the lab. */
 export function keepLessonsInLab({ other }: ClusterSession, manifests: readonly ManifestInFile[]): void {
   if (other !== undefined && manifests.some(({ uri }) => isOfLesson(uri)))
     throw new OnlyInLab(t('The files of a lesson stay in the lab, and {0} is chosen.', other.name));
-}
-
-const titleOf = (file: ManifestInFile | undefined): string => (file === undefined ? '?' : nameOrPlace(file, ' '));
-
-/** The kind and name of a manifest, or its file and line if they can't be read. */
-function nameOrPlace({ uri, manifest: { header, titleRange } }: ManifestInFile, separator: string): string {
-  return header.kind === undefined || header.name === undefined
-    ? t('{0}, line {1}', path.basename(uri.path), titleRange.start.line + 1)
-    : `${header.kind}${separator}${header.name}`;
 }
 
 /** The objects for a question, each with its namespace. */
@@ -241,44 +224,4 @@ function listOf(session: ClusterSession, manifests: readonly ManifestInFile[]): 
     return namespace === undefined ? titleOf(file) : `${titleOf(file)} · ${t('Namespace {0}', namespace)}`;
   });
   return [...lines, ...(manifests.length > listedMax ? ['…'] : [])].join('\n');
-}
-
-/** Finds the resource for a manifest. Waits a little if a CustomResourceDefinition has just created its kind. */
-async function targetOf(session: ClusterSession, { uri, manifest }: ManifestInFile): Promise<NamedTarget> {
-  const { body, header } = manifest;
-  if (body === undefined) throw new Error(manifest.problem ?? t('The YAML does not parse.'));
-  const ref = { apiVersion: header.apiVersion ?? '', kind: header.kind ?? '' };
-  const resource = await resourceWithin(session, ref, ref.apiVersion.includes('.') ? newKindMsMax : 0);
-  const group = resource.group === '' ? '' : `.${resource.group}`;
-  return {
-    ...targetIn(session, resource, body as unknown as KubernetesObject, namespaceOfFile(uri)),
-    name: `${header.kind?.toLowerCase() ?? '?'}${group}/${header.name ?? header.generateName ?? '?'}`,
-  };
-}
-
-async function resourceWithin(
-  session: ClusterSession,
-  ref: { readonly apiVersion: string; readonly kind: string },
-  waitMsMax: number,
-): Promise<ServedResource> {
-  for (let waitedMs = 0; ; waitedMs += newKindPeriodMs) {
-    try {
-      return await session.resourceOf(ref);
-    } catch (error) {
-      if (waitedMs >= waitMsMax || !(await isDefined(session, ref.kind))) throw error;
-      await realClock.sleep(newKindPeriodMs);
-    }
-  }
-}
-
-/** True if a CustomResourceDefinition defines the kind, even if the server does not serve it yet. */
-async function isDefined(session: ClusterSession, kind: string): Promise<boolean> {
-  const resource = findDefinitions(session.discovery);
-  if (resource === undefined) return false;
-  // Another cluster may have too many definitions to list, or forbid it.
-  const items =
-    session.other === undefined
-      ? (await session.client.resource(resource).list()).items
-      : session.objects.informer(resource).lister.list();
-  return items.some(({ spec }) => spec.names.kind === kind);
 }

@@ -1,7 +1,9 @@
+import path from 'node:path';
 import type * as vscode from 'vscode';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import type { PlacedManifest } from '../../../language/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
+import { t } from '../../ui/l10n.ts';
 import { namespaceOfFile } from '../documents/file-namespace.ts';
 
 /** A manifest, and the text that contains it. */
@@ -20,4 +22,15 @@ export function refOfFile(
   const namespace = header.namespace ?? namespaceOfFile(uri) ?? session?.credentials.namespace ?? 'default';
   const isNamespaced = session?.discovery.ofKind(apiVersion, kind)?.namespaced ?? true;
   return { apiVersion, kind, name, ...(isNamespaced ? { namespace } : {}) };
+}
+
+/** Names a manifest in a sentence: Deployment web. */
+export const titleOf = (file: ManifestInFile | undefined): string =>
+  file === undefined ? '?' : nameOrPlace(file, ' ');
+
+/** The kind and name of a manifest, or its file and line if they can't be read. */
+export function nameOrPlace({ uri, manifest: { header, titleRange } }: ManifestInFile, separator: string): string {
+  return header.kind === undefined || header.name === undefined
+    ? t('{0}, line {1}', path.basename(uri.path), titleRange.start.line + 1)
+    : `${header.kind}${separator}${header.name}`;
 }

@@ -3,14 +3,15 @@ import * as vscode from 'vscode';
 import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
 import type { Reason } from '../../../../kubernetes/health/index.ts';
-import type { ExplainedProblem, PlacedManifest } from '../../../language/index.ts';
+import { type ExplainedProblem, missingNamespaceIn, type PlacedManifest } from '../../../language/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { missingAddOn } from '../../cluster/apply/install-kind.ts';
+import { openDocumentOf } from '../../ui/documents.ts';
 import type { ManifestInFile } from './manifest-in-file.ts';
 import { refusedReason } from './refused-reason.ts';
 import { whenApplied } from '../../cluster/apply/when-applied.ts';
 
-/** The manifests that the API server has refused, until they are applied or the user dismisses them. */
+/** The manifests that were refused, until their file or their object changes, or the user dismisses them. */
 export interface RefusedManifests extends Disposable {
   /** Why they were refused, the last one first. */
   readonly reasons: readonly Reason[];
@@ -27,8 +28,8 @@ export interface RefusedManifests extends Disposable {
 interface Refused {
   readonly uri: vscode.Uri;
   readonly manifest: PlacedManifest;
-  /** The first of them. Undefined: the file has changed since then. */
-  readonly problem: ExplainedProblem | undefined;
+  /** The first of its problems. */
+  readonly problem: ExplainedProblem;
   readonly reason: Reason;
   /** Ends when the manifest is forgotten. */
   readonly watch: Disposable;
@@ -37,7 +38,13 @@ interface Refused {
 /** More are not kept: nobody mends so many at once. */
 const refusedMax = 50;
 
-/** Creates the empty list. Calls `onApplied` with the file and document whose object somebody has created or changed. */
+/** The object whose change makes a refusal out of date: the missing namespace, or else the refused one itself. */
+export function awaitedObject(refused: ObjectRef, message: string): ObjectRef {
+  const name = missingNamespaceIn(message);
+  return name === undefined ? refused : { apiVersion: 'v1', kind: 'Namespace', name };
+}
+
+/** Creates the empty list. Calls `onApplied` with the file and document whose object somebody has changed. */
 export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: number) => void): RefusedManifests {
   const disposables = new DisposableStore();
   const changes = disposables.add(new Emitter<void>());
@@ -49,18 +56,18 @@ export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: numbe
   const remove = (ref: ObjectRef) => {
     if (drop(refKey(ref))) changes.fire();
   };
+  const removeOfFile = (file: vscode.Uri, index?: number): void => {
+    for (const { uri, manifest, reason } of all.values())
+      if (uri.toString() === file.toString() && (index === undefined || index === manifest.index))
+        remove(reason.object);
+  };
+  const files = disposables.add(vscode.workspace.createFileSystemWatcher('**/*.{yaml,yml,json}', true));
+  disposables.add(files.onDidDelete((uri) => removeOfFile(uri)));
+  // Saving an open file changes nothing in the text that was refused.
+  disposables.add(files.onDidChange((uri) => openDocumentOf(uri) ?? removeOfFile(uri)));
   disposables.add(
-    vscode.workspace.onDidChangeTextDocument(({ document: { uri }, contentChanges }) => {
-      if (contentChanges.length === 0 || all.size === 0) return;
-      let hasChanged = false;
-      for (const [key, refused] of all) {
-        if (refused.problem === undefined || refused.uri.toString() !== uri.toString()) continue;
-        const { object: ref } = refused.reason;
-        const reason = refusedReason({ ref, fileName: path.basename(uri.path), text: '', problem: undefined });
-        all.set(key, { ...refused, problem: undefined, reason });
-        hasChanged = true;
-      }
-      if (hasChanged) changes.fire();
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length > 0) removeOfFile(document.uri);
     }),
   );
   return {
@@ -69,12 +76,13 @@ export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: numbe
     },
     onDidChange: changes.event,
     add(session, ref, { uri, text, manifest }, [problem]) {
+      if (problem === undefined) return;
       const key = refKey(ref);
       drop(key);
       if (all.size >= refusedMax) drop(all.keys().next().value ?? '');
       const addOn = missingAddOn(session, ref);
       const reason = refusedReason({ ref, fileName: path.basename(uri.path), text, problem, addOn });
-      const watch = whenApplied(session, ref, () => {
+      const watch = whenApplied(session, awaitedObject(ref, problem.message), () => {
         remove(ref);
         onApplied(uri, manifest.index);
       });
@@ -82,11 +90,7 @@ export function createRefusedManifests(onApplied: (uri: vscode.Uri, index: numbe
       changes.fire();
     },
     remove,
-    removeOfFile(file, index) {
-      for (const { uri, manifest, reason } of all.values())
-        if (uri.toString() === file.toString() && (index === undefined || index === manifest.index))
-          remove(reason.object);
-    },
+    removeOfFile,
     find: (ref) => all.get(refKey(ref)),
     clear() {
       if (all.size === 0) return;

@@ -9,8 +9,8 @@ export interface RefusedManifest {
   /** The file's name, without its folders. */
   readonly fileName: string;
   readonly text: string;
-  /** Why it was refused. Undefined: the file has changed since then. */
-  readonly problem: ExplainedProblem | undefined;
+  /** Why it was refused. */
+  readonly problem: ExplainedProblem;
   /** What the lab has to install so that it has the kind. */
   readonly addOn?: string | undefined;
 }
@@ -34,12 +34,6 @@ export function refusedReason({ ref, fileName, text, problem, addOn }: RefusedMa
     sentence: message('Not applied.'),
     short: message('not applied'),
   };
-  if (problem === undefined)
-    return {
-      ...about,
-      more: message('{0} has changed since it was refused.', fileName),
-      fixes: [fix('apply', message('Apply again')), open, dismiss],
-    };
   const proof = { label: lineLabel(fileName, problem.range.start.line), parts: lineParts(text, problem.range) };
   if (addOn !== undefined)
     return {

@@ -1,14 +1,7 @@
 import * as vscode from 'vscode';
 import { say } from '../../../../base/index.ts';
 import { type KubernetesObject, type ObjectRef, resourceRefs, trackedBy } from '../../../../kubernetes/api/index.ts';
-import {
-  asNew,
-  type FieldChange,
-  type Fix,
-  needsNewObject,
-  restartChange,
-} from '../../../../kubernetes/health/index.ts';
-import { withLastApplied, withoutNulls } from '../../../../tools/kubectl/index.ts';
+import { type FieldChange, type Fix, needsNewObject, restartChange } from '../../../../kubernetes/health/index.ts';
 import { repairMembers } from '../../cluster/break/etcd-members.ts';
 import { restoreNodesAfterAsking } from '../../cluster/break/restore-nodes.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
@@ -32,6 +25,7 @@ import { changeFile, editDocument, planFileChange } from './change-file.ts';
 import { changeLive, isWritten } from './change-live.ts';
 import { bracketPath } from './manifest-places.ts';
 import { tellOfOldValue } from './old-value-notice.ts';
+import { recreationFrom } from './recreate.ts';
 import type { Recreations } from './recreations.ts';
 import { showDocument } from '../../ui/editor-column.ts';
 import { applicationFixes } from './available-fixes.ts';
@@ -186,10 +180,10 @@ async function forRefused(
   if (found === undefined || what === 'dismiss') return refused.remove(ref);
   const { uri, manifest, problem } = found;
   const document = await vscode.workspace.openTextDocument(uri);
-  if (what === 'open') return showDocument(document, toVsCodeRange(problem?.range ?? manifest.titleRange));
-  if (what === 'mend' && problem?.fix !== undefined && !(await editDocument(document, problem.fix.edit)))
+  if (what === 'open') return showDocument(document, toVsCodeRange(problem.range));
+  if (what === 'mend' && problem.fix !== undefined && !(await editDocument(document, problem.fix.edit)))
     return showDocument(document, toVsCodeRange(problem.range));
-  const namespace = missingNamespaceIn(problem?.message ?? '');
+  const namespace = missingNamespaceIn(problem.message);
   if (what === 'install') await (namespace ? createNamespace(session, namespace) : installKind(session, ref));
   const now = await readManifests(language, uri);
   const next = now.manifests.filter((file) => file.manifest.index === manifest.index);
@@ -238,15 +232,7 @@ async function recreateFromFile(
   { uri, manifest }: ManifestInFile,
 ): Promise<void> {
   const live = await session.get(ref);
-  const { uid, namespace } = live.metadata;
-  const body = manifest.body as unknown as KubernetesObject;
-  const placed = { ...body, metadata: { ...body.metadata, ...(namespace && { namespace }) } };
-  await recreations.run(session, {
-    ref,
-    uid,
-    original: asNew(live),
-    replacement: withoutNulls(withLastApplied(placed)) as KubernetesObject,
-  });
+  await recreations.run(session, recreationFrom(ref, live, manifest.body as unknown as KubernetesObject));
   rememberAppliedFile(ref, uri);
   language.clusterChanged();
   tell(t('Recreated {0}', `${ref.kind} ${ref.name}`));

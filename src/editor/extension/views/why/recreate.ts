@@ -11,8 +11,10 @@ import {
   StatusError,
 } from '../../../../kubernetes/api/index.ts';
 import { ignoring, unlessGone } from '../../../../kubernetes/client/index.ts';
+import { asNew } from '../../../../kubernetes/health/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
+import { withLastApplied, withoutNulls } from '../../../../tools/kubectl/index.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
 
 /** All that is needed to finish, also in another window. */
@@ -49,16 +51,34 @@ export async function recreate(
   beforeDelete?: () => Promise<void>,
   clock: Clock = realClock,
 ): Promise<void> {
-  const { ref, uid, replacement } = recreation;
-  // The server looks at the name last, after authorization, validation and admission.
-  await ignoring(['AlreadyExists'], create(session, ref, replacement, { dryRun: 'All' })).catch((error: unknown) => {
-    if (!isQuotaFull(error)) throw error;
-  });
+  const { ref, uid } = recreation;
+  await checkReplacement(session, recreation);
   await beforeDelete?.();
   const resource = await session.resourceOf(ref);
   const options = { gracePeriodSeconds: 1, propagationPolicy: 'Background', preconditions: { uid } } as const;
   await session.client.resource(resource).delete(nameIn(session, resource, ref), options);
   await finishRecreation(session, recreation, clock);
+}
+
+/** Replaces a live object with what an apply of its manifest would create. */
+export function recreationFrom(ref: ObjectRef, live: KubernetesObject, manifest: KubernetesObject): Recreation {
+  const { uid, namespace } = live.metadata;
+  const placed = { ...manifest, metadata: { ...manifest.metadata, ...(namespace && { namespace }) } };
+  return { ref, uid, original: asNew(live), replacement: withoutNulls(withLastApplied(placed)) as KubernetesObject };
+}
+
+/** Rejects if the server would refuse the replacement. It changes nothing. Lessons and the timeline don't see a draft. */
+export async function checkReplacement(
+  session: ClusterSession,
+  { ref, replacement }: Recreation,
+  isDraft = false,
+): Promise<void> {
+  // The server looks at the name last, after authorization, validation and admission.
+  await ignoring(['AlreadyExists'], create(session, ref, replacement, { dryRun: 'All', isDraft })).catch(
+    (error: unknown) => {
+      if (!isQuotaFull(error)) throw error;
+    },
+  );
 }
 
 /** The steps of `recreate` after the delete request. */
@@ -113,14 +133,14 @@ async function create(
   session: ClusterSession,
   ref: ObjectRef,
   body: NewObject<KubernetesObject>,
-  options: { readonly dryRun?: 'All' } = {},
+  { isDraft, ...options }: { readonly dryRun?: 'All'; readonly isDraft?: boolean } = {},
 ): Promise<void> {
   const served = await session.resourceOf(ref);
   const { group, version, resource } = served;
   const { name: _, ...place } = nameIn(session, served, ref);
   const query = { fieldManager: clientSideManager, fieldValidation: 'Strict', ...options } as const;
-  const command = 'kubectl replace --force';
-  await session.transport.request({ verb: 'create', group, version, resource, ...place, body, query, command });
+  const named = isDraft ? {} : { command: 'kubectl replace --force' };
+  await session.transport.request({ verb: 'create', group, version, resource, ...place, body, query, ...named });
 }
 
 /** Repeats a request while the server is in trouble, or a quota still counts the deleted object. */

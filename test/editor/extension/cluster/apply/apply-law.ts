@@ -137,15 +137,39 @@ export function describeApply({ home, admin }: AnyServer, numRuns: number, realK
       }
     });
 
-    it('merges two ports with one number as kubectl does', async () => {
+    it('applies ports that share a number as they are written, which kubectl does not', async () => {
       const [tcp, udp] = ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol }));
-      const service = (ports: unknown[]) => ({ apiVersion: 'v1', kind: 'Service', spec: { ports } });
-      await compareWithKubectl([[tcp], [tcp, udp], [udp]].map((ports) => ({ by: 'editor', manifest: service(ports) })));
-      await compareWithKubectl(
-        [[tcp, udp], [tcp, udp], [udp, tcp], [tcp]].map((ports) => ({ by: 'editor', manifest: service(ports) })),
-      );
-      await editor(named(service([tcp]), 'dns'));
-      expect((await editor(named(service([tcp, udp]), 'dns'))).object).toMatchObject({ spec: { ports: [tcp] } });
+      const service = (ports: unknown[]) => named({ apiVersion: 'v1', kind: 'Service', spec: { ports } }, 'dns');
+      for (const ports of [[tcp], [tcp, udp], [udp], [udp, tcp], [tcp, udp], [tcp]])
+        expect((await editor(service(ports))).object).toMatchObject({ spec: { ports } });
+
+      // A port of somebody else stays.
+      const added = [{ op: 'add', path: '/spec/ports/-', value: udp }];
+      await kubectl('patch', 'service', 'dns', '--type=json', '-p', JSON.stringify(added));
+      expect((await editor(service([tcp]), {})).result).toBe('unchanged');
+      const moved = { ...tcp, targetPort: 5353 };
+      expect((await editor(service([moved]), {})).object).toMatchObject({ spec: { ports: [moved, udp] } });
+    });
+
+    it('applies the other lists whose items may share a merge key as they are written', async () => {
+      const spread = (whenUnsatisfiable: string) => ({ topologyKey: 'zone', maxSkew: 1, whenUnsatisfiable });
+      const version = (...indexes: number[]) => {
+        const pick = <T>(...items: T[]) => indexes.map((index) => items[index]);
+        const ports = pick<object>({ containerPort: 53 }, { containerPort: 53, protocol: 'UDP' });
+        const manifest: any = deployment('shared-keys', {
+          ports,
+          env: pick({ name: 'A', value: '1' }, { name: 'A', value: '2' }),
+        });
+        Object.assign(manifest.spec.template.spec, {
+          hostAliases: pick({ ip: '192.0.2.1', hostnames: ['a'] }, { ip: '192.0.2.1', hostnames: ['b'] }),
+          topologySpreadConstraints: pick(spread('DoNotSchedule'), spread('ScheduleAnyway')),
+        });
+        return manifest;
+      };
+      for (const manifest of [version(0), version(0, 1), version(1), version(1, 0), version(0)]) {
+        expect((await editor(manifest)).object).toMatchObject(manifest);
+        expect((await editor(manifest)).result).toBe('unchanged');
+      }
     });
 
     it('repairs an object in which a release has left two containers', async () => {

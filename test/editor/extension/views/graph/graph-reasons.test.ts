@@ -122,16 +122,6 @@ describe('a refused manifest', () => {
     const wanted = { type: 'fix' as const, reason: 'refused-manifest', object: ref('Deployment', 'web'), fix: 0 };
     expect(fixOf([refused], wanted)).toMatchObject({ kind: 'refused', what: 'mend' });
   });
-
-  it('can be applied again after its file has changed', () => {
-    const [shown] = toGraphReasons([refusedReason({ ...manifest, problem: undefined })], options).reasons;
-    expect([shown?.more, ...(shown?.fixes ?? [])]).toEqual([
-      'web.yaml has changed since it was refused.',
-      'Apply again',
-      'Open web.yaml',
-      'Dismiss',
-    ]);
-  });
 });
 
 it('what only informs is no problem of the graph', () => {

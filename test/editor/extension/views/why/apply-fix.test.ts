@@ -18,6 +18,10 @@ vi.mock('vscode', () => ({
   l10n: { t: (text: string, ...values: string[]) => text.replace(/\{(\d)\}/g, (_, at) => values[Number(at)] ?? '') },
   workspace: {
     onDidChangeTextDocument: () => ({ dispose: () => undefined }),
+    createFileSystemWatcher: () => {
+      const nothing = () => ({ dispose: () => undefined });
+      return { ...nothing(), onDidChange: nothing, onDidDelete: nothing };
+    },
     openTextDocument: async () => ({ getText: () => '' }),
   },
   window: { showInformationMessage: () => undefined },
