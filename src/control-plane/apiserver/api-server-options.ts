@@ -72,7 +72,12 @@ export interface ApiServerOptions {
   /** Called before a request writes a key that has this modRevision, or 0 if the key is new. */
   readonly onWrite?: (key: string, modRevision: number, user: UserInfo, command?: string) => void;
   /** Called when the authorizers have refused a request for a resource. isAllowed asks them again. */
-  readonly onForbidden?: (user: UserInfo, asked: AuthorizationAttributes, isAllowed: () => boolean) => void;
+  readonly onForbidden?: (
+    user: UserInfo,
+    asked: AuthorizationAttributes,
+    isAllowed: () => boolean,
+    client: { readonly userAgent: string; readonly command: string | undefined },
+  ) => void;
   /** The folder where its own moments are kept. Default: they end with the process. */
   readonly momentsDisk?: Disk | undefined;
   /** Called when a request begins to wait for a webhook. */

@@ -48,19 +48,19 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
   const records =
     options.records ??
     createRecords({ clock, status: () => store.status(), momentsDisk: options.momentsDisk, onProblem });
-  const noteForbidden: ApiServer['noteForbidden'] = (user, asked) =>
-    options.onForbidden?.(user, asked, () => authorize(user, asked).allowed);
+  const noteForbidden: ApiServer['noteForbidden'] = ({ user, userAgent, command }, asked) =>
+    options.onForbidden?.(user, asked, () => authorize(user, asked).allowed, { userAgent, command });
   const entrance = createEntrance({
     ...records,
     registry,
     endpoints,
     special: createSpecialHandlers(foundation, records, tokenChain),
     aggregator,
-    checkAllowed(user, asked) {
+    checkAllowed(call, asked) {
       try {
-        return checkAllowed(user, asked);
+        return checkAllowed(call.user, asked);
       } catch (error) {
-        noteForbidden(user, asked);
+        noteForbidden(call, asked);
         throw error;
       }
     },

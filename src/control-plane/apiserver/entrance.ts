@@ -2,7 +2,7 @@ import { type Disposable, toDisposable } from '../../base/index.ts';
 import { newStatusError, type ResourceDefinition } from '../../kubernetes/api/index.ts';
 import type { ApiRequest, Transport, WatchSink } from '../../kubernetes/client/index.ts';
 import type { Aggregator } from './aggregator/index.ts';
-import type { UserInfo } from './attributes.ts';
+import type { AuthorizationAttributes, UserInfo } from './attributes.ts';
 import type { Authorizers } from './authorizers.ts';
 import { type Call, infoOf, isForMany, IncomingCall } from './call.ts';
 import { asStatusError, newBadRequest, newUnknownResource } from './errors.ts';
@@ -23,7 +23,10 @@ interface EntranceDeps {
   readonly endpoints: Endpoints;
   readonly special: SpecialHandlers;
   readonly aggregator: Aggregator;
-  readonly checkAllowed: Authorizers['checkAllowed'];
+  readonly checkAllowed: (
+    call: IncomingCall,
+    asked: AuthorizationAttributes,
+  ) => ReturnType<Authorizers['checkAllowed']>;
   readonly traces: RequestTraces;
   readonly moments: Moments;
   /** Resolves when the kinds of all CustomResourceDefinitions in the cache are served. */
@@ -114,7 +117,7 @@ export function createEntrance(deps: EntranceDeps): Entrance {
     serveWatch(new IncomingCall(user, { ...request, verb: 'watch' }, false), sink);
 
   const readMetrics = async (call: IncomingCall, read: (user: UserInfo) => Promise<object>) => {
-    deps.checkAllowed(call.user, infoOf(call));
+    deps.checkAllowed(call, infoOf(call));
     return read(call.user);
   };
   const transportFor = (user: UserInfo): Transport => ({
@@ -151,7 +154,7 @@ function letIn({ registry, endpoints, checkAllowed }: EntranceDeps, call: Incomi
   call.endpoint = endpoint;
   if (!namespaced) call.namespace = '';
   const { note } = call as Call;
-  note.authorization = checkAllowed(call.user, infoOf(call));
+  note.authorization = checkAllowed(call, infoOf(call));
   if (note.isTimed) note.authorizedMs = clock.elapsedMs();
   if (namespaced && call.namespace === '' && !isForMany(call.verb))
     throw newBadRequest('an empty namespace may not be set during creation');

@@ -37,7 +37,7 @@ export interface ApiServer {
   /** Leaves the trace of a request whose credentials were refused. */
   noteUnauthenticated(call: IncomingCall, error: unknown): void;
   /** Reports a request that was refused before it reached `serve`. */
-  noteForbidden?(user: UserInfo, attributes: AuthorizationAttributes): void;
+  noteForbidden?(call: IncomingCall, attributes: AuthorizationAttributes): void;
   /** As `serve` and `serveWatch`, for a request that has no record yet. */
   request(user: UserInfo, request: ApiRequest): Promise<ApiResponse>;
   watch(user: UserInfo, request: Omit<ApiRequest, 'verb'>, sink: WatchSink): Disposable;

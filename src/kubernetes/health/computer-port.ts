@@ -1,7 +1,10 @@
 import { isPortClosed, message, type PortProblem, portProblemMessage } from '../../base/index.ts';
-import type { RequestResult, RequestUrl } from '../api/index.ts';
+import { isSystemNamespace, type RequestResult, type RequestUrl, type Service } from '../api/index.ts';
+import { openManifest } from './fixes.ts';
 import type { RequestPath } from './paths/hop.ts';
+import { quote } from './proofs.ts';
 import type { Reason } from './reason.ts';
+import { type Rule, stateRule } from './rule.ts';
 import { type HealthView, refOf } from './viewed-objects.ts';
 
 /** Says who has a port of the computer that a Service or a container wants. */
@@ -17,6 +20,50 @@ export function computerPortFinding(problem: PortProblem): Omit<Reason, 'object'
     short: message('port not available'),
   };
 }
+
+/** The reason of the Service that has a node port. For a LoadBalancer it is advice, because its own port may work. */
+export function nodePortReason(problem: PortProblem, view: HealthView): Reason | undefined {
+  for (const service of view.list('Service') ?? []) {
+    const index = service.spec.ports?.findIndex(({ nodePort }) => nodePort === problem.port) ?? -1;
+    if (index < 0) continue;
+    const object = refOf(service, 'Service');
+    return {
+      ...computerPortFinding(problem),
+      ...(service.spec.type !== 'NodePort' && { health: 'none', advice: 'observation' }),
+      object,
+      fixes: [openManifest(object, ['spec', 'ports', index, 'nodePort'])],
+    };
+  }
+  return undefined;
+}
+
+const takenPortOf = ({ status }: Service): number | undefined =>
+  status?.loadBalancer?.ingress?.[0]?.ports?.find(({ error }) => error === 'lab.drydock.dev/PortInUse')?.port;
+
+/** A LoadBalancer whose own port is taken. It is advice, because its node port may work. */
+export const balancerPortRule: Rule<'Service'> = stateRule(
+  'Service',
+  (service, view) => {
+    const port = takenPortOf(service);
+    const nodePort = service.spec.ports?.find((each) => each.port === port)?.nodePort;
+    if (port === undefined || isSystemNamespace(service.metadata.namespace ?? '')) return undefined;
+    const said = view.warningsOf(service).find(({ reason }) => reason === 'PortUnavailable')?.message;
+    const isNodePortOpen = ![...(view.list('FailedCall') ?? [])].some(
+      ({ spec }) => spec.nodePort?.port === nodePort && isPortClosed(spec.nodePort),
+    );
+    return {
+      id: 'computer-port',
+      lesson: 'service-types/load-balancer',
+      health: 'none',
+      advice: 'observation',
+      sentence: message('The load balancer could not open port {0} of this computer.', port),
+      ...(nodePort && isNodePortOpen ? { next: message('Use its node port: {0}', `localhost:${nodePort}`) } : {}),
+      short: message('port not available'),
+      ...(said !== undefined && isNodePortOpen && { proof: quote(message('The controller says'), said) }),
+    };
+  },
+  (service) => takenPortOf(service) !== undefined,
+);
 
 /**
  * The path of a request from the computer that does not get into the lab. Undefined if it does. `inLab` is its path

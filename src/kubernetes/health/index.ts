@@ -1,3 +1,4 @@
+export * from './access-objects.ts';
 export * from './find-reasons.ts';
 export { inLog, inManifest } from './proofs.ts';
 export * from './reason.ts';
@@ -37,6 +38,7 @@ export {
 export type { RequestHop, RequestPath } from './paths/hop.ts';
 export { causeChain, causesFirst } from './causes-first.ts';
 export { recordedCalls } from './paths/inherited-call.ts';
+export { objectsOnPath } from './paths/objects-on-path.ts';
 export * from './paths/request-path.ts';
 export { quorumReason } from './rules/quorum.ts';
 export { recentLogSeconds, repeatedErrorAdvice } from './rules/repeated-error.ts';

@@ -28,7 +28,7 @@ function addressesOfIngress({ spec, status }: Ingress): readonly string[] {
   const tlsHosts = (spec?.tls ?? []).flatMap(({ hosts }) => hosts ?? (spec?.rules ?? []).map(({ host = '' }) => host));
   const places = [
     ...(spec?.rules ?? []).flatMap(({ host, http }) =>
-      (http?.paths ?? [{ path: '/' }]).map(({ path }) => ({ host, path })),
+      (http?.paths ?? (spec?.defaultBackend ? [{ path: '/' }] : [])).map(({ path }) => ({ host, path })),
     ),
     ...(spec?.defaultBackend ? [{ host: '', path: '/' }] : []),
   ];

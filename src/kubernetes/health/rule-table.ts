@@ -2,6 +2,7 @@ import { manifestRules } from './manifest-rules.ts';
 import { podReason, podRules } from './pod-reason.ts';
 import type { ClusterRule, Rule } from './rule.ts';
 import { accessRule, withMissingFile } from './access/access-advice.ts';
+import { balancerPortRule } from './computer-port.ts';
 import { dockerRule } from './docker/container-reason.ts';
 import { failedBuildRule } from './docker/failed-build.ts';
 import { placeholderRule } from './placeholders/cluster-rule.ts';
@@ -63,6 +64,7 @@ export const rules: readonly Rule[] = [
   serviceRule,
   sharedServiceRule,
   noLoadBalancerRule,
+  balancerPortRule,
   policyRule,
   stoppedIngressRule,
   ingressRule,

@@ -24,6 +24,8 @@ export interface Lifetime {
   readonly isOver?: () => boolean;
   /** While this is true, time alone does not end the record. */
   readonly lasts?: () => boolean;
+  /** It is kept so long after its last try, if that is longer than usual. */
+  readonly keptMs?: number;
   /** `noteSuccess` with one of these ends the record. */
   readonly successKeys?: readonly string[];
   /** `noteCorrection` with this key marks the record as corrected, until it is tried again. */
@@ -70,7 +72,8 @@ export class CallRecords implements Disposable {
     const needed = new Set([...records.values()].flatMap(({ causes = [] }) => causes));
     for (const [key, record] of records) {
       if (this.isRecent(record)) continue;
-      if (needed.has(record) || record.lasts?.()) this.setFlag(record, 'isRepeated', false);
+      const isKept = this.clock.nowMs() - record.lastMs < (record.keptMs ?? 0);
+      if (isKept || needed.has(record) || record.lasts?.()) this.setFlag(record, 'isRepeated', false);
       else records.delete(key);
     }
     const objects = Array.from(records.values(), ({ object }) => object);
@@ -220,7 +223,10 @@ const keyOf = (spec: FailedCall['spec']): string =>
   );
 
 /** Calls push out only those of the same sort, caller and Service, so that many missing pages do not hide one upload. */
-function groupOf({ pod, loopback, response, exchange, attempt, connection, refusal }: FailedCall['spec']): string {
+function groupOf(spec: FailedCall['spec']): string {
+  const { pod, loopback, response, exchange, attempt, connection, refusal, request, nodePort } = spec;
+  if (nodePort !== undefined) return `nodePort ${nodePort.port}`;
+  if (request !== undefined && pod === undefined) return 'request';
   const ends = `${pod?.namespace}/${pod?.name} ${attempt?.service?.namespace}/${attempt?.service?.name}`;
   if (loopback !== undefined) return `loopback ${ends}`;
   if (exchange !== undefined) return `exchange ${ends}`;

@@ -1,5 +1,10 @@
 import { type Disposable, DisposableStore, shortText } from '../../base/index.ts';
-import type { AuthorizationAttributes, ComputedResource, UserInfo } from '../../control-plane/apiserver/index.ts';
+import type {
+  ApiServerOptions,
+  AuthorizationAttributes,
+  ComputedResource,
+  UserInfo,
+} from '../../control-plane/apiserver/index.ts';
 import { type ConnectionAttempt, mayBeLongPoll } from '../../kubernetes/api/index.ts';
 import {
   type Flow,
@@ -16,6 +21,19 @@ import { attemptOf, identityOf, translatedPacketOf, watchPath } from './connecti
 
 /** Longer names and paths are cut. */
 const lengthMax = 253;
+/** A person reads the error first, and asks later. */
+const refusalKeptMs = 300_000;
+const groupsMax = 16;
+const plainWord = /^[\w.-]{0,126}$/;
+/** Of a user or a group: `jane@example.com`, `system:serviceaccount:shop:app`, `Jane Doe`. */
+const plainName = /^[\p{L}\p{N}_][\p{L}\p{N}_.:@ -]{0,252}$/u;
+
+type ApiClient = Parameters<NonNullable<ApiServerOptions['onForbidden']>>[3];
+
+/** A component in this process has no user agent. The editor and `drydock why` try every kind, and expect refusals. */
+const isUsersTool = ({ userAgent, command }: ApiClient): boolean =>
+  userAgent !== '' && userAgent !== 'drydock-vscode' && command !== 'drydock why';
+
 const always = (): boolean => true;
 const correctionKeyOf = ({ sourceIp, ip }: Flow): string => `${sourceIp} ${ip}`;
 
@@ -38,17 +56,25 @@ export class FailedCalls extends CallRecords implements ComputedResource {
     this.store.add(network.onFailedFlow((flow) => this.noteFlow(flow)));
     this.store.add(network.onFailedRequest((request) => this.noteExchange(request)));
     this.store.add(network.onPodCall((call) => this.noteCall(call)));
+    this.store.add(
+      network.onNodePortProblem(({ problem, isOver }) => this.note({ nodePort: problem }, { isOver, lasts: always })),
+    );
   }
 
-  /** Notes a refused request, if it has come with the token of a pod. isAllowed asks the authorizers again. */
-  noteRefusal({ name: user, extra }: UserInfo, asked: AuthorizationAttributes, isAllowed: () => boolean): void {
+  /** Notes a refused request of a pod, or of a user's own tool. isAllowed asks the authorizers again. */
+  noteRefusal(
+    { name: user, groups, extra }: UserInfo,
+    asked: AuthorizationAttributes,
+    isAllowed: () => boolean,
+    client: ApiClient,
+  ): void {
     const [name] = extra?.['authentication.kubernetes.io/pod-name'] ?? [];
     const [uid] = extra?.['authentication.kubernetes.io/pod-uid'] ?? [];
-    const podNamespace = /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
+    const accountNamespace = /^system:serviceaccount:([^:]+):/.exec(user)?.[1];
     const { verb, group = '', resource, subresource, namespace = '' } = asked;
-    if (name === undefined || podNamespace === undefined || !resource) return;
-    // The pod chooses these words, and advice shows them in a command.
-    if (!/^[\w.-]{0,126}$/.test(`${namespace}${subresource ?? ''}`)) return;
+    // The client chooses these words, and advice shows them in a command.
+    if (!resource || ![verb, group, resource, namespace, subresource ?? ''].every((word) => plainWord.test(word)))
+      return;
     const request = {
       user,
       verb,
@@ -56,7 +82,15 @@ export class FailedCalls extends CallRecords implements ComputedResource {
       resource: subresource ? `${resource}/${subresource}` : resource,
       namespace,
     };
-    this.note({ pod: { namespace: podNamespace, name, uid }, request }, { isOver: isAllowed });
+    if (name !== undefined && accountNamespace !== undefined) {
+      this.note({ pod: { namespace: accountNamespace, name, uid }, request }, { isOver: isAllowed });
+      return;
+    }
+
+    const isComponent = accountNamespace === undefined && user.startsWith('system:');
+    if (isComponent || !isUsersTool(client) || !plainName.test(user)) return;
+    const own = groups.filter((each) => plainName.test(each)).slice(0, groupsMax);
+    this.note({ request: { ...request, groups: own } }, { isOver: isAllowed, keptMs: refusalKeptMs });
   }
 
   override dispose(): void {

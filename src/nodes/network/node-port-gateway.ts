@@ -1,4 +1,4 @@
-import { type ByteDuplex, type Disposable, isPortClosed, portProblemText } from '../../base/index.ts';
+import { type ByteDuplex, type Disposable, isPortClosed, type PortProblem, portProblemText } from '../../base/index.ts';
 import type { Clock, ComputerPorts, PortClaim } from '../../platform/index.ts';
 import { forwardConnection } from './forward-connection.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
@@ -16,6 +16,9 @@ export interface NodePortProblem {
   readonly port: number;
   readonly servicePortName: string;
   readonly message: string;
+  readonly problem: PortProblem;
+  /** True once the port is free, no longer wanted, or has another problem. */
+  readonly isOver: () => boolean;
 }
 
 export interface NodePortGatewayOptions {
@@ -51,7 +54,8 @@ export function createNodePortGateway({
       if (problem === undefined) return;
       const name = `port "nodePort for ${servicePortName}" (127.0.0.1:${port}/tcp4)`;
       const what = isPortClosed(problem) ? `can't open ${name}, skipping it` : name;
-      onProblem({ nodeName, port, servicePortName, message: `${what}: ${portProblemText(problem)}` });
+      const isOver = (): boolean => entry.closed || entry.claim?.problem !== problem;
+      onProblem({ nodeName, port, servicePortName, message: `${what}: ${portProblemText(problem)}`, problem, isOver });
     };
     const forward = (outside: ByteDuplex) =>
       void forwardConnection(outside, clock, (isCheck) => connect(port, isCheck));

@@ -6,7 +6,7 @@ import { possibleSenders, servedUrls } from './known-requests.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** Kinds that users seldom write, or of which only the deletion is checked. */
-const unlisted: readonly string[] = [...recordKinds, 'ConfigMap', 'Namespace', 'ReplicaSet'];
+const unlisted: readonly string[] = [...recordKinds, 'ClusterRole', 'ConfigMap', 'Namespace', 'ReplicaSet', 'Role'];
 
 /** For a report without findings: what was checked, what could not be seen, and a request to try. */
 export async function coverageOf(snapshot: Snapshot, subject: ObjectRef | undefined): Promise<readonly Message[]> {

@@ -22,6 +22,8 @@ export interface Findings {
   readonly isEtcdDown?: true;
   /** What was checked, if nothing was found. */
   readonly coverage?: readonly Message[];
+  /** Stands above the last line, if no problem was found. */
+  readonly noCause?: readonly Message[];
 }
 
 /** Puts a message into the user's language. */
@@ -44,7 +46,11 @@ export function formatFindings(findings: Findings, say: Say): string {
     reasons.some(({ fixes }) => fixes.some(({ kind }) => kind === 'realCluster')) ? realClusterLines(say) : [],
     [...waiting, ...(unexplained.length > unexplainedMax ? ['…'] : [])],
     ...outsideNotes.map((note) => reasonLines(note, nameOf, say)),
-    [...gapMessages(findings.gaps), ...(request ? requestSummary(request) : [summaryOf(findings, nameOf)])].map(say),
+    [
+      ...gapMessages(findings.gaps),
+      ...(findings.noCause ?? []),
+      ...(request ? requestSummary(request) : [summaryOf(findings, nameOf)]),
+    ].map(say),
   ];
   return blocks
     .filter((lines) => lines.length > 0)

@@ -30,6 +30,7 @@ import {
 import { type FindOptions, lookOnce } from '../../kubernetes/health/keeper/index.ts';
 import type { Kubectl } from '../kubectl/index.ts';
 import { type HiddenNamespaces, hiddenPathMessage, isHiddenNamespace, isHiddenPath } from './hidden-paths.ts';
+import { withReasonsOnPath } from './object-reasons.ts';
 
 /** What became of a request. */
 export interface FollowedRequest {
@@ -107,7 +108,7 @@ export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | 
   const alternative = await look((view) => alternativeRequestOf(tried, view));
   const second = alternative && (await send(lab, alternative.url, alternative.client));
   const servesAlternative = second?.status === undefined ? undefined : second.status < 400;
-  return look((view) => {
+  const followed = await look((view): FollowedRequest => {
     const { calls, container, error } = tried.result;
     const inCluster = triedPath({ ...tried, servesAlternative }, view);
     const isUnknownPort =
@@ -122,6 +123,8 @@ export async function followUrl(lab: LabAccess, word: string, from: ObjectRef | 
       isUntried: isUnknownPort && path === inCluster,
     };
   });
+  const reasons = await withReasonsOnPath(lab.objects, followed.path, tried.result.calls, followed.reasons);
+  return { ...followed, reasons: reasons.filter(({ object }) => !isHiddenNamespace(hidden, object.namespace)) };
 }
 
 /** Why the computer cannot call a host. */

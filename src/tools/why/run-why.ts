@@ -11,9 +11,9 @@ import {
   type Translate,
   withoutControls,
 } from '../../base/index.ts';
-import { apiVersionOf, type ObjectRef, type Pod, resourceRefs } from '../../kubernetes/api/index.ts';
+import { apiVersionOf, type ObjectRef, resourceRefs } from '../../kubernetes/api/index.ts';
 import {
-  causesFirst,
+  accessKinds,
   causesOnPathsOf,
   explainedCustomKinds,
   explainedKinds,
@@ -40,6 +40,9 @@ import { coverageOf } from './coverage.ts';
 import { createTrace, followUrl, looksLikeUrl } from './follow-url.ts';
 import { type Findings, formatFindings } from './findings.ts';
 import { hiddenNamespacesIn, isExam } from './hidden-paths.ts';
+import { noCauseMessages } from './no-cause.ts';
+import { findReasonsAbout, withCauses } from './object-reasons.ts';
+import { findOwnRefusals } from './own-refusals.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
 
 /** The flags of `drydock why`. */
@@ -108,7 +111,14 @@ export async function explain(
     const { kubectl, snapshot } = await connect(machine);
     const look = (asked: Question) => findInScope(kubectl, snapshot, asked);
     try {
-      if (!report) return await printFindings(machine, await look(question), t);
+      if (!report) {
+        const findings = await look(question);
+        return await printFindings(
+          machine,
+          { ...findings, noCause: await noCauseMessages(kubectl, findings, question) },
+          t,
+        );
+      }
       await machine.output.write(await reportOn(kubectl, snapshot, question, look, t));
       return 0;
     } finally {
@@ -198,7 +208,7 @@ async function connect(
 }
 
 async function findInScope(
-  { namespace, 'all-namespaces': allNamespaces }: Values,
+  { namespace, kubeconfig, 'all-namespaces': allNamespaces }: Values,
   kubectl: Kubectl,
   snapshot: Snapshot,
   { url, target }: Question,
@@ -214,7 +224,10 @@ async function findInScope(
       isApiDown: true,
     };
   if (url !== undefined) return await follow(kubectl, snapshot, url, target);
-  const found = await findWithDependencies(kubectl, snapshot, target);
+  const seen = await findWithDependencies(kubectl, snapshot, target);
+  const seesRefusals = seen.reasons.some(({ id }) => id === 'request-forbidden');
+  const refusals = target !== undefined || seesRefusals ? [] : await findOwnRefusals(kubectl, snapshot, kubeconfig);
+  const found = { ...seen, reasons: [...refusals, ...seen.reasons] };
   const isAboutNamespace = namespace !== '' && !allNamespaces && target === undefined;
   const findings = isAboutNamespace ? withDockerAsNotes(found) : found;
   const isEmpty = findings.reasons.every(({ advice }) => advice === 'forecast') && findings.unexplained.length === 0;
@@ -270,24 +283,26 @@ async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undef
   // Without a quorum, the other objects can't be read.
   if (etcd.some(({ health }) => health === 'error'))
     return { reasons: etcd, unexplained: [], gaps, namespace: undefined, subject: undefined, isEtcdDown: true };
-  const subject = target && (await readSubject(kubectl, target));
-  const wantsLogOf = (source: ObjectRef, { metadata }: Pod) =>
-    subject === undefined || [source, { ...metadata, kind: 'Pod' }].some((ref) => isSame(ref, subject.object));
-  const all = [...etcd, ...(await findReasons({ ...snapshot, wantsLogOf }))];
-  const isChosen = (ref: ObjectRef): boolean =>
-    subject === undefined ? ref.namespace === namespace : isSame(ref, subject.object);
-  const causes = await lookOnce(snapshot, (view) => causesOnPathsOf(isChosen, view));
-  snapshot.throwIfFailed();
-  if (subject !== undefined) {
-    const reasons = withCauses(reasonsAbout(subject.object, all), causes);
+  if (target !== undefined) {
+    const subject = await readSubject(kubectl, target);
+    const reasons = await findReasonsAbout(snapshot, [subject.object]);
+    snapshot.throwIfFailed();
     const isUnexplained = reasons.length === 0 && subject.health !== 'ok' && subject.health !== 'none';
     return { reasons, unexplained: isUnexplained ? [subject] : [], gaps, namespace, subject: subject.object };
   }
+  const all = [...etcd, ...(await findReasons({ ...snapshot, wantsLogOf: () => true }))];
+  const causes = await lookOnce(snapshot, (view) => causesOnPathsOf((ref) => ref.namespace === namespace, view));
+  snapshot.throwIfFailed();
   // An Application that fails has not created its namespace yet.
-  if (!all.some(({ dependents }) => dependents?.length)) checkNamespace(snapshot);
-  const inside = all.filter(({ object }) => object.kind !== 'Namespace' || (namespace ?? object.name) === object.name);
+  if (!all.some(({ object, dependents }) => object.kind === 'Application' && dependents?.length))
+    checkNamespace(snapshot);
+  // The ClusterRoles of another cluster are mostly those of its operators.
+  const isForeign = ({ kind, name }: ObjectRef): boolean =>
+    namespace !== undefined &&
+    (kind === 'Namespace' ? name !== namespace : kind === 'ClusterRole' && snapshot.isOtherCluster === true);
+  const inside = all.filter(({ object }) => !isForeign(object));
   const reasons = withCauses(inside, causes);
-  return { reasons, unexplained: unexplainedPods(snapshot, reasons), gaps, namespace, subject };
+  return { reasons, unexplained: unexplainedPods(snapshot, reasons), gaps, namespace, subject: undefined };
 }
 
 async function etcdReasons(snapshot: Snapshot): Promise<readonly Reason[]> {
@@ -301,8 +316,9 @@ async function etcdReasons(snapshot: Snapshot): Promise<readonly Reason[]> {
 /** Rejects if the object does not exist, or if no rule is about its kind. */
 async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: Target) {
   const mapping = await mapper.ofArgument(kind);
-  const kinds: readonly string[] = [
-    ...explainedKinds.filter((each) => !recordKinds.includes(each)),
+  const withRules = explainedKinds.filter((each) => !recordKinds.includes(each));
+  const kinds = [
+    ...[...new Set<string>([...withRules, ...accessKinds])].sort(),
     ...explainedCustomKinds,
     ...monitorKinds,
   ];
@@ -315,30 +331,6 @@ async function readSubject({ mapper, api, namespace }: Kubectl, { kind, name }: 
   const place = mapping.namespaced ? { namespace } : {};
   return { object: { apiVersion: apiVersionOf(mapping), kind: mapping.kind, name, ...place }, health, state };
 }
-
-/** The reasons of an object and of its pods, and those that they follow from. */
-function reasonsAbout(subject: ObjectRef, all: readonly Reason[]): readonly Reason[] {
-  const isAbout = ({ object, alike = [], writtenAs = object }: Reason, other: ObjectRef) =>
-    [object, writtenAs, ...alike].some((ref) => isSame(ref, other));
-  // That a Deployment is scaled to 0 is told of its Service.
-  const isFixedIn = ({ fixes }: Reason) => fixes.some((fix) => fix.kind === 'change' && isSame(fix.object, subject));
-  const isNeeded = ({ dependents = [] }: Reason) => dependents.some((ref) => isSame(ref, subject));
-  const own = new Set(all.filter((reason) => isAbout(reason, subject) || isFixedIn(reason) || isNeeded(reason)));
-  // The loop also visits what it adds, because a cause can have a cause.
-  for (const { cause } of own) for (const reason of all) if (cause && isAbout(reason, cause)) own.add(reason);
-  return all.filter((reason) => own.has(reason));
-}
-
-/** Adds the causes that are not told yet. Many failed requests have the same one. */
-function withCauses(reasons: readonly Reason[], causes: readonly Reason[]): readonly Reason[] {
-  const keyOf = ({ id, object, writtenAs = object }: Reason): string => `${id} ${writtenAs.uid}`;
-  const added = new Map(causesFirst(causes).map((cause) => [keyOf(cause), cause]));
-  for (const reason of reasons) added.delete(keyOf(reason));
-  return causesFirst([...reasons, ...added.values()]);
-}
-
-const isSame = (a: Omit<ObjectRef, 'apiVersion'>, b: ObjectRef): boolean =>
-  a.kind === b.kind && a.namespace === b.namespace && a.name === b.name;
 
 /** A mistyped namespace is empty, and would look healthy. */
 function checkNamespace({ namespace, gaps, informer }: Snapshot): void {

@@ -32,6 +32,12 @@ const role = (groups: string, resources: string): string =>
 const binding = (kind: string, name: string): string =>
   role('""', 'pods') +
   manifest(`${rbac}/v1`, 'RoleBinding', 'b', `roleRef: {apiGroup: ${rbac}, kind: ${kind}, name: ${name}}`);
+const paths = 'http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: web, port: {number: 80}}}}]}';
+const ingress = (rules: string, more = ''): string =>
+  manifest('networking.k8s.io/v1', 'Ingress', 'front', `spec: {${more} rules: [${rules}]}`) +
+  manifest('v1', 'Service', 'web', 'spec: {ports: [{port: 80}]}');
+const split = (key: string): string =>
+  `The rule for a.localhost has no paths, so this host gets 404. An extra dash has made two rules of one: a host without paths, and paths for all other hosts. Remove the dash before “${key}”.`;
 const reader = manifest(
   'v1',
   'Pod',
@@ -63,6 +69,28 @@ it.each<readonly [message: string, text: string, hasFix: boolean]>([
   ['There is no resource "Ingress". Did you mean "ingresses"?', role('networking.k8s.io', 'Ingress'), true],
   ['There is no API group "v1". Did you mean ""?', role('v1', 'pods'), true],
   ['There is no API group "apps/v1". Did you mean "apps"?', role('apps/v1', 'deployments'), true],
+  [
+    'This rule grants nothing for deployments, which are in the API group apps. Its apiGroups has only "".',
+    role('""', 'pods, deployments, deployments/scale'),
+    true,
+  ],
+  [
+    'This rule grants nothing for ingresses, which are in the API group networking.k8s.io. Its apiGroups has only extensions.',
+    role('extensions', 'ingresses'),
+    true,
+  ],
+  [
+    'This rule grants nothing for pods, which are in the API group "". Its apiGroups has only app, batch.',
+    role('app, batch', 'jobs, pods/log'),
+    true,
+  ],
+  [split('http:'), ingress(`{host: a.localhost}, {${paths}}`), true],
+  [split('host:'), ingress(`{${paths}}, {host: a.localhost}`), true],
+  [
+    'The rule for a.localhost has no paths, so this host gets 404. Each rule needs its own http.paths. Rules do not share their paths.',
+    ingress(`{host: a.localhost}, {host: b.localhost, ${paths}}`),
+    false,
+  ],
 ])('%s', (message, text, hasFix) => {
   const problems = problemsIn(text);
   expect(problems.map((problem) => [problem.message, problem.fix !== undefined])).toEqual([[message, hasFix]]);
@@ -74,6 +102,15 @@ it('accepts built-in roles, all built-in resources, and those of other groups', 
     binding('ClusterRole', 'view'),
     role('"", example.com', 'service'),
     role('""', '"*", pods/log'),
+    role('"*"', 'deployments'),
+    role('serving.knative.dev', 'services'),
+    role('"", extensions, apps', 'pods, deployments, podsecuritypolicies'),
+    role('extensions', 'deployments').replace(
+      'rules: [',
+      'rules: [{apiGroups: [apps], resources: ["*"], verbs: [get]}, ',
+    ),
+    ingress('{host: a.localhost}', 'defaultBackend: {service: {name: web, port: {number: 80}}},'),
+    ingress(`{host: a.localhost}, {host: a.localhost, ${paths}}`),
     ...builtinResources.map(({ group, resource }) => role(`"${group}"`, resource)),
   ];
   expect(texts.flatMap(problemsIn)).toEqual([]);

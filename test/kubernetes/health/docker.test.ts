@@ -474,6 +474,7 @@ it('follows a port-forward while it is open, and explains a cluster name that is
     ✗ port  81
       The connection is refused. The pod listens on 80.
 
+    To ask somebody for help, print a report: drydock why --report localhost:8888
     The request has failed. No more is known about the cause.
     [exit 1]"
   `);

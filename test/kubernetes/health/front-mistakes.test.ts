@@ -259,8 +259,10 @@ it('an app’s own nginx tells the reason of its response', async () => {
   expect(await trace(...paths.map((path) => `proxy.default/${path}`))).toMatchInlineSnapshot(`
     "✗ proxy.default/api/index.html 'nginx-response' nginx answered a request for /api/index.html with 404. The backend has answered 404 for /api/index.html. A path in proxy_pass, even a single /, replaces the location’s prefix. Without one, the prefix is passed on. The block that has answered: location /api/
       'nginx-response' nginx answered a request for /api/index.html with 404. It has looked for /usr/share/nginx/html/api/index.html, which does not exist. The block that has answered: server
-    → proxy.default/good/index.html
+      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
+    → proxy.default/good/index.html 'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
     → proxy.default/var/users 'nginx-response' nginx answered a request for /var/users with 200. The backend was asked for / instead. With a variable, the path in proxy_pass replaces the whole path. The block that has answered: location /var/
+      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
     → proxy.default/spa/main.js 'nginx-response' nginx answered a request for /spa/main.js with 200. It has sent the page /index.html in place of this file. Check that the file’s path fits root or alias. The block that has answered: server
     → proxy.default/spa/cart
     ✗ proxy.default/loop/a 'nginx-response' nginx answered a request for /loop/a with 500. try_files or rewrite leads to /loop/index.html again and again. Check that this file exists below root. The block that has answered: location /loop/
@@ -448,7 +450,10 @@ it('a Service over unlike workloads is named if its caller has trouble, or a tra
   expect(await withLog('OK')).toBe('');
   expect(await withLog('error: web is down')).toBe('');
   const lines = new Set((await trace(...Array<string>(10).fill('mixed.default'))).split('\n'));
-  expect([...lines].sort()).toEqual(['→ mixed.default', expect.stringMatching(/^✗.*also selects the Pod idler/)]);
+  expect([...lines].sort()).toEqual([
+    expect.stringMatching(/^→ mixed.default 'service-other-pods'/),
+    expect.stringMatching(/^✗.*also selects the Pod idler/),
+  ]);
 });
 
 it('Gateways and HTTPRoutes that are not attached, accepted or resolved', async () => {
@@ -522,12 +527,13 @@ it('Gateways and HTTPRoutes that are not attached, accepted or resolved', async 
   expect(await trace('vacant.localhost:8700')).toMatch('This Service reaches no pod');
   const urls = ['good', 'narrow', 'orphan', 'typo', 'backend'].map((name) => `${name}.localhost:8700`);
   expect(await trace(...urls, 'good.localhost:8700/a.png', 'localhost:8701')).toMatchInlineSnapshot(`
-    "→ good.localhost:8700
+    "→ good.localhost:8700 'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
     ✗ narrow.localhost:8700 'gateway-no-route' No HTTPRoute of this Gateway matches narrow.localhost/. Its routes are for narrow.localhost/docs (PathPrefix).
     ✗ orphan.localhost:8700 'route-unattached' This HTTPRoute is not attached to its Gateway. It has no parentRefs. A Gateway serves only the routes that name it there.
     ✗ typo.localhost:8700 'route-unattached' This HTTPRoute is not attached to its Gateway. There is no Gateway called “gw-dor”.
     ✗ backend.localhost:8700 'route-backend' A rule of this HTTPRoute has an invalid reference. There is no Service called “weeb”.
     ✗ good.localhost:8700/a.png 'nginx-response' nginx answered a request for /a.png with 404. It has looked for /usr/share/nginx/html/a.png, which does not exist. The block that has answered: server
+      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
     ✗ localhost:8701 'gateway-unserved' No controller serves this Gateway. There is no GatewayClass called “ngnix”."
   `);
 });

@@ -327,7 +327,7 @@ it('a failed path tells of a pod on it that has an old configuration', async () 
   await clinic.patch('ConfigMap', 'conf', { data: data(8080) });
   await clinic.reason('stale-config', 120_000);
   expect(await outline('front:8080', 'client')).toMatch(/✗Service stale-config call-wrong-port$/);
-  expect(await outline('tcp://front:8080', 'client')).toBe('Client DNS Service Pod Port');
+  expect(await outline('tcp://front:8080', 'client')).toMatch(/^Client DNS Service Pod Port stale-config/);
   expect(await outline('web:81', 'client')).toBe('Client DNS ✗Service call-wrong-port');
 });
 
@@ -360,7 +360,7 @@ it('marks the first hop that fails', async () => {
     https://web:8080: Client DNS Service Pod Port ✗HTTP
     192.0.2.1: Client ✗Port
     shop.localhost/empty: Client Ingress ✗Service service-label
-    shop.localhost/none: Client ✗Ingress ingress-service
+    shop.localhost/none: Client ✗Ingress ingress-service ingress-port
     localhost:81: Client ✗Port"
   `);
   await expect(follow('http://elsewhere.invalid')).rejects.toThrow('nothing outside the lab is tried');

@@ -177,7 +177,7 @@ it('two pods that fail because of each other are still a problem', async () => {
   expect((await listed(60_000)).filter((line) => line.startsWith('problem'))).not.toEqual([]);
 });
 
-it('a pod that listens late needs a readinessProbe, and one on 127.0.0.1 has two faults', async () => {
+it('a pod that listens late is a problem until then, and one on 127.0.0.1 has two faults', async () => {
   await apply(
     pod('late', `sleep 30; ${serve}`),
     pod('local', site('listen 127.0.0.1:3000;')),
@@ -188,7 +188,7 @@ it('a pod that listens late needs a readinessProbe, and one on 127.0.0.1 has two
   await clinic.reason('port-closed');
   expect(clinic.keeper.current.map(tell).join('\n')).toMatchInlineSnapshot(`
     "warning Pod late (request failed)
-    This pod gets requests on port 80, where nothing listens. If the program is still starting, add a readinessProbe. Without one, a new pod gets requests before it listens.
+    This pod gets requests on port 80, where nothing listens. It has opened no port so far. If it is not still starting, check that its command starts a server, and read its log.
     (Open manifest) manifest of Pod at spec.containers
     warning Pod local (request failed)
     This pod gets requests on port 80, where nothing listens. The program listens on port 3000, and only at 127.0.0.1. The ports must agree, and it must listen on 0.0.0.0.

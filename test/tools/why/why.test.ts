@@ -84,6 +84,8 @@ it('prints the reasons of a namespace, without the control characters of a log',
     Also checked the failed lookups, connections and requests that the lab has recorded.
     If something still does not work, try a request: drydock why URL
 
+    If a command has failed, no cause was found for it.
+    To ask somebody for help, print a report: drydock why --report -n kube-public
     Problems found in the namespace kube-public: 0
     [exit 0]"
   `);
@@ -114,6 +116,8 @@ it('is started by the launcher, and speaks Korean', async () => {
     실패로 기록된 DNS 조회, 연결, 요청도 확인했습니다.
     그래도 동작하지 않으면 요청을 보내 보세요: drydock why URL
 
+    실패한 명령이 있다면 그 원인은 찾지 못했습니다.
+    다른 사람에게 도움을 요청하려면 보고서를 출력하세요: drydock why --report -n kube-public
     네임스페이스 kube-public에서 찾은 문제: 0개
     "
   `);
@@ -127,7 +131,7 @@ it('only reads another cluster, and says what it may not list', async () => {
       The node says: failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
       The editor offers: Open manifest
 
-    You may not list these, so reasons may be missing: configmaps, cronjobs.batch, daemonsets.apps, endpointslices.discovery.k8s.io, events, horizontalpodautoscalers.autoscaling, ingresses.networking.k8s.io, jobs.batch, namespaces, networkpolicies.networking.k8s.io, nodes, persistentvolumeclaims, persistentvolumes, poddisruptionbudgets.policy, replicationcontrollers, statefulsets.apps
+    You may not list these, so reasons may be missing: clusterroles.rbac.authorization.k8s.io, configmaps, cronjobs.batch, daemonsets.apps, endpointslices.discovery.k8s.io, events, horizontalpodautoscalers.autoscaling, ingresses.networking.k8s.io, jobs.batch, namespaces, networkpolicies.networking.k8s.io, nodes, persistentvolumeclaims, persistentvolumes, poddisruptionbudgets.policy, replicationcontrollers, roles.rbac.authorization.k8s.io, statefulsets.apps
     Problems found for deployment/web: 1
     [exit 1]"
   `);
@@ -146,7 +150,7 @@ it('says what is wrong with its arguments, and dials nothing without a server', 
     [exit 2]
     Error from server (NotFound): deployments.apps "nope" not found
     [exit 2]
-    error: no reasons are known for the kind Secret, only for: ConfigMap, CronJob, DaemonSet, Deployment, DockerContainer, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Service, StatefulSet, Application, Gateway, HTTPRoute, PodMonitor, PrometheusRule, ServiceMonitor
+    error: no reasons are known for the kind Secret, only for: ClusterRole, ClusterRoleBinding, ConfigMap, CronJob, DaemonSet, Deployment, DockerContainer, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Role, RoleBinding, Service, ServiceAccount, StatefulSet, Application, Gateway, HTTPRoute, PodMonitor, PrometheusRule, ServiceMonitor
     [exit 2]
     error: an object is in one namespace: use -n, not -A
     [exit 2]
@@ -207,6 +211,67 @@ it('fails instead of finding nothing if its credentials are refused', async () =
   expect(await why(`--kubeconfig ${refused} --context work`)).toMatchInlineSnapshot(`
     "error: You must be logged in to the server (Unauthorized)
     [exit 2]"
+  `);
+});
+
+it('explains a refused request with its nearest rule, and counts no problem', async () => {
+  const inPublic = (line: string) => kubectl(...line.split(' '), '-n', 'kube-public');
+  const rules = '{"rules":[{"apiGroups":[""],"resources":["pods","deployments"],"verbs":["list"]}]}';
+  await inPublic('create serviceaccount audit');
+  await inPublic('create clusterrole audit --verb=list --resource=pods');
+  await inPublic(`patch clusterrole audit -p ${rules}`);
+  await inPublic('create rolebinding audit --clusterrole=audit --serviceaccount=kube-public:audit');
+  await inPublic('get deployments --as=system:serviceaccount:kube-public:audit');
+  expect(await why('sa/audit -n kube-public')).toMatchInlineSnapshot(`
+    "Note: serviceaccount/audit
+      The API server has refused the request “list deployments” of the ServiceAccount audit.
+      The ClusterRole audit has “” in apiGroups, but the request needs “apps”.
+      Run: kubectl auth can-i list deployments.apps -n kube-public --as system:serviceaccount:kube-public:audit
+      The editor offers: Add a rule for “list deployments” | Open manifest
+
+    Note: clusterrole/audit
+      This rule grants nothing for deployments, which are in the API group apps.
+      Its apiGroups has only "".
+      The editor offers: Add the API group apps | Open manifest
+
+    Problems found for serviceaccount/audit: 0
+    [exit 0]"
+  `);
+  for (const subject of ['', 'clusterrole/audit', 'rolebinding/audit'])
+    expect(await why(`${subject} -n kube-public`)).toMatch(/request “list deployments”.*: 0\n\[exit 0\]$/s);
+  expect(await why('-n nope')).toMatch('there is no namespace');
+
+  // The learner's own user may read nothing, and its questions are not recorded as its requests.
+  const own = path.join(home, 'own');
+  writeFileSync(own, readFileSync(lab.kubeconfig));
+  await kubectl(
+    'config',
+    'set-credentials',
+    'audit',
+    `--token=${(await inPublic('create token audit')).trim()}`,
+    '--kubeconfig',
+    own,
+  );
+  await kubectl('config', 'set-context', '--current', '--user=audit', '--kubeconfig', own);
+  await inPublic(`delete secret x --kubeconfig ${own}`);
+  expect((await why(`-n kube-public --kubeconfig ${own}`)).match(/request “.*”|No rule .*/g)).toMatchInlineSnapshot(`
+    [
+      "request “list deployments”",
+      "request “delete secrets”",
+      "No rule allows it. The nearest one is in the ClusterRole audit: apiGroups: [""], resources: [pods, deployments], verbs: [list]",
+    ]
+  `);
+
+  await inPublic('delete clusterrole audit');
+  await inPublic('create rolebinding all --clusterrole=admin --serviceaccount=kube-public:audit');
+  expect(await why('sa/audit -n kube-public')).toMatchInlineSnapshot(`
+    "Note: rolebinding/audit
+      This binding grants nothing.
+      The roleRef of the RoleBinding audit names the ClusterRole audit, which does not exist.
+      The editor offers: Open manifest
+
+    Problems found for serviceaccount/audit: 0
+    [exit 0]"
   `);
 });
 

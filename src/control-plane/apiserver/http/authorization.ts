@@ -22,6 +22,6 @@ export function refusalOf(
 ): StatusError | undefined {
   const decision = deps.apiServer.authorize(call.user, asked);
   if (decision.allowed) return undefined;
-  deps.apiServer.noteForbidden?.(call.user, asked);
+  deps.apiServer.noteForbidden?.(call, asked);
   return newUnauthorizedRequest(call.user, asked, decision.reason);
 }

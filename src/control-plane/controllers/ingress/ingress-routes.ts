@@ -11,6 +11,8 @@ export interface IngressPlan extends Needs {
   readonly routes: readonly Route[];
   /** The routes of its default backend. */
   readonly fallbacks: readonly Route[];
+  /** The hosts of its rules without paths. As in ingress-nginx, each has its own server, which answers 404. */
+  readonly bareHosts: readonly string[];
   /** Its hosts with TLS, and the file of their certificate. Undefined: they get the default one. */
   readonly tlsHosts: ReadonlyMap<string, string | undefined>;
 }
@@ -20,7 +22,7 @@ const matches: Readonly<Record<string, Route['match']>> = { Exact: 'exact', Pref
 /** A plan that serves nothing, for this reason. */
 export function refusedPlan(ingress: Ingress, problem: string): IngressPlan {
   const needs = { problems: new Set([problem]), files: new Map() };
-  return { ...needs, ingress, annotations: {}, routes: [], fallbacks: [], tlsHosts: new Map() };
+  return { ...needs, ingress, annotations: {}, routes: [], fallbacks: [], bareHosts: [], tlsHosts: new Map() };
 }
 
 /** Reads an Ingress as ingress-nginx does. */
@@ -99,7 +101,8 @@ export function planIngress(ingress: Ingress, references: References): IngressPl
     (host): Route => ({ ...common, host, path: '/', match: 'letters', backends: backendsOf(defaultBackend ?? {}) }),
   );
   const tlsHosts = readTls(ingress, hosts, references, needs);
-  return { ...needs, ingress, annotations, routes: [...roots, ...routes], fallbacks, tlsHosts };
+  const bareHosts = rules.flatMap(({ host, http }) => (host && http === undefined ? host : []));
+  return { ...needs, ingress, annotations, routes: [...roots, ...routes], fallbacks, bareHosts, tlsHosts };
 }
 
 /** A host whose Secret is missing, broken or for another name gets the default certificate. */

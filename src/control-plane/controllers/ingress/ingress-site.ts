@@ -34,7 +34,8 @@ export function planSite(
   const plans = ingresses.map((ingress) => {
     const plan = planIngress(ingress, references);
     const routeBytes = bytesOfRoutes([...plan.routes, ...plan.fallbacks]) * (isCanary(plan) ? 8 : 1);
-    const bytes = routeBytes + 1000 * plan.tlsHosts.size + [...plan.files.values()].join().length;
+    const bytes =
+      routeBytes + 1000 * (plan.tlsHosts.size + plan.bareHosts.length) + [...plan.files.values()].join().length;
     if (bytes > freeBytes) return refusedPlan(ingress, noRoom);
     freeBytes -= bytes;
     if (routeBytes > 0) for (const warning of portabilityWarnings(ingress, owners)) plan.problems.add(warning);
@@ -62,7 +63,8 @@ export function planSite(
   const certificates = new Map([['', defaultCertificate]]);
   for (const [host, file] of tlsHosts) if (file !== undefined) certificates.set(host, file);
   const files = new Map(main.flatMap((plan) => [...plan.files]));
-  return { site: { listeners: [{ ports, routes, certificates }], files }, plans };
+  const hosts = main.flatMap(({ bareHosts }) => bareHosts);
+  return { site: { listeners: [{ ports, routes, hosts, certificates }], files }, plans };
 }
 
 function isCanary({ annotations }: IngressPlan): boolean {

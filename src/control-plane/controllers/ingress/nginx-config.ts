@@ -88,10 +88,11 @@ function portMap({ port, nodePort, isOpen }: OutsidePort, all: readonly OutsideP
 }
 
 /** A host that has only a certificate gets the routes for all hosts. */
-function byHost({ routes, certificates }: Listener): ReadonlyMap<string, readonly Route[]> {
+function byHost({ routes, hosts: named = [], certificates }: Listener): ReadonlyMap<string, readonly Route[]> {
   const forAll: Route[] = [];
   const hosts = new Map([['', forAll]]);
   for (const route of routes) if (hosts.get(route.host)?.push(route) === undefined) hosts.set(route.host, [route]);
+  for (const host of named) if (!hosts.has(host)) hosts.set(host, []);
   for (const host of certificates.keys()) if (!hosts.has(host)) hosts.set(host, forAll.slice(0, choicesMax));
   return hosts;
 }

@@ -44,6 +44,8 @@ export interface Route {
 export interface Listener {
   readonly ports: readonly { readonly port: number; readonly hasTls: boolean }[];
   readonly routes: readonly Route[];
+  /** Hosts that never get the routes for all hosts, even if they have none of their own. */
+  readonly hosts?: readonly string[];
   /** The names of the files NAME.crt and NAME.key, by host. The first also stands in for hosts without one. */
   readonly certificates: ReadonlyMap<string, string>;
 }

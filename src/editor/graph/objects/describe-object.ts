@@ -19,6 +19,12 @@ const joined = (texts: readonly string[]): string =>
     .join(', ');
 const allAt = (object: unknown, pattern: string): string => joined(findAll(object, pattern).map(({ text }) => text));
 
+/** A host without paths gets 404, unless the Ingress has a default backend. */
+const servedHostsOf = (ingress: unknown): readonly string[] =>
+  findAll(ingress, 'spec.rules[].host')
+    .filter(({ parent }) => valueAt(parent, 'http') ?? valueAt(ingress, 'spec.defaultBackend'))
+    .map(({ text }) => text);
+
 /** How an object of the cluster is. kind: '' for a custom kind. */
 export function liveState(object: KubernetesObject, kind: string, wanted: number | undefined): State {
   const { health, text } = stateOf(object, kind);
@@ -134,7 +140,7 @@ export function detailOf(object: unknown, kind: string): string {
     case 'Service':
       return stringAt(object, 'spec.externalName');
     case 'Ingress':
-      return allAt(object, 'spec.rules[].host') || allAt(object, 'spec.rules[].http.paths[].path');
+      return joined(servedHostsOf(object)) || allAt(object, 'spec.rules[].http.paths[].path');
     case 'Gateway':
       return joined(
         listAt(object, 'spec.listeners').map((each) => `${stringAt(each, 'protocol')} ${stringAt(each, 'port')}`),

@@ -101,7 +101,7 @@ const objects = new WeakMap<ManifestDocument, KubernetesObject | undefined>();
 
 /** The rules trust the types of all fields, so they get only what the API server would accept. */
 function validObject({ document, facts }: KnownManifest, { schema, translate }: Check): KubernetesObject | undefined {
-  const isBuiltIn = /^((apps|batch|networking\.k8s\.io)\/)?v1$/.test(facts.apiVersion);
+  const isBuiltIn = /^((apps|batch|(networking|rbac\.authorization)\.k8s\.io)\/)?v1$/.test(facts.apiVersion);
   if (!isBuiltIn || schema.fieldErrors === undefined || document.header.kind !== facts.kind) return undefined;
   if (!objects.has(document)) {
     const isClean = (problems: readonly Problem[]): boolean => problems.every(({ severity }) => severity !== 'error');

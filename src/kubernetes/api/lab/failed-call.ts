@@ -1,3 +1,4 @@
+import type { PortProblem } from '../../../base/index.ts';
 import { computedStrategy } from '../define-resource.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
@@ -8,6 +9,7 @@ import {
   type ConnectionAttempt,
   type ErrorResponse,
   observedCallFields,
+  portProblemSchema,
 } from './call-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 
@@ -44,7 +46,11 @@ export interface FailedCall extends KubernetesObject {
       /** With its subresource: pods/log. */
       readonly resource: string;
       readonly namespace: string;
+      /** The user's groups. Only for a client that is no pod. */
+      readonly groups?: readonly string[];
     };
+    /** A node port that the lab does not have to itself on the computer. It is listed without any call. */
+    readonly nodePort?: PortProblem;
     /** An HTTP request for which the pod, an ingress controller or a gateway, has no rule. */
     readonly route?: { readonly host: string; readonly path: string; readonly isHostKnown?: boolean };
   };
@@ -90,7 +96,9 @@ const schema = objectOf(
         group: text(),
         resource: text(),
         namespace: text(),
+        groups: listOf("The user's groups. Only for a client that is no pod.", text()),
       }),
+      nodePort: portProblemSchema,
       route: objectOf('An HTTP request for which the pod, an ingress controller or a gateway, has no rule.', {
         host: text(),
         path: text(),
@@ -118,8 +126,9 @@ export const failedCalls = defineLabResource<FailedCall>({
 });
 
 function callText({
-  spec: { lookup, connection, refusal, request, route, loopback, attempt, response, exchange },
+  spec: { lookup, connection, refusal, request, route, loopback, attempt, response, exchange, nodePort },
 }: FailedCall): string {
+  if (nodePort !== undefined) return `open the node port ${nodePort.port}`;
   if (loopback !== undefined) return `listen only on 127.0.0.1:${loopback.port}`;
   if (lookup !== undefined) return `look up ${lookup.name}`;
   if (connection !== undefined) return `connect to ${connection.address}:${connection.port}/${connection.protocol}`;

@@ -28,9 +28,48 @@ export function findIngressMistakes(
   ofHost: (host: string) => readonly Ingress[],
 ): readonly Mistake[] {
   if (!isOfNginx(ingress)) return [];
-  return routesOf(ingress).flatMap((route) => {
+  const ofPaths = routesOf(ingress).flatMap((route) => {
     const all = ofHost(route.host).filter(isOfNginx);
     return patternMistake(route, all.some(usesPatterns)) ?? conflict(ingress, route, all) ?? [];
+  });
+  return [...hostsWithoutPaths(ingress, ofHost), ...ofPaths];
+}
+
+/** Annotations with which a host is served without a path of its own. */
+const servesBareHost = /(permanent|temporal)-redirect$|snippets?$|app-root$|default-backend$|mergeable-ingress-type$/;
+/** Each host without paths is compared with all rules that may have some. */
+const bareHostsMax = 10;
+
+/** The rules whose host gets 404, because no Ingress has a path or a default backend for it. */
+function hostsWithoutPaths(ingress: Ingress, ofHost: (host: string) => readonly Ingress[]): readonly Mistake[] {
+  const rules = ingress.spec?.rules ?? [];
+  const serves = ({ metadata, spec }: Ingress, host: string): boolean =>
+    spec?.defaultBackend !== undefined ||
+    Object.keys(metadata.annotations ?? {}).some((key) => servesBareHost.test(key)) ||
+    (spec?.rules ?? []).some((rule) => rule.host === host && rule.http !== undefined);
+  const bare = rules.flatMap(({ host, http }, index) => (host && http === undefined ? { host, index } : []));
+
+  return bare.slice(0, bareHostsMax).flatMap(({ host, index }): Mistake | [] => {
+    if ([ingress, ...ofHost(host)].some((each) => serves(each, host))) return [];
+    const otherHalf = [index + 1, index - 1].find((at) => rules[at]?.http !== undefined && !rules[at].host);
+    return {
+      id: 'ingress-no-paths',
+      lesson: 'ingress/host',
+      sentence: message('The rule for {0} has no paths, so this host gets 404.', host),
+      more:
+        otherHalf === undefined
+          ? message('Each rule needs its own {0}. Rules do not share their paths.', 'http.paths')
+          : message(
+              'An extra dash has made two rules of one: a host without paths, and paths for all other hosts. Remove the dash before “{0}”.',
+              otherHalf > index ? 'http:' : 'host:',
+            ),
+      short: message('host without paths'),
+      field: ['spec', 'rules', index, 'host'],
+      repair:
+        otherHalf === undefined
+          ? undefined
+          : setField(message('Give the paths to {0}', host), ['spec', 'rules', otherHalf, 'host'], host),
+    };
   });
 }
 

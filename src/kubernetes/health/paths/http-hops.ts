@@ -9,7 +9,7 @@ import {
   selectorOfMap,
   type Service,
 } from '../../api/index.ts';
-import { type IngressRule, matchIngressRule } from '../ingress-rule.ts';
+import { type IngressRule, ingressRulesOf, matchIngressRule, servedHost } from '../ingress-rule.ts';
 import { sourceOf } from '../pod-source.ts';
 import type { Reason } from '../reason.ts';
 import { ingressReason } from '../rules/ingress.ts';
@@ -38,9 +38,10 @@ export function ingressHops(controller: CallPod, request: ObservedRequest, view:
   const isOwnError = response !== undefined && response.status >= 400 && response.backendPath === undefined;
   if (rule === undefined) {
     if (!isOwnError || status !== 404) return [statusHop(request)];
-    const [ingress] = view.ingressesOf(host);
+    const [ingress] = view.ingressesOf(servedHost(host, view) ?? host);
     const own = ingress && ingressReason(ingress, view);
-    const cause = own?.id === 'ingress-pattern' ? own : unroutedAdvice(request, view);
+    const isOwnMistake = own?.id === 'ingress-pattern' || (own?.id === 'ingress-no-paths' && !hasPaths(host, view));
+    const cause = isOwnMistake ? own : unroutedAdvice(request, view);
     return [
       {
         type: 'Ingress',
@@ -97,6 +98,11 @@ export function ingressHops(controller: CallPod, request: ObservedRequest, view:
       return other !== undefined && sourceOf(other, view)?.ref.uid === writtenAs.uid;
     });
   return [hop, through, { type: 'Pod', writtenAs }, ...after(caller?.pod)];
+}
+
+function hasPaths(host: string, view: HealthView): boolean {
+  const served = servedHost(host, view) ?? host;
+  return view.ingressesOf(served).some((ingress) => ingressRulesOf(ingress).some((rule) => rule.host === served));
 }
 
 /** The hops after an app has got the request. After a server error they go on to a call of the app that has failed. */

@@ -36,8 +36,14 @@ export interface TriedRequest {
 /**
  * The causes of the recorded failures that have a chosen object on their path, or were meant for it. Those of the pods
  * behind it follow, because a proxy that still waits for its backend has sent no error yet.
+ *
+ * `own` leaves only the calls that chosen apps have made themselves. A shared proxy calls for others.
  */
-export function causesOnPathsOf(isChosen: (object: ObjectRef) => boolean, view: HealthView): readonly Reason[] {
+export function causesOnPathsOf(
+  isChosen: (object: ObjectRef) => boolean,
+  view: HealthView,
+  which: 'all' | 'own' = 'all',
+): readonly Reason[] {
   const records = [...(view.list('FailedCall') ?? [])];
   if (records.length === 0) return [];
   const calls = recordedCalls(view);
@@ -47,7 +53,9 @@ export function causesOnPathsOf(isChosen: (object: ObjectRef) => boolean, view: 
   for (const record of records) {
     const call = inheritedCall(record, view);
     const path = recordedPath(call, calls, view);
-    const hops = [...path, podHop('Pod', call.attempt?.target?.pod, view)];
+    if (which === 'own' && (call.pod === undefined || isProxy(call.pod, view))) continue;
+    const hops =
+      which === 'own' ? [podHop('Client', call.pod, view)] : [...path, podHop('Pod', call.attempt?.target?.pod, view)];
     const passes = hops.some(({ object, writtenAs }) => [object, writtenAs].some((ref) => ref && isChosen(ref)));
     const caller = hasFailed(call) ? livePod(call.pod, view) : undefined;
     const last = path.at(-1);

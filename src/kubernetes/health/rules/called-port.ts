@@ -1,6 +1,9 @@
 // Why a connection has not found the program's port.
-import { message } from '../../../base/index.ts';
+import { type Message, message } from '../../../base/index.ts';
 import { type ConnectionAttempt, isPodReady, type Pod, selectorOfMap, type Service } from '../../api/index.ts';
+import { accessesOf } from '../access/pod-access.ts';
+import { containersOf } from '../containers-of.ts';
+import { explainSymptom, foreseeMistakes } from '../mistakes/find-mistakes.ts';
 import { changeTo, openManifest, openSource } from '../fixes.ts';
 import { renumberPort } from '../named-port.ts';
 import { servicesSelecting } from '../near-miss/live-objects.ts';
@@ -11,9 +14,10 @@ import { sourceOf } from '../pod-source.ts';
 import { lastErrorLine } from '../error-lines.ts';
 import { maskSecrets } from '../mask-secrets.ts';
 import { inLog, mayBeDefault, quote, wrongField } from '../proofs.ts';
-import type { Reason } from '../reason.ts';
+import type { Explanation, Reason } from '../reason.ts';
 import { originOf } from '../value-origin.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { explainContainer } from './pod-mistake.ts';
 import { selectsOtherApp, wasOtherApp } from './service-selector.ts';
 
 /** Of MySQL, PostgreSQL, Redis and MongoDB. */
@@ -104,14 +108,14 @@ export function closedPortAdvice(pod: Pod, port: number, view: HealthView): Reas
     ({ spec }) => spec.loopback && spec.pod?.uid === pod.metadata.uid,
   )?.spec.loopback;
   if (local === undefined && pod.spec.containers.every(({ readinessProbe }) => readinessProbe)) return undefined;
+  const mistake = local ? undefined : mistakeThatCloses(pod, view);
+  if (mistake !== undefined) return maskSecrets(podAdvice(pod, mistake, view), pod, view);
   const more = local
     ? message(
         'The program listens on port {0}, and only at 127.0.0.1. The ports must agree, and it must listen on 0.0.0.0.',
         local.port,
       )
-    : message(
-        'If the program is still starting, add a readinessProbe. Without one, a new pod gets requests before it listens.',
-      );
+    : explainSilence(pod, port, view);
   const sentence = message('This pod gets requests on port {0}, where nothing listens.', port);
   const [error] = local
     ? []
@@ -125,6 +129,47 @@ export function closedPortAdvice(pod: Pod, port: number, view: HealthView): Reas
     ...(error && { proof: quote(inLog, error) }),
   };
   return maskSecrets(podAdvice(pod, finding, view), pod, view);
+}
+
+/** A mistake of the manifest that leaves a container running, and makes it refuse connections. */
+function mistakeThatCloses(pod: Pod, view: HealthView): Explanation | undefined {
+  for (const { name } of pod.spec.containers) {
+    const symptom = {
+      error: 'connection refused',
+      log: view.logOf(pod, name)?.tail ?? '',
+      probe: 'readinessProbe',
+    } as const;
+    const explained = explainContainer(pod, name, view, (setup) => {
+      const mistake = explainSymptom(setup, symptom);
+      return mistake?.isSilent && foreseeMistakes(setup).some(({ id }) => id === mistake.id) ? mistake : undefined;
+    });
+    if (explained !== undefined) return explained;
+  }
+  return undefined;
+}
+
+/** After so long, a program no longer counts as starting. */
+const startMsMax = 120_000;
+
+/** A readinessProbe helps only if the program listens later. So the lab must have seen its workload listen. */
+function explainSilence(pod: Pod, port: number, view: HealthView): Message {
+  const startedMs = Math.max(
+    ...containersOf(pod).map(({ status }) => Date.parse(status.state?.running?.startedAt ?? '') || 0),
+  );
+  if (view.isPast(startedMs + startMsMax))
+    return message(
+      'It has run for minutes without opening a port. Check that its command starts a server, and read its log.',
+    );
+  const workload = sourceOf(pod, view)?.ref.uid;
+  const listens = (other: Pod): boolean =>
+    sourceOf(other, view)?.ref.uid === workload && accessesOf(other, view).some(({ ports }) => ports?.includes(port));
+  return [...view.podGroups(pod.metadata.namespace ?? '')].some(({ first }) => listens(first))
+    ? message(
+        'If the program is still starting, add a readinessProbe. Without one, a new pod gets requests before it listens.',
+      )
+    : message(
+        'It has opened no port so far. If it is not still starting, check that its command starts a server, and read its log.',
+      );
 }
 
 /** The Service that leads to this port of a pod. A port-forward and the API proxy call such a port directly. */

@@ -1,4 +1,5 @@
 import type { Pod } from '../../api/index.ts';
+import { nodePortReason } from '../computer-port.ts';
 import { livePod } from '../paths/hop.ts';
 import { inheritedCall, recordedCalls } from '../paths/inherited-call.ts';
 import { recordedPath } from '../paths/request-path.ts';
@@ -8,6 +9,7 @@ import type { Rule } from '../rule.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { explainRequest } from './forbidden-request.ts';
 import { loopbackReason } from './pod-mistake.ts';
+import { refusedUserAdvice } from './refused-user.ts';
 
 /** What the lab has seen fail. */
 export const failedCallRule: Rule<'FailedCall'> = {
@@ -15,7 +17,12 @@ export const failedCallRule: Rule<'FailedCall'> = {
   inputs: 'observations',
   find(record, view) {
     const spec = inheritedCall(record, view);
-    const { loopback, request, exchange, response } = spec;
+    const { loopback, request, exchange, response, nodePort } = spec;
+    if (nodePort !== undefined) return nodePortReason(nodePort, view);
+    // After a NotFound, kubectl asks whether the namespace exists, and ignores a refusal.
+    const mayBeIgnored = request?.verb === 'get' && request.resource === 'namespaces';
+    if (request !== undefined && spec.pod === undefined)
+      return mayBeIgnored ? undefined : refusedUserAdvice(request, view);
     if ((loopback ?? request) === undefined) {
       const path = recordedPath(spec, (exchange ?? response) ? recordedCalls(view) : [], view);
       const reason = verdictOf({ ...record, spec }, path, view);
@@ -27,8 +34,7 @@ export const failedCallRule: Rule<'FailedCall'> = {
     if (loopback !== undefined) return loopbackReason(pod, loopback.port, view);
     if (request === undefined) return undefined;
     const isLogged = logsRefusal(pod, view);
-    // After a NotFound, kubectl asks whether the namespace exists, and ignores a refusal.
-    if (!isLogged && request.verb === 'get' && request.resource === 'namespaces') return undefined;
+    if (!isLogged && mayBeIgnored) return undefined;
     const { isMeant, ...explained } = explainRequest(pod, request, view);
     const advice = podAdvice(pod, explained, view);
     return isMeant || (isLogged && spec.isRepeated) ? { ...advice, health: 'warning', affects: [] } : advice;

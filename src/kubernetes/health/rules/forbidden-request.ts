@@ -1,15 +1,6 @@
-// Follows a refused request from the pod's ServiceAccount through bindings and roles to rules.
-import { type Message, message } from '../../../base/index.ts';
-import type {
-  ClusterRole,
-  FailedCall,
-  KubernetesObject,
-  ObjectRef,
-  Pod,
-  PolicyRule,
-  Role,
-  RoleBinding,
-} from '../../api/index.ts';
+// Follows a refused request from its user or ServiceAccount through bindings and roles to rules.
+import { type Message, message, shortText } from '../../../base/index.ts';
+import type { ClusterRole, FailedCall, ObjectRef, Pod, PolicyRule, Role, RoleBinding } from '../../api/index.ts';
 import { changeInSpec, changeOrOpen, changeTo, openManifest, openSource } from '../fixes.ts';
 import {
   findRuleMisses,
@@ -24,10 +15,12 @@ import { sourceOf } from '../pod-source.ts';
 import { quote } from '../proofs.ts';
 import { endOfList, type Explanation, type Reason } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { isBuiltIn } from './role.ts';
 
 type Request = NonNullable<FailedCall['spec']['request']>;
 type Subject = NonNullable<RoleBinding['subjects']>[number];
-type Finding = Required<Pick<Reason, 'more' | 'fixes'>> & Intent;
+type Finding = Required<Pick<Reason, 'more' | 'fixes'>> & Intent & Pick<Reason, 'next'>;
+type Account = Pick<Subject, 'kind' | 'name' | 'namespace'>;
 
 interface Intent {
   /** True if the roles and bindings show that the request was meant to be allowed. */
@@ -54,9 +47,9 @@ interface Grant {
 }
 
 interface Denial {
-  readonly pod: Pod;
+  readonly pod: Pod | undefined;
   readonly request: Request;
-  readonly account: { readonly kind: string; readonly name: string; readonly namespace: string };
+  readonly account: Account;
   readonly roles: readonly KnownRole[];
   readonly grants: readonly Grant[];
   /** The grants to the account that apply where the request goes. */
@@ -64,41 +57,77 @@ interface Denial {
   readonly view: HealthView;
 }
 
-/** Why RBAC refuses a pod's request. A typo comes before a permission that may be withheld on purpose. */
-export function explainRequest(pod: Pod, request: Request, view: HealthView): Explanation & Intent {
-  const { user, verb, group, resource, namespace } = request;
-  const account = user.slice(user.lastIndexOf(':') + 1);
-  const [plain, subresource] = resource.split('/');
-  const qualified = `${plain}${group === '' ? '' : `.${group}`}`;
-  const flags = [
-    ...(subresource === undefined ? [] : [`--subresource ${subresource}`]),
-    namespace === '' ? '-A' : `-n ${namespace}`,
-    `--as ${user}`,
-  ];
-  const denial = readDenial(pod, request, account, view);
+/**
+ * Why RBAC refuses a request, which has come from a pod or else from a user's tool. A typo comes before a permission that
+ * may be withheld on purpose.
+ */
+export function explainRequest(
+  pod: Pod | undefined,
+  request: Request,
+  view: HealthView,
+): Explanation & Intent & Pick<Reason, 'next'> {
+  const { verb, resource, namespace } = request;
+  const account = accountOf(request);
+  const denial = readDenial(pod, request, view);
   const slip = denial && (misspelledRule(denial) ?? missingRole(denial) ?? nearBinding(denial) ?? wrongRole(denial));
   return {
     id: 'request-forbidden',
     lesson: 'rbac/account',
-    sentence: message('The API server refuses this pod’s request “{0}”.', `${verb} ${resource}`),
-    more:
-      namespace === ''
-        ? message('No ClusterRoleBinding grants this permission to the ServiceAccount {0}.', account)
-        : message(
-            'No binding grants this permission to the ServiceAccount {0} in the namespace {1}.',
-            account,
-            namespace,
-          ),
+    sentence: pod
+      ? message('The API server refuses this pod’s request “{0}”.', `${verb} ${resource}`)
+      : message('The API server has refused the request “{0}” of the {1}.', `${verb} ${resource}`, titleOf(account)),
+    more: noBinding(account, namespace),
     short: message('request refused'),
-    proof: quote(message('Run'), `kubectl auth can-i ${verb} ${qualified} ${flags.join(' ')}`),
-    fixes: openSource(sourceOf(pod, view)),
-    isMeant: slip !== undefined && namespace === pod.metadata.namespace,
-    ...(denial && (slip ?? narrowRule(denial) ?? unboundRole(denial))),
+    proof: quote(message('Run'), canICommand(request)),
+    fixes: pod ? openSource(sourceOf(pod, view)) : [],
+    isMeant: slip !== undefined && namespace === pod?.metadata.namespace,
+    ...(denial && (slip ?? narrowRule(denial) ?? unboundRole(denial) ?? nearestRule(denial))),
   };
 }
 
-const isBuiltIn = ({ metadata }: KubernetesObject): boolean =>
-  metadata.labels?.['kubernetes.io/bootstrapping'] !== undefined || metadata.name.startsWith('system:');
+/** The ServiceAccount or the user that has sent a request. A user has no namespace. */
+export function accountOf({ user }: Request): Account {
+  const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(user) ?? [];
+  return namespace && name ? { kind: 'ServiceAccount', name, namespace } : { kind: 'User', name: user };
+}
+
+/** The bindings that name the sender of a request, in any namespace, and their roles. */
+export function accessObjectsOf(request: Request, view: HealthView): readonly ObjectRef[] {
+  return (readDenial(undefined, request, view)?.grants ?? [])
+    .filter(({ subject }) => isSender(subject, request))
+    .flatMap(({ binding, role }) => [binding, ...(role ? [role.ref] : [])]);
+}
+
+const groupsOf = (request: Request): readonly string[] =>
+  request.groups ?? ['system:serviceaccounts', `system:serviceaccounts:${accountOf(request).namespace}`];
+
+function isSender({ kind, name, namespace }: Subject, request: Request): boolean {
+  if (kind === 'Group') return groupsOf(request).includes(name);
+  return request.user === (kind === 'User' ? name : `system:serviceaccount:${namespace}:${name}`);
+}
+
+function noBinding({ kind, name }: Account, namespace: string): Message {
+  if (kind === 'User')
+    return namespace === ''
+      ? message('No ClusterRoleBinding grants this permission to the user {0}.', name)
+      : message('No binding grants this permission to the user {0} in the namespace {1}.', name, namespace);
+  return namespace === ''
+    ? message('No ClusterRoleBinding grants this permission to the ServiceAccount {0}.', name)
+    : message('No binding grants this permission to the ServiceAccount {0} in the namespace {1}.', name, namespace);
+}
+
+function canICommand({ user, groups = [], verb, group, resource, namespace }: Request): string {
+  const [plain, subresource] = resource.split('/');
+  const word = (name: string): string => (name.includes(' ') ? `"${name}"` : name);
+  const flags = [
+    ...(subresource === undefined ? [] : [`--subresource ${subresource}`]),
+    namespace === '' ? '-A' : `-n ${namespace}`,
+    `--as ${word(user)}`,
+    ...groups.filter((name) => !name.startsWith('system:')).map((name) => `--as-group ${word(name)}`),
+  ];
+  return `kubectl auth can-i ${verb} ${plain}${group === '' ? '' : `.${group}`} ${flags.join(' ')}`;
+}
+
 /** No button binds such a role: it gives far more than the request needs. */
 const isBroad = ({ ref, rules }: KnownRole): boolean =>
   ['admin', 'edit'].includes(ref.name) ||
@@ -108,7 +137,7 @@ const appliesIn = ({ namespace }: ObjectRef, wanted: string): boolean =>
   namespace === undefined || namespace === wanted;
 
 /** Undefined while a kind is not known. */
-function readDenial(pod: Pod, request: Request, name: string, view: HealthView): Denial | undefined {
+function readDenial(pod: Pod | undefined, request: Request, view: HealthView): Denial | undefined {
   const kinds = ['Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding', 'ServiceAccount'] as const;
   if (kinds.map((kind) => view.list(kind)).includes(undefined)) return undefined;
   const roles = new Map<Role | ClusterRole | undefined, KnownRole>();
@@ -141,16 +170,10 @@ function readDenial(pod: Pod, request: Request, name: string, view: HealthView):
       }));
     }),
   );
-  const account = { kind: 'ServiceAccount', name, namespace: pod.metadata.namespace ?? '' };
-  const groups = ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
-  const isAccount = (subject: Subject): boolean => {
-    if (subject.kind === 'Group') return groups.includes(subject.name);
-    return subject.kind === 'User'
-      ? subject.name === request.user
-      : subject.name === name && subject.namespace === account.namespace;
-  };
-  const own = grants.filter(({ subject, binding }) => isAccount(subject) && appliesIn(binding, request.namespace));
-  return { pod, request, account, roles: [...roles.values()], grants, own, view };
+  const own = grants.filter(
+    ({ subject, binding }) => isSender(subject, request) && appliesIn(binding, request.namespace),
+  );
+  return { pod, request, account: accountOf(request), roles: [...roles.values()], grants, own, view };
 }
 
 /** The rules of the account's roles that a person can edit. */
@@ -257,22 +280,34 @@ const closenessOf = { scope: 6, kind: 4, name: 2, namespace: 0 } as const;
 
 /** A binding of the right role with a wrong subject or namespace. Those of other apps are no near misses. */
 function nearBinding({ pod, request, account, grants, own, view }: Denial): Finding | undefined {
+  const isUser = account.kind === 'User';
+  /** What a subject is compared with. */
+  const senderFor = (subject: Subject): Account => {
+    if (isSender(subject, request)) return subject;
+    const group =
+      isUser && subject.kind === 'Group' ? groupsOf(request).find((name) => isTypo(subject.name, name)) : undefined;
+    return group === undefined ? account : { kind: 'Group', name: group };
+  };
+  // Users and groups are no objects, so any of them may exist.
   const exists = ({ subject }: Grant): boolean =>
+    (isUser && subject.kind !== 'ServiceAccount') ||
     view.get('ServiceAccount', subject.namespace, subject.name) !== undefined;
   const misses = findNearMisses(
     grants.filter(({ role }) => role?.allows),
     [
       { name: 'scope', matches: ({ binding }) => appliesIn(binding, request.namespace) },
-      { name: 'kind', matches: ({ subject }) => subject.kind === account.kind },
+      { name: 'kind', matches: ({ subject }) => subject.kind === senderFor(subject).kind },
       {
         name: 'namespace',
-        matches: ({ subject }) => subject.kind !== account.kind || subject.namespace === account.namespace,
+        matches: ({ subject }) =>
+          isUser || subject.kind !== 'ServiceAccount' || subject.namespace === account.namespace,
         isNear: (grant) => own.length === 0 || (!exists(grant) && account.name !== 'default'),
       },
       {
         name: 'name',
-        matches: ({ subject }) => subject.name === account.name,
-        isNear: (grant) => !exists(grant) || own.length === 0,
+        matches: ({ subject }) => subject.name === senderFor(subject).name,
+        isNear: (grant) =>
+          isUser ? isTypo(grant.subject.name, senderFor(grant.subject).name) : !exists(grant) || own.length === 0,
       },
     ],
   );
@@ -311,12 +346,21 @@ function nearBinding({ pod, request, account, grants, own, view }: Denial): Find
     };
   const nameOf = ({ kind, name, namespace }: Subject): string =>
     `${kind} ${differs === 'namespace' ? `${namespace}/` : ''}${name}`;
-  const more = message(
-    'The {0} grants this to the subject {1}, but the pod runs as the {2}.',
-    titleOf(binding),
-    nameOf(subject),
-    nameOf(account),
-  );
+  const names = [titleOf(binding), nameOf(subject), nameOf(senderFor(subject))];
+  const more = pod
+    ? message('The {0} grants this to the subject {1}, but the pod runs as the {2}.', ...names)
+    : message('The {0} grants this to the subject {1}, but the request comes from the {2}.', ...names);
+  if (isUser && subject.kind === 'ServiceAccount' && exists(found)) {
+    const user = `system:serviceaccount:${subject.namespace}:${subject.name}`;
+    return {
+      more,
+      next: message('To act as that ServiceAccount, use its full name: {0}', `--as ${user}`),
+      fixes: [open],
+    };
+  }
+  // The mistake may as well be in the request, and a button would then give the permission to a stranger.
+  const isSenderKnown = pod !== undefined || (!isUser && view.get('ServiceAccount', account.namespace, account.name));
+  if (!isSenderKnown) return { more, fixes: [open] };
   if (found.role !== undefined && isBroad(found.role)) return { more, fixes: [open] };
   if (differs === 'kind')
     return {
@@ -327,7 +371,8 @@ function nearBinding({ pod, request, account, grants, own, view }: Denial): Find
     return { more, fixes: [...changeTo(account[differs], binding, ['subjects', index, differs]), open] };
   const isForgotten = differs === 'name' && account.name === 'default' && misses.length === 1 && own.length === 0;
   const title = message('Set {0}', `serviceAccountName: ${subject.name}`);
-  const fixes = isForgotten ? changeInSpec(title, sourceOf(pod, view), ['serviceAccountName'], subject.name) : [];
+  const fixes =
+    isForgotten && pod ? changeInSpec(title, sourceOf(pod, view), ['serviceAccountName'], subject.name) : [];
   return { more, fixes: [...fixes, open] };
 }
 
@@ -357,5 +402,32 @@ function unboundRole(denial: Denial): Finding | undefined {
       titleOf(denial.account),
     ),
     fixes: [openManifest(role)],
+  };
+}
+
+/** At most so many characters of a rule's list are quoted. */
+const listLengthMax = 200;
+
+/** Of all rules that the account has here, the one with the most fields right. The resource counts most. */
+function nearestRule({ own, request }: Denial): Finding | undefined {
+  const needed = ruleFor(request);
+  const fields = ['apiGroups', 'resources', 'verbs'] as const;
+  const closeness = (rule: PolicyRule): number =>
+    fields
+      .filter((field) => grantsPermission([{ ...needed, [field]: rule[field] ?? [] }], request))
+      .reduce((sum, field) => sum + (field === 'resources' ? fields.length : 1), 0);
+  const [nearest] = [...new Set(own.flatMap(({ role }) => role ?? []))]
+    .flatMap((role) => role.rules.map((rule, index) => ({ role, rule, index, closeness: closeness(rule) })))
+    .filter(({ rule }) => rule.resources !== undefined)
+    .sort((a, b) => b.closeness - a.closeness);
+  if (nearest === undefined) return undefined;
+  const { role, rule, index } = nearest;
+  const quoted = [...fields, 'resourceNames' as const].flatMap((field) => {
+    const items = rule[field]?.map((item) => item || '""').join(', ');
+    return items ? `${field}: [${shortText(items, listLengthMax)}]` : [];
+  });
+  return {
+    more: message('No rule allows it. The nearest one is in the {0}: {1}', titleOf(role.ref), quoted.join(', ')),
+    fixes: role.isBuiltIn ? [] : [openManifest(role.ref, ['rules', index])],
   };
 }

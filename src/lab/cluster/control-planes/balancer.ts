@@ -100,7 +100,7 @@ export class Balancer {
       watch: (user, request, sink) =>
         this.watch(pick, request, sink, (server, own) => server.watch(user, request, own)),
       noteUnauthenticated: (call, error) => pick()?.server.noteUnauthenticated(call, error),
-      noteForbidden: (user, attributes) => pick()?.server.noteForbidden?.(user, attributes),
+      noteForbidden: (call, attributes) => pick()?.server.noteForbidden?.(call, attributes),
       authorize: (user, attributes) => now().authorize(user, attributes),
       admitConnect: (call, options) => now().admitConnect(call, options),
       authenticateToken: (token) => now().authenticateToken(token),

@@ -54,10 +54,14 @@ export function planNginx(
     return { ingress, isServed: true, problems };
   });
 
-  const listeners = site.listeners.map(({ ports, routes, certificates }) => ({
+  const listeners = site.listeners.map(({ ports, routes, hosts = [], certificates }) => ({
+    hosts,
     certificates,
     ports: ports.map(({ hasTls }) => ({ hasTls, port: Number(flag(hasTls ? 'https-port' : 'http-port')) })),
-    routes: [...routes, ...defaultBackendRoutes(routes, sources, replica, warnings)],
+    routes: [
+      ...routes,
+      ...defaultBackendRoutes([...routes.map(({ host }) => host), ...hosts], sources, replica, warnings),
+    ],
   }));
   const files = [...(namedCertificate(sources, replica, warnings) ?? selfSigned), ...site.files];
   return {
@@ -69,7 +73,7 @@ export function planNginx(
 }
 
 function defaultBackendRoutes(
-  routes: readonly Route[],
+  hosts: readonly string[],
   sources: Sources,
   replica: Replica,
   warnings: string[],
@@ -85,7 +89,7 @@ function defaultBackendRoutes(
   const backends = [
     { address: `${service.metadata.name}.${service.metadata.namespace}.svc.cluster.local:${port}`, weight: 1 },
   ];
-  return [...new Set(['', ...routes.map(({ host }) => host)])].map((host) => ({
+  return [...new Set(['', ...hosts])].map((host) => ({
     host,
     path: '/',
     match: 'letters',

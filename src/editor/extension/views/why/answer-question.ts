@@ -2,11 +2,13 @@
 import { type Message, message } from '../../../../base/index.ts';
 import { type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
 import {
+  accessReasonsOf,
   causeChain,
   causesFirst,
   causesOf,
   causesOnPathsOf,
   type HealthView,
+  isProblem,
   recordedCalls,
   type Reason,
   type RequestPath,
@@ -71,11 +73,12 @@ export async function answerQuestion(question: WhyQuestion, sources: WhySources)
         recordedRequests([...recordedCalls(view), call], view).find((each) => each.call === call) ?? {};
       if (isHiddenPath(sources.hidden, path)) return plainAnswer(hiddenPathMessage);
       const reasons = causesOf(path, view);
-      return { path, reasons, notes: [recordedNote], retry: retryOf(question.request, reasons) };
+      const notes = reasons.length === 0 ? [recordedNote, noCauseNote] : [recordedNote];
+      return { path, reasons, notes, retry: retryOf(question.request, reasons) };
     });
   try {
     const request = await followUrl(sources, question.url, question.from);
-    const notes = request.reasons.length > 0 ? [] : requestSummary(request).toReversed();
+    const notes = request.reasons.some(isProblem) ? [] : requestSummary(request).toReversed();
     return { ...request, notes, retry: question };
   } catch (error) {
     if (error instanceof RequestRefusal) return plainAnswer(error.explanation);
@@ -90,7 +93,9 @@ function aboutObject(ref: ObjectRef, { hidden, reasonOf, shownReasons }: WhySour
   const causes = view.isOtherCluster ? [] : causesOnPathsOf(isChosen, view);
   const chain = own === undefined ? [] : causeChain(own, reasonOf).toReversed();
   const needed = shownReasons().filter(({ dependents }) => dependents?.some(isChosen));
-  const found = [...causes, ...chain, ...needed].filter(({ object }) => !isHiddenNamespace(hidden, object.namespace));
+  const found = [...accessReasonsOf(ref, view), ...causes, ...chain, ...needed].filter(
+    ({ object }) => !isHiddenNamespace(hidden, object.namespace),
+  );
   const reasons = [...new Map(causesFirst(found).map((reason) => [causeKey(reason), reason])).values()].slice(
     0,
     reasonsMax,
