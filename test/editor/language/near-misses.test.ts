@@ -103,6 +103,7 @@ it('accepts built-in roles, all built-in resources, and those of other groups', 
     role('"", example.com', 'service'),
     role('""', '"*", pods/log'),
     role('"*"', 'deployments'),
+    role('"$GROUP"', 'deployments'),
     role('serving.knative.dev', 'services'),
     role('"", extensions, apps', 'pods, deployments, podsecuritypolicies'),
     role('extensions', 'deployments').replace(

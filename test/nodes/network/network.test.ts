@@ -239,6 +239,8 @@ describe('Services', () => {
         nodeName: 'node-1',
         port: 30080,
         servicePortName: 'default/web:http',
+        problem: { port: 30080, cause: 'Program' },
+        isOver: expect.any(Function),
         message:
           'can\'t open port "nodePort for default/web:http" (127.0.0.1:30080/tcp4), skipping it: Port 30080 of this computer is used by another program.',
       },

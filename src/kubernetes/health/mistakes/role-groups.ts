@@ -33,9 +33,12 @@ for (const { group, resource } of Object.values(resourceRefs))
 for (const [group, resource] of moreResources) addTo(groupsByResource, resource, group);
 const builtInGroups: ReadonlySet<string> = new Set([...groupsByResource.values()].flat());
 
+/** `*`, a lesson's blank `___` and a variable can stand for any group. */
+const anyGroup = /[*_$<{]/;
+
 /** The group of a CustomResourceDefinition has a dot and no slash. Its resources can have any name. */
 const mayBeCustom = (group: string): boolean =>
-  group === '*' || (group.includes('.') && !group.includes('/') && !builtInGroups.has(group));
+  anyGroup.test(group) || (group.includes('.') && !group.includes('/') && !builtInGroups.has(group));
 
 /**
  * The built-in resources of which a role grants nothing, because of their group. Charts repeat a resource under its
