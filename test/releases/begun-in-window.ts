@@ -27,7 +27,7 @@ interface BegunInWindow {
   readonly lastStep: string;
 }
 
-/** docker-build has its own lab, with an image and a container that holds a port of the computer. */
+/** docker-build has an image, and a container that holds a port of the computer. rollout is left in a stuck rollout. */
 export const begunInWindow: readonly BegunInWindow[] = [
   {
     release: '30858290',
@@ -37,6 +37,8 @@ export const begunInWindow: readonly BegunInWindow[] = [
     lastStep: 'run',
   },
   { release: '30858290', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
+  { release: 'ff99b666', name: 'rollout', owner: 'course', labFolder: 'lesson-labs/rollout/lab', lastStep: 'stuck' },
+  { release: 'ff99b666', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
 ];
 
 /** The source and the build of a release, or today's. */

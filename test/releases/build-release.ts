@@ -7,7 +7,7 @@ import type { Program } from '../support/program.ts';
 import { type Release, releases } from './releases.ts';
 
 /** The commit of the oldest site whose stored work must open in today's. */
-export const firstSite = 'ff99b6663';
+export const firstSite: Release = 'ff99b666';
 
 /** False in a shallow clone, or without git. */
 export const hasCommit = (commit: string): boolean =>
@@ -17,7 +17,7 @@ export const hasCommit = (commit: string): boolean =>
 export const hasReleases = releases.every(hasCommit);
 
 /** Builds a released commit with today's packages. The result stays in .vscode-test for the next run. */
-export function buildRelease(release: Release | typeof firstSite): Program & { readonly checkout: string } {
+export function buildRelease(release: Release): Program & { readonly checkout: string } {
   const checkout = path.join(root, '.vscode-test', 'releases', release);
   const mark = path.join(checkout, 'dist', 'is-built');
   if (!existsSync(mark)) {

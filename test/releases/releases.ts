@@ -1,7 +1,16 @@
 import path from 'node:path';
 
 /** The released commits, oldest first. To add one, see docs/testing.md. */
-export const releases = ['d8aef317', 'b1c1bcab', '3bbbc089', '28568722', '2bb8cc2a', '204befc7', '30858290'] as const;
+export const releases = [
+  'd8aef317',
+  'b1c1bcab',
+  '3bbbc089',
+  '28568722',
+  '2bb8cc2a',
+  '204befc7',
+  '30858290',
+  'ff99b666',
+] as const;
 
 export type Release = (typeof releases)[number];
 
