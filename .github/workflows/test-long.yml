@@ -17,17 +17,17 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the tests of upgrades build earlier releases
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y fonts-nanum zsh fish
       - run: npm run build
       # "Re-run failed jobs" goes on with the results of the attempt before.
-      - uses: actions/cache/restore@v4
+      - uses: actions/cache/restore@v5
         id: results
         with:
           path: .vscode-test/long
@@ -36,12 +36,12 @@ jobs:
       - run: xvfb-run -a npm run test:long -- --resume --shard ${{ matrix.part }}/8
         timeout-minutes: 340 # leaves time to save the results
       - if: always()
-        uses: actions/cache/save@v4
+        uses: actions/cache/save@v5
         with:
           path: .vscode-test/long
           key: ${{ steps.results.outputs.cache-primary-key }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screens-${{ matrix.part }}-${{ github.run_attempt }}
           path: test/browser/screens
