@@ -29,6 +29,17 @@ const passed: SessionEvent = {
   progress: noProgress,
   results: new Map([['gone', { passed: true }]]),
 };
+
+it('stores only the start of a very long line, and still sees its end', () => {
+  const lesson = parseLesson(
+    JSON.stringify({ id: 'a', steps: [{ id: 'a', type: 'read' }] }),
+    '# A\n\nA.\n\n## a: A\n\nA.\n',
+  );
+  const start: SessionState = { ...stateWithoutCluster(lesson, noProgress), scene: 'set' };
+  const { terminalLines = [] } = reduceAll(lesson, start, ran(`echo '${'a'.repeat(100_000)}'`)).progress;
+  expect(terminalLines.map(({ line, isAwaited }) => [line.length, isAwaited])).toEqual([[4001, false]]);
+});
+
 const firstTwo = ran(...commands.slice(0, 2));
 
 it.each<[string, readonly SessionEvent[]]>([

@@ -1,4 +1,4 @@
-import type { Message } from '../../../base/index.ts';
+import { type Message, shortText } from '../../../base/index.ts';
 import { withFailedRequests } from '../checks/request.ts';
 import type { LessonCheck } from '../check-table.ts';
 import type { Baseline, CheckResult } from '../lesson-check.ts';
@@ -12,6 +12,8 @@ import type { Damage } from '../damage/find-damage.ts';
 import { commandsAfterRestart } from './restart-commands.ts';
 
 const terminalLinesMax = 100;
+/** The progress stores only the start of a longer line, such as a pasted file. No command of a lesson is as long. */
+const terminalLineLengthMax = 4000;
 
 /** The state of a lesson that the panel shows. */
 export interface LessonState {
@@ -129,7 +131,8 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
     case 'progressChanged':
       return { progress: event.progress };
     case 'lineStarted': {
-      const started = { line: event.line, isAwaited: event.isAwaited, isAfterTick: isShownStepDone(state) };
+      const line = shortText(event.line, terminalLineLengthMax);
+      const started = { line, isAwaited: event.isAwaited, isAfterTick: isShownStepDone(state) };
       const earlier = state.progress.terminalLines ?? [];
       // What is typed after the tick must not push out the solution.
       const dropped = Math.max(
@@ -140,8 +143,9 @@ function changesOf(state: SessionState, event: SessionEvent): Partial<SessionSta
       return { progress: { ...state.progress, terminalLines } };
     }
     case 'lineEnded': {
+      const line = shortText(event.line, terminalLineLengthMax);
       const terminalLines = state.progress.terminalLines?.map((one) =>
-        one.line === event.line ? { ...one, isAwaited: false } : one,
+        one.line === line ? { ...one, isAwaited: false } : one,
       );
       return terminalLines ? { progress: { ...state.progress, terminalLines } } : {};
     }
