@@ -58,7 +58,7 @@ const parts: Readonly<Record<string, string>> = {
   'tools/etcdctl': 'shared etcd template api platform',
   'tools/helm': 'shared kubectl docker template api client platform',
   'tools/in-container': 'shared helm kubectl etcdctl messages platform',
-  'tools/kubectl': 'shared remote template api client platform',
+  'tools/kubectl': 'shared remote template api client messages platform',
   'tools/minikube': 'shared kubectl docker messages api platform',
   'tools/remote': 'shared platform',
   'tools/shared': 'messages platform',

@@ -27,16 +27,26 @@ const passwordReader = /chpasswd|--password-stdin|\bbase64\b|\bcreate +secret\b/
 const hereInput = /<<< *|<<-? ?["']?\w{1,40}["']?[^\n]{0,200}\n[ \t]{0,40}/y;
 /** The file of `> password.txt`. One with another extension has names beside its values. */
 const plainFile = /> ?["']?([\w./~-]{0,200}\/)?([\w-]{1,64})(?:\.txt)?["']?\s*$/;
-/** `kubectl create secret` makes each literal a secret, whatever its name. */
-const literal = /\bcreate +(secret|configmap|cm)\b|--from-literal[= ](["']?)([\w.-]+)=/g;
+/** `kubectl create secret` makes each literal a secret, whatever its name. Its `=` may have spaces, or be missing. */
+const literal =
+  /\bcreate +(secret|configmap|cm)\b|--from-literal[= ] {0,40}(["']?)([\w.-]+)((?: {0,40}[=:])? {1,40}(?![\s|&;<>\\=-])| {0,40}[=:])/g;
+const quotedText = /'[^'\n]{0,500}'|"[^"\n]{0,500}"/g;
 
 /** Finds the passwords that commands take without a telling name. */
 export function findCommandPasswords(text: string): readonly Span[] {
   const asWords = withListsAsWords(text);
-  return [...findInCommands(text), ...(asWords === text ? [] : findInCommands(asWords)), ...findLiterals(text)];
+  // Quotes may hold a script with several commands, or a value with `;`.
+  const outline = text.replace(quotedText, (quoted) => quoted.replace(/[;|&]/g, ' '));
+  return [
+    ...findInCommands(text),
+    ...(asWords === text ? [] : findInCommands(asWords)),
+    ...(outline === text ? [] : findInCommands(text, outline)),
+    ...findLiterals(text),
+  ];
 }
 
-function findInCommands(text: string): readonly Span[] {
+/** `outline` is as long as the text, and tells where its commands end. */
+function findInCommands(text: string, outline = text): readonly Span[] {
   const spans: Span[] = [];
   // The end of the last password. A quoted one may reach into what looks like the next command.
   let read = 0;
@@ -52,14 +62,17 @@ function findInCommands(text: string): readonly Span[] {
 
   let start = 0;
   let piped: number | undefined;
-  for (const { 0: separator, index: end } of text.matchAll(commandEnd)) {
+  // A separator inside the echoed word is a part of the password.
+  let pipedEnd = 0;
+  for (const { 0: separator, index: end } of outline.matchAll(commandEnd)) {
     const command = text.slice(start, end);
     if (piped !== undefined && passwordReader.test(command)) hideWord(piped);
     const echoed = echo.exec(command);
     if (echoed) piped = start + echoed.index + echoed[0].length;
-    else if (text[start - 1] !== '&') piped = undefined;
+    else if (text[start - 1] !== '&' && start > pipedEnd) piped = undefined;
+    if (echoed && piped !== undefined && piped >= pipedEnd) pipedEnd = readWord(text, piped).next;
     if (echoed && piped !== undefined && writesSecretFile(command)) hideWord(piped);
-    if (separator === '\n' || separator === ';') piped = undefined;
+    if (separator === '\n' || (separator === ';' && end >= pipedEnd)) piped = undefined;
 
     for (const { program, before } of unnamed) {
       const from = command.search(program);
@@ -84,12 +97,13 @@ function findLiterals(text: string): readonly Span[] {
   let isOfSecret = false;
   let read = 0;
   for (const match of text.matchAll(literal)) {
-    const [whole, kind, quote, name = ''] = match;
+    const [whole, kind, quote, name = '', sign = ''] = match;
     if (kind !== undefined) isOfSecret = kind === 'secret';
     if (kind !== undefined || !isOfSecret || match.index < read) continue;
-    const at = match.index + whole.length;
+    const at = match.index + whole.length - (quote ? sign.length - sign.trimEnd().length : 0);
     const value = quote ? readUntilQuote(text, at, quote) : readWord(text, at);
-    spans.push(...spansOf(value, !isSecretName(name)));
+    // If a literal is mistyped, or the shell has cut it, an error may quote a value that no Secret has.
+    spans.push(...spansOf(value, !isSecretName(name) && sign === '=' && /^[\w./:-]*$/.test(value.content)));
     read = value.next;
   }
   return spans;

@@ -8,7 +8,7 @@ import {
   spansOf,
   type Value,
 } from './read-value.ts';
-import { isSecretName } from './secret-names.ts';
+import { isCommonWord, isSecretName } from './secret-names.ts';
 import { matchAt, type Span, skipAt } from './spans.ts';
 
 const quote = `(?:${quotePattern})?`;
@@ -16,7 +16,11 @@ const quote = `(?:${quotePattern})?`;
 const gap = String.raw`[ \t]{0,200}`;
 const lineBreak = String.raw`\r?\n${gap}`;
 
-const equalsSign = /=(?![=>])|[ \t]{1,40}=>?[ \t]{1,40}/y;
+const equalsSign = /=(?![=>])|[ \t]{1,40}=(?:>?[ \t]{1,40}|(?![=>~\s]))/y;
+/** The spaces of `PASSWORD= x`. After an empty value comes a flag, an operator, a path or the next setting. */
+const straySpace = / {1,40}(?![\s|&;<>#\\-]|\.{0,2}\/|["']?[\w.-]{1,64}=[^=]|$)/y;
+/** A parameter of a URL. A `&` that starts no further parameter is a part of it. */
+const queryValue = /(?:[^\s&"'\\]|&(?![\w.[\]%-]{1,64}=))*/y;
 const colon = new RegExp(String.raw`${quotePattern}${gap}:${gap}|:[ \t]{1,200}|:(?=${quotePattern})`, 'y');
 /** Go prints a map as `map[password:x]`. `${PASSWORD:?}` is a shell's. */
 const tightColon = /:[^\s?+=/-]/y;
@@ -73,7 +77,7 @@ function readSetting(text: string, path: string, start: number): Found | undefin
   const name = path.slice(path.lastIndexOf('/') + 1);
   if (/[?&]/.test(text.charAt(start - 1)) && text[end] === '=') {
     const isSecret = isSecretName(name) || /(?:^sig|signature)$/i.test(name);
-    return isSecret ? found(readPlain(text, end + 1, /[^\s&#"'\\]*/y)) : undefined;
+    return isSecret ? found(readPlain(text, end + 1, queryValue)) : undefined;
   }
   // `key` alone names an entry of a map, a label or a taint.
   if (!/[\s:='"\\]/.test(text.charAt(end)) || /^[Kk]ey$/.test(name) || !isSecretName(name)) return undefined;
@@ -105,10 +109,21 @@ function readAssigned(text: string, start: number, at: number): Found {
     const first = readWord(value.content, 0).content;
     return { ...value, spans: spansOf(value).map((span) => ({ ...span, secrets: [value.content, first] })) };
   }
+  const afterSpace = skipAt(straySpace, text, at);
+  if (afterSpace > at) return readAfterSpace(text, start, afterSpace);
   const word = readWord(text, at);
   const end = start === 0 || text[start - 1] === '\n' ? skipAt(furtherWords, text, word.end) : word.end;
-  const secrets = [word.content, word.content.split(';')[0] ?? '', word.content + text.slice(word.end, end)];
-  return { spans: spansOf(word).map((span) => ({ ...span, end, secrets })), next: end };
+  const value = word.content + text.slice(word.end, end);
+  const secrets = [word.content, word.content.split(';')[0] ?? '', value];
+  return { spans: spansOf(word).map((span) => ({ ...span, end, value, secrets })), next: end };
+}
+
+/** After `PASSWORD= ` stands the password, or else an image or a program. */
+function readAfterSpace(text: string, start: number, at: number): Found {
+  const word = readWord(text, at);
+  if (isCommonWord(word.content.split(':')[0] ?? '')) return { spans: [], next: at };
+  const isOfFlag = matchAt(/(?<=(?:\s-e|--[\w-]{1,40})[= ])/y, text, start) !== undefined;
+  return found(word, !isOfFlag && /^[a-z]*$/.test(word.content));
 }
 
 function readField(text: string, start: number, at: number): Found | undefined {

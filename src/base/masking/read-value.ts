@@ -18,7 +18,7 @@ const restOfLine = /[^\r\n]*/y;
 /** What may follow the quote that ends a whole command or list item. */
 const afterClosingQuote = /[\s,;)\]}]|$/y;
 /** `;` and `&` end a word only before a space or the next setting: `Password=x;Host=db`. */
-const wordEnd = /\s|[;&,|](?:[\s&|]|$|[\w.-]{1,64}=)/y;
+const wordEnd = /\s|[;&,|]{1,2}(?:\s|$)|[,|][\w.-]{1,64}=|[;&][A-Za-z_.-]{1,64}=(?![=\s]|$)/y;
 const blockHeader = /[|>][+\d-]{0,2}[ \t]*(?=\r?\n)/y;
 const nextLine = /\r?\n([ \t]*)([^\r\n]*)/y;
 
@@ -99,5 +99,5 @@ const placeholders: readonly RegExp[] = [
 /** Hides a value, unless it is empty, a switch, a reference or a file. A guess is not hidden in other places. */
 export function spansOf({ start, end, content }: Value, isGuess = false): Span[] {
   if (placeholders.some((pattern) => pattern.test(content))) return [];
-  return [{ start, end, secrets: isGuess ? [] : [content] }];
+  return [{ start, end, value: content, secrets: isGuess ? [] : [content] }];
 }

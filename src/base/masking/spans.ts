@@ -2,6 +2,8 @@
 export interface Span {
   readonly start: number;
   readonly end: number;
+  /** What it spells, without quotes and escapes, if its finder knows that. */
+  readonly value?: string | Uint8Array;
   /** The secrets that it holds, to hide in other places too. A guess has none. */
   readonly secrets?: readonly string[];
 }
@@ -9,15 +11,21 @@ export interface Span {
 /** What stands in place of a secret. */
 export const secretMask = '***';
 
-/** Replaces each span with the mask. Spans that overlap or touch get one mask. */
-export function maskSpans(text: string, spans: readonly Span[]): string {
-  let masked = '';
-  let copied = -1;
-  for (const { start, end } of spans.filter((span) => span.end > span.start).sort((a, b) => a.start - b.start)) {
-    if (start > copied) masked += text.slice(Math.max(copied, 0), start) + secretMask;
-    copied = Math.max(copied, end);
+/** Replaces each span with the mask. Spans that overlap or touch get one mask, and lose their values. */
+export function maskSpans(
+  text: string,
+  spans: readonly Span[],
+  maskOf: (span: Span) => string = () => secretMask,
+): string {
+  const sorted = spans.filter(({ start, end }) => end > start).sort((a, b) => a.start - b.start || b.end - a.end);
+  const merged: Span[] = [];
+  for (const span of sorted) {
+    const last = merged.at(-1);
+    if (last === undefined || span.start > last.end) merged.push(span);
+    else if (span.end > last.end) merged[merged.length - 1] = { start: last.start, end: span.end };
   }
-  return masked + text.slice(Math.max(copied, 0));
+  const masked = merged.map((span, at) => text.slice(merged[at - 1]?.end ?? 0, span.start) + maskOf(span));
+  return masked.join('') + text.slice(merged.at(-1)?.end ?? 0);
 }
 
 /** Matches a sticky pattern at a position. */

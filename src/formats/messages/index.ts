@@ -1,3 +1,4 @@
+export * from './applied-files.ts';
 export * from './cluster-host.ts';
 export * from './lab-terminal.ts';
 export type * from './lesson-task.ts';

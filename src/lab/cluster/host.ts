@@ -31,6 +31,7 @@ import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-doc
 import { listOpenPorts } from './open-ports.ts';
 import { hasEmptyMachines } from './lab-kind.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
+import { AppliedFiles } from './applied-files.ts';
 import { RecentCommands } from './recent-commands.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
 import { version } from './version.ts';
@@ -323,7 +324,7 @@ async function serveHttps(
       kubelets: cluster.kubelets,
       dialer: cluster.network,
       portForwards,
-      privateList: new RecentCommands(world.clock),
+      privateLists: [new RecentCommands(world.clock), new AppliedFiles()],
       dialFromComputer: createDialFromComputer(cluster, docker),
       version,
       ...(outbound === undefined ? {} : { outbound }),

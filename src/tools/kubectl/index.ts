@@ -29,5 +29,6 @@ export { createLocalTimes } from './printers/local-times.ts';
 export { TablePrinter } from './printers/table.ts';
 export { patchSchemaOf } from './resources/patch-schema.ts';
 export { noServerError } from './server/connect.ts';
+export { callPrivateList } from './server/private-lists.ts';
 export * from './server/write-objects.ts';
 export { pathOf } from './server/mapping.ts';

@@ -2,6 +2,7 @@ import type { TextSource } from '../../base/index.ts';
 import type { GlobalValues } from './command-line/global-flags.ts';
 import { type ClientConfig, readClientConfig, readOfflineConfig } from './config/client-config.ts';
 import { fail } from './errors.ts';
+import type { AppliedFileRecorder } from './manifests/applied-file-recorder.ts';
 import { type Machine, relaying } from '../shared/index.ts';
 import { type Api, createApi } from './server/api.ts';
 import { createMapper, type Mapper } from './server/mapper.ts';
@@ -20,6 +21,8 @@ export interface Kubectl {
   readonly namespace: string;
   /** True if the user gave the namespace in the command line. */
   readonly isNamespaceGiven: boolean;
+  /** Set for a command that applies files to the lab. */
+  readonly appliedFiles?: AppliedFileRecorder | undefined;
   /** Writes text as it is. */
   write(text: string): Promise<void>;
   /** Writes text that may have hints of the server, such as events or a log. Without a source it is data. */

@@ -19,6 +19,7 @@ import { helpText } from './command-line/help.ts';
 import { unknownCommand } from './command-line/unknown-command.ts';
 import { CommandError, describeError, fail, ServerUnreachable, usageError } from './errors.ts';
 import { createKubectl, matchServerVersion } from './kubectl.ts';
+import { AppliedFileRecorder } from './manifests/applied-file-recorder.ts';
 import { PrintError } from './printers/object-printer.ts';
 import { root } from './root-command.ts';
 
@@ -80,8 +81,10 @@ async function run(machine: Machine, { command, path }: Invocation<Command>, par
   const hint = groupListHint('--as-group', globals['as-group'], machine.errors.t);
   if (hint !== undefined) await machine.errors.write(`${hint}\n`);
   const kubectl = await createKubectl(machine, globals, path, command.changesConfig);
+  const isApplied = command.appliesFiles && kubectl.config.isLab && parsed.values['dry-run'] === 'none';
+  const appliedFiles = isApplied ? new AppliedFileRecorder() : undefined;
   const call: Call = {
-    kubectl,
+    kubectl: Object.assign(kubectl, { appliedFiles }),
     path,
     commandLine: [path, ...parsed.positional, ...parsed.written].join(' '),
     flags: parsed.values as Call['flags'],
@@ -89,12 +92,17 @@ async function run(machine: Machine, { command, path }: Invocation<Command>, par
     beforeDashes: parsed.beforeDashes,
     given: (flag) => parsed.given.has(flag),
   };
+  let thrown: unknown;
   try {
     if (parsed.values['match-server-version'] === true) await matchServerVersion(kubectl);
     const exitCode = await command.run?.(call, call.flags, call.args);
     kubectl.checkWarnings();
     return exitCode ?? 0;
+  } catch (error) {
+    thrown = error;
+    throw error;
   } finally {
+    await appliedFiles?.send(machine, kubectl.config, thrown);
     kubectl.end();
   }
 }

@@ -61,6 +61,7 @@ describe('what can be done with an object', () => {
     const [part] = (await vscode.lm.invokeTool('drydock_report', options)).content;
     assert.ok(part instanceof vscode.LanguageModelTextPart);
     assert.match(part.value, /image: nginx/);
+    assert.match(part.value, /## The files, as they were last applied.*kind: Deployment/s);
     await assert.rejects(
       async () => vscode.lm.invokeTool('drydock_report', { ...options, input: { subject: '--help' } }),
       /Name one object or URL/,

@@ -106,10 +106,16 @@ it.runIf(process.env['LONG'] === '1')(
   },
 );
 
-it("keeps nothing that a lesson's script types", async () => {
+it("keeps nothing that a lesson's script types or applies", async () => {
+  for (const name of ['own', 'solution'])
+    fs.writeFileSync(path.join(workspace, name), `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}`);
+  await runShell(['-c', 'cat own | kubectl create -f -'], '');
   const before = await read();
   const terminal = await open({ isScripted: true });
-  await terminal.run('echo solution');
+  await terminal.run('kubectl apply -f solution');
+  const files = await terminal.run('kubectl get --raw /lab.drydock.dev/applied-files');
+  expect(files).toMatch('{name: own}');
+  expect(files).not.toMatch('solution');
   terminal.type('exit\r');
   await once(terminal.child, 'exit');
   expect(await read()).toEqual(before);

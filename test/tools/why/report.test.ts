@@ -1,12 +1,12 @@
 // @module-tag isolated
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { text as readText } from 'node:stream/consumers';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
 import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
-import { type RecentCommand, recentCommandsPath } from '../../../src/formats/messages/index.ts';
+import { type RecentCommand, recentCommandsPath, suppliedMark } from '../../../src/formats/messages/index.ts';
 import { createNodeMachine, type Machine } from '../../../src/tools/shared/index.ts';
 import { examSign, runWhy } from '../../../src/tools/why/index.ts';
 import { buildProgram } from '../../support/program.ts';
@@ -114,14 +114,15 @@ it('shows no planted secret and no home path, but says what is odd about a value
   expect(reports).toMatch('got ***');
 });
 
-it('shows the subject and its relatives in full, and an unrelated app in one line', async () => {
+it('shows the subject and its relatives in full, and nothing of an unrelated app', async () => {
   const report = await why('--report pod/shop');
   expect(report.match(/^`\S+ -n default`$/gm)).toEqual([
     '`pod/shop -n default`',
     '`secret/login -n default`',
     '`service/store -n default`',
   ]);
-  expect(report).toMatch(/^deployment\/blog -n default .*nginx/m);
+  expect(report).not.toMatch(/blog|dockercontainer/);
+  expect(report).toMatch('- Give this report to someone');
   expect(report).not.toMatch(/managedFields|terminationMessagePath|last-applied|Dockerfile/);
   expect(report).toMatch('a\\r\n```\n# out\n````\n');
   expect(report).toMatch(/\[exit 0\]$/);
@@ -132,7 +133,86 @@ it('shows a container with its mounts and the working folder, and follows no lin
   expect(report).toMatch('site/start.sh 6B CRLF');
   expect(report).toMatch('.env (COLOUR)');
   expect(report).toMatch(String.raw`FROM busybox\u{20}`);
-  expect(report).not.toMatch('"List"');
+  expect(report).not.toMatch(/"List"|shop|blog|node-1/);
+});
+
+/** Applies a file of the home folder to a namespace that exists for this. */
+async function apply(namespace: string, name: string, text: string | Buffer, more = {}): Promise<void> {
+  await run('kubectl', 'create', 'namespace', namespace);
+  mkdirSync(path.dirname(path.join(home, name)), { recursive: true });
+  writeFileSync(path.join(home, name), text);
+  await runHere(['kubectl', 'apply', '-n', namespace, '-f', name], { cwd: home, env: { ...env, ...more } });
+}
+const manifest = (kind: string, name: string, rest: string): string =>
+  `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n${rest}\n`;
+const lostSecret = manifest('Secret', 'lost', 'stringData:\n  word: durian-4719');
+const board = manifest('Service', 'board', 'spec: {selector: {app: board}, ports: [{port: 80}]}');
+
+it('shows the text that was applied, without the values of a Secret that was never stored', async () => {
+  commands.length = 0;
+  const text = lostSecret + board;
+  await apply('files', 'board.yaml', Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'));
+  writeFileSync(path.join(home, 'board.yaml'), 'edited: later');
+  await runHere(['kubectl', 'apply', '-n', 'files', '-f', 'board.yaml', '--dry-run=server'], { cwd: home, env });
+  for (const line of ['--report -n files', '--report -n files secret/lost']) {
+    const report = await why(line);
+    expect(report).toContain(text.replace('durian-4719', '*** (value 1, 11 bytes)'));
+    expect(report).toMatch(/read from it\n```\nservice\/board -n files\n```.*unknown field "stringData"/s);
+    expect(report).not.toMatch(/durian|edited|app\.json/);
+  }
+  expect(await why('--report pod/shop')).not.toMatch('board');
+});
+
+it('shows a file that does not parse, until it is applied again', async () => {
+  await apply('broken', 'tab.yaml', lostSecret.replace('  word', '\tword'));
+  expect(await why('--report -n broken')).toMatch(/\tword: \*\*\* \(value 1, 11 bytes\).*error parsing tab.yaml/s);
+  await apply('broken', 'tab.yaml', lostSecret);
+  expect(await why('--report -n broken')).not.toMatch(/error parsing|durian/);
+});
+
+it('never shows a solution of a lesson', async () => {
+  const solution = (name: string) => `${manifest('ConfigMap', name, '')}# the answer\n`;
+  await apply('lesson', 'played.yaml', solution('played'), { DRYDOCK_SCRIPTED: '1' });
+  await apply('lesson', 'copy.yaml', solution('played'));
+  await apply('lesson', 'supplied.yaml', suppliedMark + solution('supplied'));
+  writeFileSync(path.join(home, 'lesson.yaml'), '');
+  await apply('lesson', 'solutions/one.yaml', solution('one'));
+  const report = await why('--report -n lesson');
+  expect(report).not.toMatch('the answer');
+  expect(report.match(/^`.*`(?=: .*a lesson’s solution)/gm)).toEqual(['`supplied.yaml`', '`copy.yaml`']);
+});
+
+it('shows what a mistyped reference may have meant, but no object of another kind', async () => {
+  const container = '{name: a, image: busybox, envFrom: [{configMapRef: {name: setings}}]}';
+  await apply('typo', 'pod.yaml', manifest('Pod', 'app', `spec: {containers: [${container}]}`));
+  await run('kubectl', 'create', 'configmap', 'options', '-n', 'typo');
+  await run('kubectl', 'create', 'secret', 'generic', 'leftover', '-n', 'typo');
+  const report = await why('--report -n typo pod/app');
+  await run('kubectl', 'delete', 'pod', 'app', '-n', 'typo', '--wait=false');
+  expect(report).toMatch('configmap/options');
+  expect(report).not.toMatch(/leftover|shop/);
+});
+
+it('shows a workload that a selector may have meant in full only if they are alike', async () => {
+  await apply('lonely', 'service.yaml', board);
+  await run('kubectl', 'create', 'deployment', 'other', '--image=nginx', '--replicas=0', '-n', 'lonely');
+  expect(await why('--report -n lonely svc/board')).toMatch(/^deployment\/other -n lonely .*podLabels/m);
+  await run('kubectl', 'create', 'deployment', 'board-app', '--image=nginx', '--replicas=0', '-n', 'lonely');
+  const report = await why('--report -n lonely svc/board');
+  expect(report).toMatch(/^`deployment\/board-app -n lonely`$/m);
+  expect(report).not.toMatch(/deployment\/other -n lonely( |`)/);
+});
+
+it('hides the password of a Compose file in UTF-16, and its tail in a report that is not about Docker', async () => {
+  const file = path.join(project, 'compose.prod.yaml');
+  writeFileSync(file, Buffer.from('\ufeffenvironment:\r\n  - DB_PASSWORD=feijoa$GUAVA77\r\n', 'utf16le'));
+  const output = 'The "GUAVA77" variable is not set.';
+  commands.splice(0, Infinity, { command: 'docker compose up', exitCode: 0, output, endedAtMs: 0 });
+  const reports = [await why('--report dockercontainer/job'), await why('--report pod/shop')];
+  commands.length = 0;
+  rmSync(file);
+  expect(reports[0]).toMatch('DB_PASSWORD=*** (value 1, 14 bytes, has a $)');
+  for (const report of reports) expect(report).toMatch('The "*** (a part of value 1)" variable');
 });
 
 it('shows the last failed build', async () => {
@@ -149,7 +229,7 @@ it('shows the last failed build', async () => {
 it('stays within its size, keeps the task, and names what it has left out', async () => {
   const output = Array.from({ length: 2000 }, (_, index) => `줄 ${index}`).join('\n');
   const long = Array.from({ length: 15 }, () => ({
-    command: 'kubectl get pod shop',
+    command: 'kubectl get pod/shop cm/a cm/b cm/c',
     exitCode: 1,
     output,
     endedAtMs: 0,
@@ -208,7 +288,7 @@ it('is printed for a missing object, for another cluster, and without an API ser
   writeFileSync(other, JSON.stringify({ clusters, contexts, users: [{ name: 'me', user: { token } }] }));
   const foreign = await why(`--report pod/shop --kubeconfig ${other} --context work`);
   expect(foreign).toMatch(/`pod\/shop -n default`.*Secrets were not read.*\[exit 0\]$/s);
-  expect(foreign).not.toMatch(/dockercontainer|13 bytes/);
+  expect(foreign).not.toMatch(/dockercontainer|13 bytes, ends|app\.json/);
 
   const session = await connectSession(lab.kubeconfig, 60_000, () => undefined);
   await runOnNode(session, 'node-1', 'mv /etc/kubernetes/manifests/etcd.yaml /root').finally(session.dispose);

@@ -61,7 +61,7 @@ export interface HttpDeps {
   readonly dialer: ClusterDialer;
   readonly dialFromComputer?: DialFromComputer | undefined;
   readonly portForwards?: PortForwards | undefined;
-  readonly privateList?: PrivateList | undefined;
+  readonly privateLists?: readonly PrivateList[] | undefined;
   /** Calls aggregated servers. If undefined, they can't be reached. */
   readonly outbound: HttpOutbound | undefined;
   readonly version: VersionInfo;

@@ -23,8 +23,9 @@ const passStages = compose(
 
 /** Serves a request, from its path and user to the answer. */
 export function handleExchange(deps: HttpDeps, exchange: Exchange): void {
-  if (exchange.target === deps.privateList?.path) {
-    servePrivateList(deps.privateList, exchange).catch((error: unknown) => answerFailure(exchange, error));
+  const privateList = deps.privateLists?.find(({ path }) => path === exchange.target);
+  if (privateList !== undefined) {
+    servePrivateList(privateList, exchange).catch((error: unknown) => answerFailure(exchange, error));
     return;
   }
   const { answer, headers } = exchange;

@@ -37,7 +37,7 @@ export interface HttpServerOptions {
   /** Lets the lab's terminal reach nodes. Default: it can't. */
   readonly dialFromComputer?: HttpDeps['dialFromComputer'];
   readonly portForwards?: HttpDeps['portForwards'];
-  readonly privateList?: HttpDeps['privateList'];
+  readonly privateLists?: HttpDeps['privateLists'];
   /** Calls aggregated API servers. Default: they can't be reached. */
   readonly outbound?: HttpOutbound;
   readonly version: VersionInfo;
@@ -89,7 +89,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
     dialer: options.dialer,
     dialFromComputer: options.dialFromComputer,
     portForwards: options.portForwards,
-    privateList: options.privateList,
+    privateLists: options.privateLists,
     outbound: options.outbound,
     version: options.version,
     metrics,

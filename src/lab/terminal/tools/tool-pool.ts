@@ -62,6 +62,7 @@ export class ToolPool {
       DRYDOCK_LANGUAGE: settings.language,
       DRYDOCK_HIDDEN_NAMESPACES: this.context.hiddenNamespaces.join(),
       DRYDOCK_LESSON_TASK: this.context.lessonTask,
+      DRYDOCK_SCRIPTED: settings.isScripted ? '1' : '',
       DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
     };
     if (this.guard !== undefined)

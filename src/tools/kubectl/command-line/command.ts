@@ -31,6 +31,8 @@ export interface Command<F extends Flags = Flags> extends TreeCommand<Call<F>, F
   readonly passesFlags?: true;
   /** The command works only on kubeconfigs: it asks no server, has its own --cluster, and needs no existing file. */
   readonly changesConfig?: true;
+  /** The command writes the objects of its files. The lab keeps these files for `drydock why --report`. */
+  readonly appliesFiles?: true;
   /** What a shell offers as arguments when the user presses Tab. */
   readonly completes?: ArgumentCompletion;
 }

@@ -44,6 +44,7 @@ export const replace = command({
     ['Delete and create it again, for fields that can’t be changed', 'kubectl replace --force -f web.yaml'],
   ],
   flags: replaceFlags,
+  appliesFiles: true,
   async run(
     call,
     {

@@ -194,16 +194,18 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
   const sources = await findSources(kubectl, selection);
   const isSingle = sources.length === 1 && sources[0]?.inFolder === undefined && sources[0]?.name !== 'STDIN';
   const matches = selection.labelSelector ? parseLabelSelector(selection.labelSelector) : undefined;
+  const { appliedFiles } = kubectl;
   async function* readEntries(): AsyncIterable<FileEntry> {
     // As upstream: an unknown kind costs only its object, and a syntax error only the rest of its file.
     for (const source of sources) {
       try {
-        for await (const entry of readObjects(kubectl, source, selection.isValidated)) {
+        for await (const entry of readObjects(kubectl, appliedFiles?.watch(source) ?? source, selection.isValidated)) {
           const { object } = entry;
           if (matches !== undefined && !matches.matches(object.metadata.labels ?? {})) continue;
           yield selection.isTyped ? { ...entry, object: await typed(object, source.name) } : entry;
         }
       } catch (error) {
+        appliedFiles?.addError(source.name, error);
         yield { error };
       }
     }
@@ -211,10 +213,14 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
   return targets(kubectl, selection, isSingle, async function* () {
     for await (const entry of readEntries()) {
       if ('error' in entry) yield entry;
-      else
-        yield await targetOf(kubectl, entry, selection).catch((error) => ({
-          error,
-        }));
+      else {
+        const { object, source } = entry;
+        const found = await targetOf(kubectl, entry, selection).catch((error) => ({ error }));
+        const namespace = 'error' in found ? object.metadata.namespace || kubectl.namespace : found.namespace;
+        appliedFiles?.addObject(source, { kind: object.kind ?? '', name: object.metadata.name ?? '', namespace });
+        if ('error' in found) appliedFiles?.addError(source, found.error);
+        yield found;
+      }
     }
   });
 }
@@ -291,7 +297,11 @@ function targets(
       for await (const target of find()) {
         count++;
         if ('error' in target) keep(target.error);
-        else await run(target).catch(keep);
+        else
+          await run(target).catch((error: unknown) => {
+            kubectl.appliedFiles?.addError(target.source, error);
+            keep(error);
+          });
         if (isAboutLab(errors.at(-1))) break;
       }
     } catch (error) {

@@ -1,4 +1,5 @@
 import { decodeText, message } from '../../../base/index.ts';
+import { decodeTextFile } from '../../../formats/index.ts';
 import type { Files, Machine } from '../../shared/index.ts';
 import { type Part, ranks } from './part.ts';
 
@@ -18,11 +19,11 @@ const fileBytesMax = 65_536;
 
 /**
  * A list of the working folder, with its Dockerfiles, Compose files and nginx configurations. It follows no link. Of a .env file it shows
- * only the names; `variables` is its content, for the masker.
+ * only the names; `texts` has all that was read, for the masker.
  */
 export async function readFolder({ files, workingFolder, homeFolder }: Machine) {
   const parts: Part[] = [];
-  const variables: string[] = [];
+  const texts: string[] = [];
   const lines: string[] = [];
   // The home folder and those above it are no project.
   const isProject = !`${homeFolder}/`.replaceAll('\\', '/').startsWith(`${workingFolder}/`.replace(/[\\/]+/g, '/'));
@@ -35,12 +36,12 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
     for (const name of sorted.slice(0, entriesPerFolderMax)) {
       const path = `${folder}${name}`;
       const entry = await readEntry(files, files.join(workingFolder, path), isWanted(name) || name.endsWith('.sh'));
-      const { isFolder = false, text = '' } = entry ?? {};
+      const { isFolder = false, text = '', hasCrlf = false } = entry ?? {};
       if (isFolder && !skippedFolders.test(name) && path.split('/').length < depthMax) folders.push(`${path}/`);
 
       const defined = variableFiles.test(name) ? [...text.matchAll(variableLine)] : [];
-      if (defined.length > 0) variables.push(text);
-      const facts = [...defined.map(([, key]) => key), ...(text.includes('\r') ? ['CRLF'] : [])];
+      texts.push(text);
+      const facts = [...defined.map(([, key]) => key), ...(hasCrlf ? ['CRLF'] : [])];
       lines.push(`${path}${isFolder ? '/' : ''}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`);
       const isHelpful = shownFiles.test(name) || (configFiles.test(name) && nginxBlock.test(text));
       const isShown = isHelpful && !variableFiles.test(name) && parts.length < shownMax;
@@ -49,7 +50,7 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
     if (names.length > entriesPerFolderMax) lines.push(`${folder}…`);
   }
   const list = { label: message('Files'), body: lines.join('\n'), rank: ranks.context - 5, bytesMax: 800 };
-  return { parts: [{ section: 'folder', ...list } satisfies Part, ...parts], variables };
+  return { parts: [{ section: 'folder', ...list } satisfies Part, ...parts], texts };
 }
 
 /** Undefined for a link, and for what can't be read. */
@@ -58,8 +59,18 @@ async function readEntry(files: Files, path: string, wantsText: boolean) {
     const facts = (await files.linkTarget(path)) === undefined ? await files.stat(path) : undefined;
     if (facts === undefined) return undefined;
     const isRead = wantsText && !facts.isFolder && facts.sizeBytes > 0 && facts.sizeBytes <= fileBytesMax;
-    return { isFolder: facts.isFolder, text: isRead ? decodeText(await files.read(path)) : '' };
+    const bytes = isRead ? await files.read(path) : new Uint8Array();
+    return { isFolder: facts.isFolder, text: decodeForMasking(bytes), hasCrlf: bytes.includes(13) };
   } catch {
     return undefined;
+  }
+}
+
+/** The masker finds nothing in a text with a NUL between its letters, so a file that is partly UTF-16 is left out. */
+function decodeForMasking(bytes: Uint8Array): string {
+  try {
+    return decodeTextFile(bytes, '');
+  } catch {
+    return bytes.includes(0) ? '' : decodeText(bytes);
   }
 }

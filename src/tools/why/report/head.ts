@@ -12,6 +12,10 @@ export interface HeadFacts {
   readonly parts: readonly MaskedPart[];
 }
 
+const audience = message(
+  'Give this report to someone who can help: your teacher, a classmate, a forum or an AI assistant. Say what you expected, and what happened. Drydock sends it to nobody.',
+);
+
 /** Tells a reader who does not know Drydock what it is, and which of its limits matter here. */
 export function headOf({ isLab, chosen, findings, parts }: HeadFacts): readonly Message[] {
   const reading = [
@@ -22,6 +26,7 @@ export function headOf({ isLab, chosen, findings, parts }: HeadFacts): readonly 
   ];
   if (!isLab)
     return [
+      audience,
       message('Drydock is a lab for learning Kubernetes. It has only read this cluster, which is not its own.'),
       ...reading,
     ];
@@ -31,6 +36,7 @@ export function headOf({ isLab, chosen, findings, parts }: HeadFacts): readonly 
     findings?.reasons.some(({ id }) => id.startsWith('placeholder')) ||
     chosen.some(({ object }) => (object as DockerContainer).report?.placeholder !== undefined);
   return [
+    audience,
     message(
       'Drydock is a lab for learning Kubernetes and Docker. It simulates the nodes and containers, so there are no real machines. kubectl, docker, docker compose and helm are built in: there is nothing to install, such as minikube or Docker Desktop.',
     ),

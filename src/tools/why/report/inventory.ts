@@ -23,6 +23,13 @@ export interface Item {
   readonly pods: Pod[];
 }
 
+/** An object by its name. */
+export interface NamedObject {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace?: string | undefined;
+}
+
 // biome-ignore format: a table
 const listedKinds = [
   'Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'ReplicaSet', 'ReplicationController', 'Pod', 'Service',
@@ -111,6 +118,9 @@ export function looksUnhealthy({ kind, object, pods }: Item): boolean {
 }
 
 /** As kubectl takes it: `deployment/web -n shop`. */
-export function nameOfItem({ kind, object: { metadata } }: Pick<Item, 'kind' | 'object'>): string {
-  return `${kind.toLowerCase()}/${metadata.name}${metadata.namespace ? ` -n ${metadata.namespace}` : ''}`;
-}
+export const nameOfObject = ({ kind, name, namespace }: NamedObject): string =>
+  `${kind.toLowerCase()}/${name}${namespace ? ` -n ${namespace}` : ''}`;
+
+/** See nameOfObject. */
+export const nameOfItem = ({ kind, object }: Pick<Item, 'kind' | 'object'>): string =>
+  nameOfObject({ ...object.metadata, kind });

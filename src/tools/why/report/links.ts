@@ -41,8 +41,16 @@ export function namesOf({ kind, object }: Item): readonly string[] {
   ];
 }
 
-/** For each item, those to which it leads. Shared things, such as a StorageClass, don't lead back. */
-export function linkItems(items: readonly Item[]): ReadonlyMap<Item, readonly Item[]> {
+/** How items belong together. */
+export interface Relations {
+  /** For each item, those to which it leads. Shared things, such as a StorageClass, don't lead back. */
+  readonly links: ReadonlyMap<Item, readonly Item[]>;
+  /** For each item whose selector matches nothing, the workloads that nothing selects. It may have meant one. */
+  readonly guesses: ReadonlyMap<Item, readonly Item[]>;
+}
+
+/** Relates the items by name, owner, network and selector. */
+export function linkItems(items: readonly Item[]): Relations {
   const links = new Map<Item, Item[]>();
   const link = (from: Item, to: Item): void => {
     if (from === to) return;
@@ -61,8 +69,7 @@ export function linkItems(items: readonly Item[]): ReadonlyMap<Item, readonly It
       for (const owner of byUid.get(uid) ?? []) link(item, owner);
     for (const network of ownNetworksOf(item)) link(item, byNetwork.get(network)?.[0] ?? item);
   }
-  linkSelectors(items, link);
-  return links;
+  return { links, guesses: linkSelectors(items, link) };
 }
 
 function ownNetworksOf({ kind, object }: Item): readonly string[] {
@@ -99,8 +106,8 @@ function meant(source: Item, named: readonly Item[], words: ReadonlySet<string>)
   return [...near, ...far];
 }
 
-/** A selector that matches nothing leads to the workloads that nothing selects, because it may have meant one. */
-function linkSelectors(items: readonly Item[], link: (from: Item, to: Item) => void): void {
+/** A selector that matches nothing leads to the unselected workloads that have one of its values in a label or name. */
+function linkSelectors(items: readonly Item[], link: (from: Item, to: Item) => void): Relations['guesses'] {
   const labelsOf = (item: Item) =>
     item.kind === 'Service' ? fieldsOf(item.object.metadata.labels) : podLabelsOf(item);
   const pairsOf = ({ home }: Item, labels: JsonObject) =>
@@ -108,7 +115,7 @@ function linkSelectors(items: readonly Item[], link: (from: Item, to: Item) => v
   const targets = items.filter((item) => isWorkload(item) || item.kind === 'Service');
   const byLabel = indexBy(targets, (item) => pairsOf(item, labelsOf(item)));
   const selected = new Set<Item>();
-  const lonely: Item[] = [];
+  const lonely = new Map<Item, ReadonlySet<string>>();
   for (const item of items.filter((each) => !isWorkload(each))) {
     const spec = fieldsOf(item.object, 'spec');
     const selector =
@@ -120,13 +127,28 @@ function linkSelectors(items: readonly Item[], link: (from: Item, to: Item) => v
         isWorkload(each) !== (item.kind === 'ServiceMonitor') &&
         wanted.every(([key, value]) => labelsOf(each)[key] === value),
     );
-    if (matches.length === 0) lonely.push(item);
+    if (matches.length === 0) lonely.set(item, valueWordsOf(item, fieldsOf(selector)));
     for (const match of matches.slice(0, candidatesMax)) link(item, match);
     if (item.kind === 'Service') for (const match of matches) selected.add(match);
   }
   const unselected = indexBy(targets, (item) => (isWorkload(item) && !selected.has(item) ? [item.home ?? ''] : []));
-  for (const item of lonely) for (const each of unselected.get(item.home ?? '')?.slice(0, 3) ?? []) link(item, each);
+  const guesses = new Map<Item, readonly Item[]>();
+  for (const [item, words] of lonely) {
+    const candidates = unselected.get(item.home ?? '')?.slice(0, candidatesMax) ?? [];
+    const alike = candidates.filter((each) => [...valueWordsOf(each, labelsOf(each))].some((word) => words.has(word)));
+    for (const each of alike.slice(0, 3)) link(item, each);
+    if (alike.length === 0) guesses.set(item, candidates);
+  }
+  return guesses;
 }
+
+const valueWordsOf = ({ object }: Item, labels: JsonObject): ReadonlySet<string> =>
+  new Set(
+    [object.metadata.name, ...Object.values(labels)]
+      .join()
+      .toLowerCase()
+      .match(/[a-z\d]+/g),
+  );
 
 /** The words by which a command or a URL calls an item: its names, its pods', its hosts and its outside ports. */
 export function addressesOf(item: Item): readonly string[] {

@@ -14,6 +14,7 @@ const headings: Readonly<Record<Part['section'], Message>> = {
   task: message('The lesson’s task'),
   findings: message('What drydock why has found'),
   commands: message('The last commands, oldest first'),
+  files: message('The files, as they were last applied'),
   build: message('The last failed build'),
   objects: message('The subject and what belongs to it'),
   folder: message('The working folder'),

@@ -4,10 +4,13 @@ import {
   decodeText,
   encodeText,
   findSecrets,
+  findSecretsOfManifest,
   isSecretName,
+  type MaskerOptions,
   type Message,
   message,
   secretValuesOf,
+  utf8Length,
   withoutColours,
 } from '../../../base/index.ts';
 import { toYaml } from '../../../formats/index.ts';
@@ -20,6 +23,8 @@ export interface Secrecy {
   readonly values: readonly string[];
   /** Objects that are not shown, but may name a password that a log repeats. */
   readonly unshown: readonly unknown[];
+  /** Applied files, also those that are not shown. An error may quote the values of their Secrets. */
+  readonly manifests: readonly string[];
   readonly homeFolders: readonly string[];
   readonly publicWords: readonly string[];
 }
@@ -36,10 +41,41 @@ const depthMax = 40;
 
 /** Masks all parts with one masker, which first learns the passwords that any of them names. */
 export function maskParts(parts: readonly Part[], secrecy: Secrecy, say: Say): readonly MaskedPart[] {
-  const values = new Set(secrecy.values.flatMap((value) => secretValuesOf(value)));
+  const numbers = new Map<string, number>();
+  const describe = (value: string | Uint8Array, isPart = false): string => {
+    const text = typeof value === 'string' ? value : decodeText(value);
+    const number = numbers.get(text.trim()) ?? numbers.size + 1;
+    numbers.set(text.trim(), number);
+    const bytes = typeof value === 'string' ? utf8Length(value) : value.length;
+    const facts = isPart
+      ? [message('a part of value {0}', number)]
+      : [message('value {0}, {1} bytes', number, bytes), ...oddities(text)];
+    return `*** (${facts.map(say).join(', ')})`;
+  };
+  const masker = createMasker({ ...secrecy, ...learnSecrets(parts, secrecy), describe });
+  const mask = (text: string, isManifest = false): string => masker(withoutColours(text), { isManifest });
+  return parts.map(({ body, name, ...rest }) => ({
+    ...rest,
+    ...(name === undefined ? {} : { name: mask(name) }),
+    isYaml: typeof body !== 'string',
+    text:
+      typeof body === 'string'
+        ? mask(body, rest.isManifest)
+        : toYaml(mapTexts(body, { text: mask, hidden: describe }), 2, { keepsOrder: true, folds: false }),
+  }));
+}
+
+/** All values that the parts and the unshown things give away, and those of them that are passwords. */
+function learnSecrets(parts: readonly Part[], secrecy: Secrecy): Pick<MaskerOptions, 'values' | 'passwords'> {
+  const manifests = [...secrecy.manifests, ...parts.flatMap(({ body, isManifest }) => (isManifest ? `${body}` : []))];
+  const values = new Set([
+    ...secrecy.values.flatMap((value) => secretValuesOf(value)),
+    ...[...new Set(manifests)].flatMap((text) => findSecretsOfManifest(withoutColours(text))),
+  ]);
+  const passwords = new Set<string>();
   const seen = new Set<string>();
   const learn = (text: string): string => {
-    if (!seen.has(text)) for (const value of findSecrets(withoutColours(text))) values.add(value);
+    if (!seen.has(text)) for (const value of findSecrets(withoutColours(text))) passwords.add(value);
     seen.add(text);
     return text;
   };
@@ -47,27 +83,16 @@ export function maskParts(parts: readonly Part[], secrecy: Secrecy, say: Say): r
     for (const value of secretValuesOf(decodeText(bytes))) values.add(value);
     return '';
   };
-  mapTexts([parts.map(({ body }) => body), secrecy.unshown], { text: learn, hidden: learnHidden, words: learn });
-
-  const masker = createMasker({ ...secrecy, values: [...values] });
-  const mask = (text: string): string => masker(withoutColours(text));
-  const numbers = new Map<string, number>();
-  const hidden = (bytes: Uint8Array): string => {
-    const text = decodeText(bytes);
-    const number = numbers.get(text.trim()) ?? numbers.size + 1;
-    numbers.set(text.trim(), number);
-    return `*** (${[message('value {0}, {1} bytes', number, bytes.length), ...oddities(text)].map(say).join(', ')})`;
+  for (const each of [...parts.map(({ body }) => body), ...secrecy.unshown, ...secrecy.manifests])
+    mapTexts(each, { text: learn, hidden: learnHidden, words: learn });
+  return {
+    values: [...values, ...passwords],
+    passwords: [...passwords, ...[...values].filter(looksLikeCutPassword)],
   };
-  return parts.map(({ body, name, ...rest }) => ({
-    ...rest,
-    ...(name === undefined ? {} : { name: mask(name) }),
-    isYaml: typeof body !== 'string',
-    text:
-      typeof body === 'string'
-        ? mask(body)
-        : toYaml(mapTexts(body, { text: mask, hidden }), 2, { keepsOrder: true, folds: false }),
-  }));
 }
+
+/** A Secret also holds addresses and whole files, whose words must stay readable. */
+const looksLikeCutPassword = (value: string): boolean => /[$;&]/.test(value) && !/\s|:\/\//.test(value);
 
 interface Visitor {
   text(text: string): string;
@@ -105,6 +130,7 @@ function oddities(text: string): readonly Message[] {
     text.includes('\r') && message('has a carriage return'),
     /^[ \t]|[ \t]$/.test(text) && message('begins or ends with a space'),
     /^(["']).*\1$/s.test(text.trim()) && message('is in quotes'),
+    text.includes('$') && !text.includes('\ufffd') && message('has a $'),
     text.includes('\ufffd') && message('is not text'),
   ].filter((each) => each !== false);
 }

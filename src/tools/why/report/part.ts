@@ -1,7 +1,7 @@
 import type { Message } from '../../../base/index.ts';
 
 /** The sections of a report below its head, in their order. */
-export const sections = ['task', 'findings', 'commands', 'build', 'objects', 'folder', 'others'] as const;
+export const sections = ['task', 'findings', 'commands', 'files', 'build', 'objects', 'folder', 'others'] as const;
 
 /** One fenced block of a report. Nothing in it is masked yet. */
 export interface Part {
@@ -14,6 +14,8 @@ export interface Part {
   readonly body: string | object;
   /** Of a log, repeated lines are shown once, and the end matters most. */
   readonly isLog?: boolean;
+  /** True for the text of a manifest that a user has written. */
+  readonly isManifest?: boolean;
   /** Parts with a lower rank get their room first. */
   readonly rank: number;
   /** Its room in a full report. It gets more if the others leave some. */

@@ -15,7 +15,10 @@ const portsOf = (secret: unknown): readonly string[] =>
     .filter((value) => /^\d{1,5}$/.test(value));
 
 /** The values of all Secrets that were listed, the credentials of the kubeconfigs, and the names that are no secret. */
-export async function secrecyOf({ config, machine }: Kubectl, items: readonly Item[]): Promise<Secrecy> {
+export async function secrecyOf(
+  { config, machine }: Kubectl,
+  items: readonly Item[],
+): Promise<Omit<Secrecy, 'manifests'>> {
   // The annotation may have the values from before a change.
   const secrets = items.flatMap(({ kind, object }) => (kind === 'Secret' ? [object, lastApplied(object)] : []));
   const users = config.loaded.files.flatMap((file) => file.config?.users ?? []).map(({ user }) => fieldsOf(user));

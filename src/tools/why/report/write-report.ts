@@ -11,9 +11,10 @@ import type { Snapshot } from '../snapshot.ts';
 import { chooseItems } from './choose-items.ts';
 import { clusterParts } from './cluster-parts.ts';
 import { readDockerFacts } from './docker-parts.ts';
+import { fileParts, readAppliedFiles, recentFilesOf } from './file-parts.ts';
 import { readFolder } from './folder-parts.ts';
 import { headOf } from './head.ts';
-import { listAll, readInventory, toItem } from './inventory.ts';
+import { listAll, looksUnhealthy, readInventory, toItem } from './inventory.ts';
 import { toMarkdown } from './markdown.ts';
 import { maskParts } from './mask-parts.ts';
 import { overviewParts } from './overview-parts.ts';
@@ -43,16 +44,22 @@ export async function writeReport(request: ReportRequest): Promise<string> {
   const isPuzzle = hidesFindings(request);
   const findings = isPuzzle ? undefined : request.findings;
 
-  const [items, nodes, images, commands, lastBuild, named] = await Promise.all([
+  const [items, nodes, images, calls, commands, applied, lastBuild, named] = await Promise.all([
     isDown ? listOnlyDocker(request) : readInventory(kubectl, snapshot),
     isDown ? [] : listAll(snapshot, resourceRefs.Node),
     isDown || !isLab ? [] : listAll(snapshot, resourceRefs.DockerImage),
+    isDown || !isLab ? [] : listAll(snapshot, resourceRefs.FailedCall),
     isLab ? readRecentCommands(kubectl) : [],
+    isLab ? readAppliedFiles(kubectl) : [],
     isLab ? readLastFailedBuild(kubectl).catch(() => undefined) : undefined,
     isDown ? undefined : resolveTarget(request),
   ]);
   const build = lastBuild && snapshot.nowMs() < lastBuild.endedAtMs + failedBuildMsMax ? lastBuild : undefined;
-  const { chosen, others } = chooseItems(items, { named, url, findings, commands, namespace: snapshot.namespace });
+  const { namespace } = snapshot;
+  const files = recentFilesOf(applied, namespace, kubectl.machine.clock.nowMs());
+  const callers = new Set(isPuzzle ? [] : calls.map(({ spec: { pod } }) => `${pod?.namespace}/${pod?.name}`));
+  const clues = { named, url, findings, commands, files, callers, namespace };
+  const { chosen, others } = chooseItems(items, clues);
 
   const built = images.filter(({ metadata }) => metadata.labels?.['origin'] === 'user');
   const inCluster = chosen.filter(({ kind }) => kind !== 'DockerContainer');
@@ -67,7 +74,8 @@ export async function writeReport(request: ReportRequest): Promise<string> {
     isLab
       ? readDockerFacts(kubectl.machine, chosen, containers, built, showsRecords()).catch(() => undefined)
       : undefined,
-    isAboutDocker ? readFolder(kubectl.machine) : undefined,
+    // A command's output may quote a password of the folder's files, also if they are not shown.
+    isAboutDocker || commands.length > 0 ? readFolder(kubectl.machine) : undefined,
     secrecyOf(kubectl, items),
   ]);
 
@@ -75,17 +83,22 @@ export async function writeReport(request: ReportRequest): Promise<string> {
     ? ''
     : [request.failure, findings && formatFindings(findings, say)].filter(Boolean).join('\n');
   const ofObjects = [ofCluster, docker?.parts ?? []].toSorted((a, b) => (a[0]?.rank ?? 0) - (b[0]?.rank ?? 0)).flat();
+  const isOnlyDocker = isAboutDocker && inCluster.length === 0;
+  const needsImages = isAboutDocker || inCluster.some((item) => item.pods.length > 0 && looksUnhealthy(item));
   const parts: readonly Part[] = [
     ...taskParts(kubectl.machine.environment['DRYDOCK_LESSON_TASK']),
     { section: 'findings', body: answer, rank: ranks.findings, bytesMax: 2500 },
     ...commandParts(commands, say),
+    ...fileParts(applied, chosen, clues),
     ...(build && isAboutDocker ? buildParts(build) : []),
     ...ofObjects,
-    ...(folder?.parts ?? []),
-    ...overviewParts(nodes, built, others),
+    ...(isAboutDocker ? (folder?.parts ?? []) : []),
+    ...overviewParts(isOnlyDocker ? [] : nodes, needsImages ? built : [], others),
   ];
-  const unshown = [secrecy.unshown, docker?.variables, folder?.variables, commands.map(({ command }) => command)];
-  const masked = maskParts(parts, { ...secrecy, unshown }, say);
+  const typed = commands.map(({ command }) => command);
+  const unshown = [secrecy.unshown, docker?.variables, ...(folder?.texts ?? []), ...typed];
+  const manifests = applied.flatMap(({ text }) => text ?? []);
+  const masked = maskParts(parts, { ...secrecy, unshown, manifests }, say);
 
   const lacksSecrets = isDown || snapshot.gaps.has('secrets') || hasFailedList(snapshot);
   const omissions: readonly (Message | false)[] = [
@@ -101,7 +114,7 @@ export async function writeReport(request: ReportRequest): Promise<string> {
           'Commands and Docker, because this is not the lab. Secrets were not read, so a log may show their values.',
         ),
     message(
-      'Older lines of logs, replicas that are alike, and details of unrelated objects. For another subject: {0}',
+      'Older lines of logs, replicas that are alike, and objects and files that have nothing to do with the subject. For another subject: {0}',
       '`drydock why --report KIND/NAME`',
     ),
   ];

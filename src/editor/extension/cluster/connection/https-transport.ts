@@ -34,6 +34,8 @@ export interface HttpsTransport extends Transport, Disposable {
    * StatusError.
    */
   get(path: string, accept?: string): Promise<unknown>;
+  /** Sends JSON to a path of the lab that is not a resource. Rejects with StatusError. */
+  post(path: string, body: unknown): Promise<unknown>;
   /** Reads an answer as a stream of text, e.g. a log that continues. onClose is called once, at the end. */
   stream(path: string, sink: TextSink): Disposable;
   /** Opens a WebSocket, for exec or port-forward. Rejects with StatusError. */
@@ -106,6 +108,7 @@ export function transportOver(client: HttpClient): HttpsTransport {
     nowMs: () => Date.now() + aheadMs,
     request: async (request, accept = json) => exchange(toHttpRequest(request, accept), request.onWarning),
     get: (path, accept = json) => exchange({ method: 'GET', path, headers: { accept } }),
+    post: (path, body) => exchange({ method: 'POST', path, headers: {}, body: JSON.stringify(body) }),
     watch(request, sink, accept = json) {
       const seconds = request.query?.timeoutSeconds;
       const silentMsMax = seconds === undefined ? 0 : seconds * 1000 + requestTimeoutMs;

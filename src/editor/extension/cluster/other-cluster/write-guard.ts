@@ -33,6 +33,7 @@ export function guard(transport: HttpsTransport, permit: (write: Write) => Promi
       if (subresource !== 'portforward') await permit({ verb: 'connect', resource: 'pods', namespace, name });
       return transport.openSocket(path, protocols);
     },
+    post: (path) => Promise.reject(refusal(`${path} belongs to the lab, and this is another cluster`)),
     watch: transport.watch,
     get: transport.get,
     stream: transport.stream,

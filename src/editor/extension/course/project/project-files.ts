@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat, truncate } from 'node:fs/promises';
 import path from 'node:path';
+import { suppliedMark } from '../../../../formats/messages/index.ts';
 import { writeUserFile } from '../../../../platform/real/index.ts';
 import { cp } from '../../../../platform/real/systems/index.ts';
 import { milestoneId } from '../../../lessons/index.ts';
-
-const suppliedMark = '# Supplied by Drydock · Drydock이 제공한 예시 답안\n';
 
 /** Adds the app's source and a milestone's empty files to the learner's folder. Changes no existing file. */
 export async function copyProjectFiles(source: string, folder: string): Promise<void> {

@@ -22,6 +22,7 @@ import { type ManifestInFile, nameOrPlace, refOfFile, titleOf } from './manifest
 import { type NamedTarget, targetOf } from './manifest-target.ts';
 import { conflictDetail } from './conflict-detail.ts';
 import { awaitedObject, type RefusedManifests } from './refused-manifests.ts';
+import { recordAppliedFiles } from './record-applied-files.ts';
 import {
   isOwnershipConflict,
   sendManifest,
@@ -153,6 +154,7 @@ export function createManifestActions(
         await actions.apply(session, failed, options);
       });
       language.clusterChanged();
+      await recordAppliedFiles(session, manifests, outcomes);
       return outcomes;
     },
     async diff(session, ...manifests) {

@@ -57,6 +57,7 @@ export const apply = command({
     ['Delete what is no longer in the files', 'kubectl apply -f manifests/ --prune -l app=web'],
   ],
   flags: applyFlags,
+  appliesFiles: true,
   commands: byName([editLastApplied, setLastApplied, viewLastApplied]),
   async run(
     call,
@@ -118,6 +119,7 @@ export const apply = command({
         if (printsAtOnce) await print(object, operation);
       } catch (error) {
         errors.push(error);
+        kubectl.appliedFiles?.addError(found.source, error);
       }
     }
     throwErrors(errors);

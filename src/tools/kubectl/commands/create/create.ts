@@ -79,6 +79,7 @@ export const create = command({
     ['A deployment without a file', 'kubectl create deployment web --image=nginx'],
   ],
   flags: createFlags,
+  appliesFiles: true,
   commands: byName([
     clusterrolebinding,
     clusterrole,

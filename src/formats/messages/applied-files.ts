@@ -1,0 +1,90 @@
+import { listOf } from '../../base/index.ts';
+import { messageTextLengthMax, parseCount, parseFields, parseFlag, parseOptionalText, parseText } from './parse.ts';
+
+/** A file whose objects kubectl or the editor has sent to the lab, or has tried to. Nothing in it is masked. */
+export interface AppliedFile {
+  /** Its path on the computer, or what else tells it from other files. A newer text replaces the older one. */
+  readonly id: string;
+  /** As the user knows it: a path, a URL, or STDIN. */
+  readonly name: string;
+  /** Undefined if it is no text, too long, or a lesson's solution. */
+  readonly text: string | undefined;
+  /** The namespace for objects that name none. */
+  readonly namespace: string;
+  /** What was read from the text. A mistake in the text may have lost others. */
+  readonly objects: readonly AppliedObject[];
+  /** Empty if all went well. */
+  readonly error: string;
+  /** By the computer's clock. */
+  readonly appliedAtMs: number;
+  /** True for a lesson's solution, and for all that a lesson's script applies. */
+  readonly isSolution: boolean;
+}
+
+/** An object of an applied file. Its namespace is empty if it belongs to the whole cluster. */
+export interface AppliedObject {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace: string;
+}
+
+/** On the lab's HTTPS port. POST takes a list of AppliedFile, and GET answers with one, oldest first. */
+export const appliedFilesPath = '/lab.drydock.dev/applied-files';
+
+/** How many files a lab keeps. */
+export const appliedFilesMax = 20;
+
+/** The first line of a solution that Drydock has written into the learner's project. */
+export const suppliedMark = '# Supplied by Drydock · Drydock이 제공한 예시 답안\n';
+
+const objectsMax = 100;
+const errorLengthMax = 4000;
+/** All files of one request must fit its body, at up to six bytes a character. */
+const textsLengthMax = 256 * 1024;
+
+/** For a path below a folder `solutions`: the file whose existence makes it a solution of a lesson. */
+export function lessonFileOfSolution(path: string): string | undefined {
+  const at = path.replaceAll('\\', '/').lastIndexOf('/solutions/');
+  return at < 0 ? undefined : `${path.slice(0, at + 1)}lesson.yaml`;
+}
+
+/** What a lab takes of the files of one command. A text is never cut, because a masker needs all of it. */
+export function limitAppliedFiles(files: readonly AppliedFile[]): readonly AppliedFile[] {
+  const failedLast = files.toSorted((a, b) => Number(a.error !== '') - Number(b.error !== ''));
+  const kept = failedLast.slice(-appliedFilesMax);
+  let room = textsLengthMax;
+  const limited = kept.toReversed().map((file) => {
+    const fits = file.text !== undefined && file.text.length <= Math.min(room, messageTextLengthMax);
+    room -= fits ? file.text.length : 0;
+    const lines = file.error.slice(0, errorLengthMax).split('\n');
+    const error = (file.error.length > errorLengthMax ? lines.with(-1, '[…]') : lines).join('\n');
+    return { ...file, text: fits ? file.text : undefined, objects: file.objects.slice(0, objectsMax), error };
+  });
+  return limited.toReversed();
+}
+
+/** Throws ProtocolError. */
+export function parseAppliedFiles(value: unknown): readonly AppliedFile[] {
+  return listOf(value)
+    .slice(-appliedFilesMax)
+    .map(parseFields)
+    .map((fields) => ({
+      id: parseText(fields, 'id'),
+      name: parseText(fields, 'name'),
+      text: parseOptionalText(fields, 'text'),
+      namespace: parseText(fields, 'namespace'),
+      objects: listOf(fields['objects']).slice(0, objectsMax).map(parseObject),
+      error: parseText(fields, 'error'),
+      appliedAtMs: parseCount(fields, 'appliedAtMs'),
+      isSolution: parseFlag(fields, 'isSolution'),
+    }));
+}
+
+function parseObject(value: unknown): AppliedObject {
+  const fields = parseFields(value);
+  return {
+    kind: parseText(fields, 'kind'),
+    name: parseText(fields, 'name'),
+    namespace: parseText(fields, 'namespace'),
+  };
+}

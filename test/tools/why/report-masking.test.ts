@@ -1,0 +1,207 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { maskParts } from '../../../src/tools/why/report/mask-parts.ts';
+import { HiddenValue, type Part } from '../../../src/tools/why/report/part.ts';
+import { inEnglish, say } from '../../../src/base/index.ts';
+
+const base64 = (text: string) => Buffer.from(text).toString('base64');
+const secrecy = { values: [], unshown: [], manifests: [], homeFolders: [], publicWords: [] };
+
+function mask(...bodies: readonly (string | Partial<Part>)[]): string[] {
+  const parts = bodies.map((body): Part => {
+    return { section: 'commands', rank: 0, bytesMax: 0, body: '', ...(typeof body === 'string' ? { body } : body) };
+  });
+  return maskParts(parts, secrecy, (text) => say(text, inEnglish)).map(({ text }) => text);
+}
+const maskFile = (body: string): string => mask({ body, isManifest: true }).join();
+
+/** Each word has a Q, which no other text of these tests has. */
+const words = fc.array(fc.stringMatching(/^[a-zA-Z\d]{0,4}Q[a-zA-Z\d]{0,6}$/), { minLength: 2, maxLength: 4 });
+const signs = fc.array(fc.constantFrom(...'$ $ ; ; & & && $$ | || ;; # ! * ( ) < > ` @ ? ${'.split(' ')), {
+  minLength: 3,
+  maxLength: 3,
+});
+const passwords = fc
+  .tuple(words, signs)
+  .filter(([parts]) => parts.join('').length >= 4)
+  .map(([parts, between]) => ({
+    parts,
+    password: parts.map((part, at) => (between[at - 1] ?? '') + part).join(''),
+  }));
+
+/** `§` marks the place of a password. */
+const places = [
+  '$ docker run -e POSTGRES_PASSWORD=§ postgres',
+  "$ docker run -e 'POSTGRES_PASSWORD=§' postgres",
+  '$ docker run -e POSTGRES_PASSWORD= § postgres',
+  '$ export API_TOKEN=§',
+  '$ mysql -u root -p§ shop',
+  "$ mysql -e 'select 1;' -p'§'",
+  "$ curl 'web/?a=1&b=2' -u 'me:§'",
+  '$ curl web/login?password=§&user=me',
+  '$ redis-cli -a § ping',
+  '$ echo -n § | base64',
+  "$ echo -n '§' | base64",
+  '$ helm install a b --set auth.password=§',
+  '$ psql postgres://me:§@db/shop',
+  ...['password=§', 'word=§', 'password= §', 'word= §', 'word =§', 'word = §', 'word §'].map(
+    (literal) => `$ kubectl create secret generic a --from-literal=${literal} -n b`,
+  ),
+  'environment:\n  - REDIS_PASSWORD=§',
+  'environment:\n  REDIS_PASSWORD: §',
+  'environment:\n  REDIS_PASSWORD: "§"',
+  'command: redis-server --requirepass §',
+];
+const errorsAbout = (part: string): readonly string[] => [
+  `WARN[0000] The "${part}" variable is not set. Defaulting to a blank string.`,
+  String.raw`level=warning msg="The \"${part}\" variable is not set."`,
+  `bash: line 1: ${part}: command not found`,
+  ...(part.length < 4 ? [] : [`Unable to find image '${part}:latest' locally`, `[1]+ Done ${part} x`]),
+];
+
+it.each(places)('shows no part of the password in %j, nor in the errors that quote one', (place) => {
+  const law = fc.property(passwords, ({ password, parts }) => {
+    const texts = [place.replace('§', () => password), ...parts.flatMap(errorsAbout)];
+    expect(mask(...texts).filter((text) => text.includes('Q'))).toEqual([]);
+  });
+  fc.assert(law, { seed: 1, numRuns: 25 });
+});
+
+it('hides a part that is a common word or a number only where an error quotes it', () => {
+  expect(mask('PASSWORD=zebra$admin;2024', 'The "admin" variable', 'sh: 2024: not found', 'admin 2024-01-01')).toEqual([
+    'PASSWORD=*** (value 1, 16 bytes, has a $)',
+    'The "*** (a part of value 1)" variable',
+    'sh: *** (a part of value 1): not found',
+    'admin 2024-01-01',
+  ]);
+});
+
+it('hides what Compose took for a variable, unless it looks like one, also if the file is unknown', () => {
+  const warnings = ['Tail77x', 'DB_HOST', 'host'].map((name) => `The "${name}" variable is not set.`);
+  expect(mask(...warnings)).toEqual(['The "***" variable is not set.', ...warnings.slice(1)]);
+});
+
+it.each(['https://§@git/a', 'https://§:@git/a', 'https://§:x-oauth-basic@git/a', 'git+https://§@git', 'nats://§@bus'])(
+  'hides a token as the user of %s',
+  (url) => {
+    for (const token of ['Q7x2k9', 'aQ.b-c_d%2F+9=', `Q${'a1'.repeat(20)}`])
+      expect(mask(url.replace('§', token), `bad credentials ${token}`).join()).not.toMatch('Q');
+  },
+);
+
+it.each([
+  'ssh://git@host/a postgres://app_user@db docker://Nginx1@sha256:0a',
+  'docker run -e POSTGRES_PASSWORD= postgres:16',
+  'kubectl create secret generic a --from-literal=word= -n b',
+  'PASSWORD= ./run.sh',
+])('leaves %j readable', (text) => expect(mask(text)).toEqual([text]));
+
+it('keeps the name of a variable that has a default', () => {
+  expect(mask('A_PASSWORD=${LOGIN:-zebra1}', 'LOGIN is zebra1')[1]).toBe('LOGIN is *** (a part of value 1)');
+});
+
+it('gives equal values one number in commands, Compose files, logs and objects', () => {
+  const object = { body: { env: { A_PASSWORD: 'zebra##$' }, word: new HiddenValue(Buffer.from('zebra##$$\n')) } };
+  expect(mask("run -e 'PGPASSWORD=zebra##$$' a", 'A_PASSWORD: "zebra##$$"', 'tried zebra##$', object)).toEqual([
+    "run -e 'PGPASSWORD=*** (value 1, 9 bytes, has a $)' a",
+    'A_PASSWORD: "*** (value 1, 9 bytes, has a $)"',
+    'tried *** (value 2, 8 bytes, has a $)',
+    "env:\n  A_PASSWORD: '*** (value 2, 8 bytes, has a $)'\nword: '*** (value 1, 10 bytes, ends with a newline, has a $)'\n",
+  ]);
+});
+
+const head = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: login\n';
+const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: shop\nspec:\n  type: NodePort\n';
+const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mode\ndata:\n  mode: fast\n';
+const secrets = [
+  ...[
+    'stringData:\n  word: §',
+    'data:\n  word: "§" # §',
+    'stringData:\nword: §',
+    'stringData:\n\tword: §',
+    'stringData:\n  word:§\n  other=§',
+    'stringData:\n  - word: §\n  - §',
+    'stringData:\n  word:\n    §',
+    'stringData:\n  word: |\n    a: §\n\n    §',
+    'stringData:\n  word: |\n  §',
+    'stringData:\n  word: "a\n    §"',
+    "stringData:\n  word: 'a'§'",
+    'stringData:\n  # word: §\n  type: §',
+    'stringData:\n  a: b\n---\n  word: §',
+    'stringData: §',
+    "stringData: {a: b, word: '§'}",
+    'stringData: {word: §',
+    'stringData: {\n  word: §,\n  a: §}',
+    'stringData\n  word: §',
+    'stringDate:\n  word: §',
+    '  stringData:\n    word: §',
+    '  data:\n  word: §',
+    'spec:\n  word: §',
+    'word: §',
+  ].map((body) => `${head}${body}\n`),
+  'data:\n  word: §\nkind: secret\n',
+  'kind: Secert\ndata:\n  word: §\n',
+  'kind: List\nitems:\n- data:\n    word: §\n  kind: Secret\n',
+  '{"kind": "Secret", "data": {"a": "b" "word": "§"}}\n',
+  `${JSON.stringify({ kind: 'Secret', stringData: { word: '§' } }, null, 2)}\n`,
+];
+
+it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret) => {
+  const neighbours = fc.constantFrom(
+    '',
+    service,
+    `---\n${service}---\n`,
+    configMap,
+    `---\n${configMap.replace('fast', 'slow')}---\n`,
+  );
+  const law = fc.property(passwords, neighbours, neighbours, ({ password }, before, after) => {
+    const masked = maskFile(before + secret.replaceAll('§', () => password) + after);
+    expect(masked).not.toMatch('Q');
+    if (before.startsWith('---')) expect(masked).toContain(before);
+    if (after.startsWith('---')) expect(masked).toContain(after);
+  });
+  fc.assert(law, { seed: 1, numRuns: 15 });
+});
+
+it('describes the values of a file as its Secret would have them, and hides them in errors too', () => {
+  const values = `data:\n  a: ${base64('zebra1\n')}\nstringData:\n  b: zebra1 #2\n  c: |\n    x\n    y\n  d: \${D}\n`;
+  expect(mask({ body: head + values + service, isManifest: true }, 'invalid: zebra1')).toEqual([
+    `${head}data:
+  a: *** (value 1, 7 bytes, ends with a newline)
+stringData:
+  b: *** (value 1, 6 bytes) #***
+  c: |
+    *** (value 2, 4 bytes, ends with a newline)
+  d: \${D}
+${service}`,
+    'invalid: *** (value 1, 6 bytes)',
+  ]);
+});
+
+it('takes linear time on hostile files', () => {
+  const units = [
+    ' ',
+    '\n',
+    '- ',
+    'a',
+    '"a',
+    ': a',
+    'kind ',
+    'data: {',
+    'data:\n',
+    'a: |\n',
+    ' #',
+    '---\n',
+    '://a',
+    '{a: ',
+  ];
+  const commands = ['a$b;', 'token= ', 'token=a&', '?key=a&b', "echo 'a;", 'create secret --from-literal=a '];
+  const slow = [...units, ...commands].filter((unit) => {
+    const before = process.cpuUsage();
+    maskFile(`PASSWORD=a$b\n${head}data:\n  a: ${unit.repeat(50_000 / unit.length)}`);
+    maskFile(`${head}${unit.repeat(50_000 / unit.length)}`);
+    // Quadratic work on these texts takes seconds.
+    return process.cpuUsage(before).user > 1_500_000;
+  });
+  expect(slow).toEqual([]);
+});
