@@ -106,7 +106,7 @@ it('Apply all asks before it applies a part of a file', async ({ walk }) => {
     await after.filter({ hasText: /#\sDeployment\sshop/ }).waitFor();
     await after.filter({ hasText: /kind:\sService/ }).waitFor();
     await picture('partial-apply-3-diff');
-    await page.locator('.tab.active .codicon-close').click();
+    await page.locator('.tab', { hasText: 'shop.yaml' }).first().click();
   });
   await step('the error goes with its object', async () => {
     await applyAll();
