@@ -54,11 +54,13 @@ export function limitAppliedFiles(files: readonly AppliedFile[]): readonly Appli
   const kept = failedLast.slice(-appliedFilesMax);
   let room = textsLengthMax;
   const limited = kept.toReversed().map((file) => {
-    const fits = file.text !== undefined && file.text.length <= Math.min(room, messageTextLengthMax);
-    room -= fits ? file.text.length : 0;
+    // A text that was read in a wrong encoding has NULs between its letters, so a masker would find nothing in it.
+    const text = file.text?.includes('\0') ? undefined : file.text;
+    const fits = text !== undefined && text.length <= Math.min(room, messageTextLengthMax);
+    room -= fits ? text.length : 0;
     const lines = file.error.slice(0, errorLengthMax).split('\n');
     const error = (file.error.length > errorLengthMax ? lines.with(-1, '[…]') : lines).join('\n');
-    return { ...file, text: fits ? file.text : undefined, objects: file.objects.slice(0, objectsMax), error };
+    return { ...file, text: fits ? text : undefined, objects: file.objects.slice(0, objectsMax), error };
   });
   return limited.toReversed();
 }

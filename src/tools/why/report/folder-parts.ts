@@ -66,11 +66,13 @@ async function readEntry(files: Files, path: string, wantsText: boolean) {
   }
 }
 
-/** The masker finds nothing in a text with a NUL between its letters, so a file that is partly UTF-16 is left out. */
+/** The masker finds nothing in a text with a NUL between its letters, so such a text is left out. */
 function decodeForMasking(bytes: Uint8Array): string {
+  let text: string;
   try {
-    return decodeTextFile(bytes, '');
+    text = decodeTextFile(bytes, '');
   } catch {
-    return bytes.includes(0) ? '' : decodeText(bytes);
+    text = decodeText(bytes);
   }
+  return text.includes('\0') ? '' : text;
 }

@@ -39,7 +39,8 @@ it('gives the lab the text, the objects that were tried and the error, and shows
   expect(lab.list('another')).toEqual([]);
 });
 
-it('leaves out a text that is too long, and sends nothing to another cluster', async () => {
-  expect((await record('a'.repeat(70_000))).list('')).toMatchObject([{ name: 'app.yaml', text: undefined }]);
+it('leaves out a text that is too long or has NULs, and sends nothing to another cluster', async () => {
+  for (const text of ['a'.repeat(70_000), 'k\0i\0n\0d\0'])
+    expect((await record(text)).list('')).toMatchObject([{ name: 'app.yaml', text: undefined }]);
   expect((await record('the text', { name: 'work' })).list('')).toEqual([]);
 });
