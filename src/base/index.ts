@@ -37,6 +37,7 @@ export * from './korean-particles.ts';
 export * from './lab-engine-name.ts';
 export * from './language.ts';
 export * from './masking/index.ts';
+export * from './value-change.ts';
 export * from './message.ts';
 export * from './server-text.ts';
 export { lazyLoad } from './lazy-load.ts';

@@ -6,6 +6,7 @@
 // Create one masker for a report. Mask each whole text before you cut, indent or fence it.
 export { base64FormsOf, decodePercents } from './encoded-forms.ts';
 export { createMasker, createValueMasker, findSecrets, findSecretsOfManifest, type MaskerOptions } from './masker.ts';
+export { maskCommand, maskInstruction } from './mask-command.ts';
 export { maskPersonalNames } from './personal-names.ts';
 export { isPublicName, isSecretName } from './secret-names.ts';
 export { secretValuesOf } from './secret-values.ts';

@@ -53,6 +53,8 @@ export interface GraphReason {
   /** At most four words, for the pod itself. */
   readonly short: string;
   readonly proof?: { readonly label: string; readonly parts: readonly ProofPart[] };
+  /** What the lab has seen, one line each. */
+  readonly facts?: readonly string[];
   /** The texts of the buttons. The first is the main one, and the third is a link. */
   readonly fixes: readonly string[];
   /** The position of the fix that is at work now. */

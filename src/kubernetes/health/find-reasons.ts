@@ -3,6 +3,7 @@ import { controllerOf, type KubernetesObject, type ObjectRef, resourceRefs } fro
 import { withBlamedField } from './blamed-field.ts';
 import { causeChain, causesFirst } from './causes-first.ts';
 import { unreadyPodsOf } from './dependencies.ts';
+import { withFacts } from './facts/with-facts.ts';
 import { withStaticPodFile } from './mirror-advice.ts';
 import type { Reason } from './reason.ts';
 import type { Rule } from './rule.ts';
@@ -48,7 +49,8 @@ export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: He
   let reason: Reason | undefined;
   if (object.metadata.deletionTimestamp !== undefined) reason = deletionReason(object, kind, view);
   else for (const rule of rulesByKind.get(kind) ?? []) reason ??= rule.find(object, view, kind);
-  return reason && withBlamedField(withStaticPodFile(withNewlineHint(reason, object, kind, view), view), view);
+  if (reason === undefined) return undefined;
+  return withFacts(withBlamedField(withStaticPodFile(withNewlineHint(reason, object, kind, view), view), view), view);
 }
 
 /** Collects reasons one by one. Pods of one controller with the same reason become one reason. */

@@ -171,6 +171,8 @@ export interface Reason {
   readonly more?: Message;
   /** What to type next, if no button can do it. */
   readonly next?: Message;
+  /** What the lab has seen of the container's mounts, command line and values, if it bears on this. One line each. */
+  readonly facts?: readonly Message[];
   /** Of a node: all its parts that do not work, such as kubelet or etcd. The sentence is about the first. */
   readonly down?: readonly string[];
   /** At most four words for the object's card: `no such image`. */
@@ -188,6 +190,12 @@ export type Explanation = Diagnosis & Pick<Reason, 'fixes'>;
 
 /** True if a reason counts as a problem. */
 export const isProblem = ({ health, cause }: Reason): boolean => health !== 'none' && cause === undefined;
+
+/** A reason without its facts, if the user has to find the cause in its namespace. `*` stands for all namespaces. */
+export function withoutFactsIn(hidden: readonly string[], reason: Reason): Reason {
+  const { facts, ...rest } = reason;
+  return facts && (hidden.includes('*') || hidden.includes(reason.object.namespace ?? 'default')) ? rest : reason;
+}
 
 /** True for the note about a placeholder. Unlike other advice, every view shows it in place of a healthy state. */
 export const isPlaceholderNote = (reason: Pick<Reason, 'id' | 'health'> | undefined): boolean =>

@@ -36,6 +36,20 @@ export const createRequest = struct({
   OpenStdin: flag,
   StdinOnce: flag,
   StopTimeout: orNull(count),
+  /** Only the built-in client sends these. Each is a ValueChange. */
+  DrydockValueChanges: listOf(
+    struct({
+      name: text,
+      cause: text,
+      origin: text,
+      detail: orNull(text),
+      usedIn: orNull(text),
+      written: orNull(text),
+      value: orNull(text),
+      writtenLength: count,
+      length: count,
+    }),
+  ),
   HostConfig: struct({
     AutoRemove: flag,
     Binds: texts,

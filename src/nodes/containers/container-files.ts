@@ -45,7 +45,8 @@ export function containerFiles(
     ['/etc/resolv.conf', fileMount('resolv.conf', sandbox.network.resolvConf)],
     [config.terminationMessagePath, fileMount('termination-log', '', 0o666)],
   ]);
-  for (const [path, mount] of mountsByPath(system.spec.imageRoot, config.mounts)) {
+  const given = new Map(mountsByPath(system.spec.imageRoot, config.mounts));
+  for (const [path, mount] of given) {
     const imageRoot = node.imageRoots?.get(mount.image ?? '');
     mounts.set(
       path,
@@ -73,7 +74,7 @@ export function containerFiles(
   if (config.readOnlyRootFilesystem) mountImageVolumes(files, mounts, system, node.imageVolumes);
   root.readOnly = config.readOnlyRootFilesystem;
   files.user = system.spec.user;
-  if (system.spec.observer !== undefined) observeFiles(files, system, system.spec.observer);
+  if (system.spec.observer !== undefined) observeFiles(files, system, system.spec.observer, given);
   return files;
 }
 

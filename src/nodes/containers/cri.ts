@@ -91,6 +91,8 @@ export interface ImageState {
   readonly user?: string;
   /** The program for which the image is only a placeholder. */
   readonly placeholder?: string | undefined;
+  /** Its ENTRYPOINT and CMD. */
+  readonly config?: { readonly entrypoint: readonly string[]; readonly command: readonly string[] };
   /** As in Image. */
   readonly builtFiles?: readonly string[];
 }

@@ -115,6 +115,7 @@ function toStored(reference: ImageReference, image: Image, isPlaceholder: boolea
       sizeBytes: image.sizeBytes,
       placeholder: findPlaceholder(image),
       ...(image.config.user === 'root' ? {} : { user: image.config.user }),
+      config: image.config,
       ...(image.builtFiles && { builtFiles: image.builtFiles }),
     }),
   };

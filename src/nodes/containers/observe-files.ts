@@ -8,8 +8,15 @@ import {
 
 const packageFolders = ['node_modules', '.venv', 'venv'];
 
-/** Tells the observer what a container does with its files, and which of the image's files its mounts hide. */
-export function observeFiles(files: FileSystem, system: System, observer: AccessObserver): void {
+/** Tells the observer what a container does with its files, and which of the image's files its mounts hide. given: the mounts that the user has asked for, by path. */
+export function observeFiles(
+  files: FileSystem,
+  system: System,
+  observer: AccessObserver,
+  given: ReadonlyMap<string, unknown>,
+): void {
+  const roots = [...files.mounts].filter(([path]) => given.has(path)).map(([path, { node }]) => [path, node] as const);
+  observer.onMounts(system.spec.imageRoot, new Map(roots));
   // Node.js and Python look for packages in ways that miss no path.
   for (const mountPath of files.mounts.keys())
     for (const path of packageFolders.map((name) => `${mountPath}/${name}`))

@@ -82,7 +82,7 @@ export function requestSummary({ path, reasons, assumedHost, isUntried }: Follow
 }
 
 function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say: Say): readonly string[] {
-  const { health, object, alike = [], writtenAs, cause, sentence, more, proof, next, fixes } = reason;
+  const { health, object, alike = [], writtenAs, cause, sentence, more, proof, next, fixes, facts = [] } = reason;
   const level = health === 'error' ? message('Error') : health === 'warning' ? message('Warning') : message('Note');
   const others = alike.length === 0 ? '' : ` +${alike.length}`;
   const proofText = ({ label, parts, but }: Proof): string =>
@@ -94,6 +94,7 @@ function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say:
     say(sentence),
     more && say(more),
     proof && proofText(proof),
+    ...facts.map(say),
     next && say(next),
     cause && say(message('This follows from {0}.', nameOf(cause))),
     offers.length === 0 ? undefined : say(message('The editor offers: {0}', titles)),

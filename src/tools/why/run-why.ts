@@ -24,6 +24,7 @@ import {
   type Reason,
   recordKinds,
   stateOf,
+  withoutFactsIn,
 } from '../../kubernetes/health/index.ts';
 import { findOutage, findReasons, lookOnce } from '../../kubernetes/health/keeper/index.ts';
 import {
@@ -109,7 +110,8 @@ export async function explain(
       throw new MessageError(message('drydock why is off during an exam.'));
     const question = parseQuestion(words);
     const { kubectl, snapshot } = await connect(machine);
-    const look = (asked: Question) => findInScope(kubectl, snapshot, asked);
+    const look = async (asked: Question) =>
+      withoutHiddenFacts(await findInScope(kubectl, snapshot, asked), hiddenNamespacesIn(machine.environment));
     try {
       if (!report) {
         const findings = await look(question);
@@ -129,6 +131,11 @@ export async function explain(
   return await ask().catch((error: unknown) => {
     throw error instanceof MessageError ? new CommandError(sayError(error, t)) : error;
   });
+}
+
+function withoutHiddenFacts(findings: Findings, hidden: readonly string[]): Findings {
+  const strip = (reasons: readonly Reason[] = []) => reasons.map((reason) => withoutFactsIn(hidden, reason));
+  return { ...findings, reasons: strip(findings.reasons), outsideNotes: strip(findings.outsideNotes) };
 }
 
 /** If the question has no answer, the report says why, and has the findings of the namespace. */

@@ -30,6 +30,8 @@ export interface BoxContent {
   readonly bold: string;
   readonly text: string;
   readonly proofs: readonly { readonly label: string; readonly parts: readonly ProofPart[] }[];
+  /** What the lab has seen, one line each. */
+  readonly facts?: readonly string[] | undefined;
   readonly buttons: readonly BoxButton[];
   /** True if the first button is the way out. */
   readonly hasMain: boolean;
@@ -66,6 +68,7 @@ export function ofReason(reason: GraphReason, { post }: Pick<Scene, 'post'>): Bo
     bold: reason.sentence,
     text: reason.more ?? '',
     proofs: proof === undefined ? [] : [proof],
+    facts: reason.facts,
     buttons: buttons.slice(0, 2),
     hasMain: reason.health !== 'none',
     links: [
@@ -246,6 +249,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     tone: 'calm',
     bold: app.name,
     text: advice === undefined ? state : `${state} · ${advice.sentence} ${advice.more ?? ''}`.trimEnd(),
+    facts: advice?.facts,
     proofs: [
       ...(advice?.proof === undefined ? [] : [advice.proof]),
       ...(workload === undefined || hidesLabels ? [] : [code(ofMain(translate('Labels')), labelText(workload.labels))]),

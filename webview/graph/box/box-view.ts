@@ -83,7 +83,7 @@ function fill(
   box: HTMLElement,
   words: HTMLElement,
   actions: HTMLElement,
-  { tone, bold, text, proofs, buttons, hasMain, links }: BoxContent,
+  { tone, bold, text, proofs, facts = [], buttons, hasMain, links }: BoxContent,
   scene: Pick<Scene, 'can' | 'post'>,
 ): void {
   const focused = [...actions.children].indexOf(document.activeElement as Element);
@@ -92,7 +92,11 @@ function fill(
     const code = parts.map((part) => (part.isWrong === true ? element('mark', {}, part.text) : part.text));
     return element('div', { class: 'proof' }, element('span', {}, label), element('code', {}, ...code));
   });
-  words.replaceChildren(element('p', {}, element('b', {}, bold), text !== '' && ` ${text}`), ...lines);
+  words.replaceChildren(
+    element('p', {}, element('b', {}, bold), text !== '' && ` ${text}`),
+    ...lines,
+    ...facts.map((fact) => element('div', { class: 'fact' }, fact)),
+  );
   actions.replaceChildren(
     ...buttons.map((each, index) =>
       buttonOf(each, hasMain && index === 0 ? 'action primary' : 'action secondary', scene),

@@ -74,6 +74,11 @@ export function Details({ box, lines, source, toggleStack, close }: DetailsProps
             <code>{parts.map(({ text, isWrong }, at) => (isWrong ? <mark key={at}>{text}</mark> : text))}</code>
           </div>
         ))}
+        {content.facts?.map((fact, at) => (
+          <div key={at} class="fact">
+            {fact}
+          </div>
+        ))}
       </div>
       <div class="actions">
         {content.buttons.map((each, at) =>

@@ -17,6 +17,10 @@ export const sayProblems = (count: number, t: Translate): string =>
 export const sayProof = ({ label, parts, but }: Proof, t: Translate): string =>
   `${say(label, t)}: ${parts.map(({ text }) => text).join('')}${but === undefined ? '' : `, ${sayProof(but, t)}`}`;
 
-/** Why something is wrong, and what shows it, in one or two lines. */
+/** Why something is wrong, and what shows it, line by line. */
 export const sayAll = (reason: Reason, t: Translate): string =>
-  [sayWhy(reason, t), ...(reason.proof === undefined ? [] : [sayProof(reason.proof, t)])].join('\n');
+  [
+    sayWhy(reason, t),
+    ...(reason.proof === undefined ? [] : [sayProof(reason.proof, t)]),
+    ...(reason.facts ?? []).map((fact) => say(fact, t)),
+  ].join('\n');

@@ -20,7 +20,35 @@ export interface ContainerAccess {
   readonly ports?: readonly number[];
   readonly built?: readonly string[];
   readonly installed?: readonly string[];
+  readonly covered?: readonly CoveredFile[];
+  readonly command?: CommandSources | undefined;
 }
+
+/** A file or folder of an image that a mount hides. */
+export interface CoveredFile {
+  readonly path: string;
+  readonly mountPath: string;
+  /** What the mount had in its place at the start: nothing, an older file, or another one. */
+  readonly state: 'absent' | 'older' | 'different';
+  /** False for a file of the base image. */
+  readonly isBuilt: boolean;
+}
+
+/** The parts from which a container's command line is made. The schema describes the fields. */
+export interface CommandSources {
+  readonly imageEntrypoint: readonly string[];
+  readonly imageCmd: readonly string[];
+  readonly entrypoint?: readonly string[];
+  readonly cmd?: readonly string[];
+}
+
+/** The schema of CommandSources. */
+export const commandSourcesSchema: ReturnType<typeof objectOf> = objectOf('The parts of its command line.', {
+  imageEntrypoint: texts("The image's ENTRYPOINT."),
+  imageCmd: texts("The image's CMD."),
+  entrypoint: texts('What a container of Docker has in place of ENTRYPOINT.'),
+  cmd: texts('What a container of Docker has in place of CMD.'),
+});
 
 /** A missing file that another pod of the workload has created outside a lasting volume. */
 export interface StrandedFile {
@@ -56,6 +84,16 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
     ports: listOf('The TCP ports on which it listens, or has listened last.', int64()),
     built: texts('Files that a build has added to its image. Those named like a missing path come first.'),
     installed: texts('Folders of Node.js or Python in which a build has installed packages.'),
+    covered: listOf(
+      'Files of its image that a mount hides.',
+      objectOf('A file or folder.', {
+        path: text(),
+        mountPath: text(),
+        state: text('What the mount had in its place at the start: absent, older or different.'),
+        isBuilt: flag('False for a file of the base image.'),
+      }),
+    ),
+    command: commandSourcesSchema,
   },
 );
 

@@ -1,6 +1,11 @@
-import type { PortProblem } from '../../../base/index.ts';
+import type { PortProblem, ValueChange } from '../../../base/index.ts';
 import { flag, int64, listOf, objectOf, text, texts } from '../schema/open-api-parts.ts';
-import { type ContainerAccess, containerAccessSchema } from './access-report.ts';
+import {
+  type CommandSources,
+  commandSourcesSchema,
+  type ContainerAccess,
+  containerAccessSchema,
+} from './access-report.ts';
 import { type ErrorResponse, observedCallFields, portProblemSchema } from './call-parts.ts';
 
 /** A lookup or connection of a Docker container that has failed, and has not worked since. */
@@ -31,6 +36,8 @@ export interface DockerReport {
   readonly entrypoint: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
+  readonly command?: CommandSources | undefined;
+  readonly changes?: readonly ValueChange[] | undefined;
   readonly mounts: readonly DockerMount[];
   readonly baseImage?: string | undefined;
   readonly networks: readonly string[];
@@ -67,6 +74,21 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
   env: listOf(
     'The variables. Values other than hosts, ports, users and databases are replaced by numbered placeholders.',
     objectOf('A variable.', { name: text(), value: text() }),
+  ),
+  command: commandSourcesSchema,
+  changes: listOf(
+    'The values that the built-in client has not passed on as they are written.',
+    objectOf('A value. Of a secret, it has only the lengths.', {
+      name: text(),
+      cause: text('What has happened to it, such as dollars, unset, quotes or replaced.'),
+      origin: text('The file or flag that has it.'),
+      detail: text('The origin that has replaced it, or the variable that is not set.'),
+      usedIn: text("The program's variable, if this one is only filled into it."),
+      written: text(),
+      value: text(),
+      writtenLength: int64(),
+      length: int64(),
+    }),
   ),
   mounts: listOf(
     'The volumes.',

@@ -3,6 +3,7 @@ import { builtElsewhere, uninstalledPackages } from './image-files.ts';
 import { neededVariable } from './needed-variable.ts';
 import { fileInOtherPod } from './other-pods.ts';
 import { fileOfOtherWorkload, strandedFile } from './private-files.ts';
+import { staleCopy } from './stale-copy.ts';
 import { ignoredConfiguration, skippedInitScripts, writesBesideVolume } from './unused-mounts.ts';
 import { ignoredVariable, misnamedVariable, unsetPort, variableElsewhere } from './variables.ts';
 import { fileElsewhere, fileNotInVolume, hiddenByMount, refusedFile, unsharedFile } from './wanted-files.ts';
@@ -27,4 +28,5 @@ export const accessRules: readonly AccessRule[] = [
   fileNotInVolume,
   neededVariable,
   ignoredVariable,
+  staleCopy,
 ];

@@ -16,6 +16,8 @@ export interface Evidence extends Observed {
   readonly cluster: { readonly pod: Pod; readonly view: HealthView } | undefined;
   /** The other containers of its pod. In Docker: those of its Compose project, or with a volume in common. */
   readonly others: readonly Observed[];
+  /** The variables that the user has named to Docker, but without a value. */
+  readonly namesWithoutValue?: readonly string[] | undefined;
   readonly stranded: readonly StrandedFile[];
   readonly isRunning: boolean;
   /** True if it has ended with an error, and does not run again yet. */
@@ -66,13 +68,13 @@ const notFound =
   /no such file|not ?found|ENOENT|(cannot|can't|could not|couldn't|unable to) (find|open|read|load)|missing|waiting/i;
 
 /** The line in which the program says that it lacks a file. What a client asks a web server for does not count. */
-export function complaintAbout({ errors, setup }: FileEvidence, path: string): string | undefined {
+export function complaintAbout({ errors, setup, access }: FileEvidence, path: string): string | undefined {
   const name = baseName(path);
   return errors().findLast((line) =>
     line.includes(', request: ')
       ? line.includes(`directory index of "${parentOf(path)}/"`) &&
         name === 'index.html' &&
-        (setup.dockerMounts !== undefined || !mountAt(setup, path)?.files)
+        (setup.dockerMounts !== undefined || !mountAt(setup, path)?.files || access.built?.includes(path))
       : notFound.test(line) && (line.includes(path) || (name !== '' && line.split(/[\s'"‘’:]|\.\//).includes(name))),
   );
 }

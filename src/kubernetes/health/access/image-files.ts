@@ -25,10 +25,13 @@ export function builtElsewhere(evidence: FileEvidence): AccessFinding | undefine
 
 /** Says where the build has put a file of the same name. Upper and lower case may differ, as on Windows and macOS. */
 export function whereBuilt(access: ContainerAccess | undefined, path: string): Message | undefined {
-  const { built = [], opened = [] } = access ?? {};
+  const { built = [], opened = [], covered = [] } = access ?? {};
   if (built.includes(path)) return undefined;
   const ending = `/${path.startsWith('/') ? baseName(path) : path}`.toLowerCase();
-  const namesakes = built.filter((each) => each.toLowerCase().endsWith(ending) && !opened.includes(each));
+  // It would not help to use a path that a mount hides.
+  const isUsable = (each: string): boolean =>
+    !opened.includes(each) && !covered.some((file) => file.path === each && file.state === 'absent');
+  const namesakes = built.filter((each) => each.toLowerCase().endsWith(ending) && isUsable(each));
   if (namesakes.length === 0) return undefined;
   return message(
     'The build has put a file of this name at {0}. Use that path, or check COPY, WORKDIR and the build context.',
@@ -102,6 +105,10 @@ function notBuilt(evidence: FileEvidence): AccessFinding | undefined {
     built.some((each) => parentOf(each) === parentOf(path) || each.startsWith(`/${path.split('/')[1]}/`));
   const [path, line] = [...lackedFiles(evidence)].find(([each]) => each.startsWith('/') && isAmongBuilt(each)) ?? [];
   if (path === undefined || built.includes(path) || mountAt(setup, path) !== undefined) return undefined;
+  // A word such as `serve` in args was meant for the program, and no COPY brings a file of this name.
+  const word = baseName(path).replace(/\.js$/, '');
+  if (setup.container.args?.includes(word) && !setup.container.args.includes('node') && !word.includes('.'))
+    return undefined;
   const more = message(
     'The build has added {0}. If this file belongs in the image too, check its name, COPY and .dockerignore.',
     listOf(built),

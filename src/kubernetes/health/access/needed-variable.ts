@@ -28,6 +28,8 @@ export const neededVariable: AccessRule = (evidence) => {
     const suspects = names.filter((name) => address.test(name) && explainsCall(evidence, name, line, hasCrashed));
     const name = named ?? (suspects.length === 1 ? suspects[0] : undefined);
     if (name === undefined) continue;
+    if (evidence.namesWithoutValue?.includes(name))
+      return unset(evidence, name, message('Give it a value: {0}', `${name}=…`), line);
     const more = cluster
       ? message('Set it in the container’s env or envFrom.')
       : message('Set it with {0}, or under {1} in {2}.', '-e', 'environment', 'Compose');

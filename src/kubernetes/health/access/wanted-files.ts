@@ -189,8 +189,8 @@ export const hiddenByMount = (evidence: FileEvidence): AccessFinding | undefined
     const line =
       mount && !isMounted(setup, path) ? (complaintAbout(evidence, path) ?? missedPackage(evidence, path)) : undefined;
     if (mount === undefined || line === undefined) continue;
-    // Whoever mounts a volume as the web root wants its pages, not the image's.
-    if (line.includes('directory index')) continue;
+    // Whoever mounts a volume as the web root wants its pages, not those of the base image.
+    if (line.includes('directory index') && !access.built?.includes(path)) continue;
     const [folder = ''] = packageFolder.exec(path) ?? [];
     const hiddenPackages = folder.length > mount.target.length ? folder : undefined;
     return {
@@ -292,6 +292,11 @@ function describeVolumes(evidence: Evidence, path: string): Message | undefined 
       `${hostPath.path}/${spec.subPath ?? ''}${path.slice(mount.target.length)}`.replace(/\/+/g, '/'),
     );
   if (claim === undefined || !evidence.access.hidden.includes(path)) return undefined;
+  const filler = pod.spec.initContainers?.find(({ volumeMounts }) =>
+    volumeMounts?.some(({ name }) => name === spec.name),
+  );
+  if (filler !== undefined && filler.name !== setup.container.name)
+    return message('The init container {0} mounts this volume, but has not written the file to it.', filler.name);
   return message(
     'A new volume is empty, and hides the image’s files. Fill it in an init container, or copy your file: {0}',
     `kubectl cp FILE ${pod.metadata.namespace}/${pod.metadata.name}:${path} -c ${setup.container.name}`,

@@ -72,13 +72,15 @@ export function callFinding(
   if (isOver || target === caller) return undefined;
   return {
     ...failed(message('{0} was not ready or not reachable yet at that time.', name)),
-    next: message(
-      'Let the program retry. In {2}, give {0} a {3}, and wait for it with {1}.',
-      name,
-      'depends_on: condition: service_healthy',
-      'Compose',
-      'healthcheck',
-    ),
+    next: caller.awaited.includes(name)
+      ? message('The health check of {0} passes too early. Let it test this port, or let the program retry.', name)
+      : message(
+          'Let the program retry. In {2}, give {0} a {3}, and wait for it with {1}.',
+          name,
+          'depends_on: condition: service_healthy',
+          'Compose',
+          'healthcheck',
+        ),
   };
 }
 

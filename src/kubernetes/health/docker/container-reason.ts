@@ -1,6 +1,7 @@
 import { commandGapIn, desktopOnlyCode, message, shortText } from '../../../base/index.ts';
 import type { DockerCall } from '../../api/index.ts';
-import { lastErrorLine } from '../error-lines.ts';
+import { errorLines, lastErrorLine } from '../error-lines.ts';
+import { dockerSubject, explainsError } from '../facts/with-facts.ts';
 import { logFacts } from '../log-facts.ts';
 import { explainCommandGap } from '../mistakes/command-gap.ts';
 import { desktopOnlyWords } from '../mistakes/desktop-only.ts';
@@ -35,6 +36,8 @@ const networkError =
 /** PostgreSQL's `relation "users" does not exist`, but not `column "a" of relation …`. */
 const noTable = /(?<!of )relation "([^"]{1,128})" does not exist/;
 const lineLengthMax = 300;
+/** After so many other lines, a program has got over an error. */
+const recentLines = 15;
 
 /** Why a container of the lab's Docker does not work. */
 export const dockerRule: Rule<'DockerContainer'> = {
@@ -172,7 +175,9 @@ function responseFinding(container: ReportedContainer, others: readonly Reported
   const { responses, log, access } = container;
   const response = responses.findLast(({ status }) => status >= 500);
   if (response === undefined)
-    return responses.some(({ path }) => path === '/') ? explainHomePage(log, access ? [access] : []) : undefined;
+    return responses.some(({ path }) => path === '/')
+      ? explainHomePage(log, access ? [access] : [], [partyOf(container).setup])
+      : undefined;
   const { more, next } = nginxFinding(container, response) ?? missingTable(container, others) ?? {};
   return {
     id: 'docker-response',
@@ -236,7 +241,7 @@ function healthFinding({ failedCheck, image, name, access, calls }: ReportedCont
   };
 }
 
-/** For a container without a symptom: a failed call, or a server that the computer cannot reach in any way. */
+/** For a container without a symptom: a failed call, an error that a fact bears on, or a server that the computer cannot reach in any way. */
 function noteAbout(container: ReportedContainer, others: readonly ReportedContainer[]): Finding | undefined {
   const {
     calls,
@@ -245,6 +250,16 @@ function noteAbout(container: ReportedContainer, others: readonly ReportedContai
   } = container;
   const call = calls.flatMap((each) => (each.isCorrected ? [] : (callFinding(container, each, others) ?? []))).at(-1);
   if (call !== undefined) return asNote(call);
+  const recent = container.log.trimEnd().split('\n').slice(-recentLines).join('\n');
+  const error = errorLines(recent).findLast((line) => explainsError(dockerSubject(container), line));
+  if (error !== undefined)
+    return asNote({
+      id: 'docker-log',
+      lesson: 'docker-compose/compose-file',
+      sentence: message('The program runs, but has logged an error.'),
+      short: message('error in its log'),
+      ...logProof(error),
+    });
   const isBackend = others.some(
     (other) => sharedNetworks(container, other).some((network) => network !== 'bridge') && !isDatabase(other),
   );

@@ -16,6 +16,8 @@ export interface ReportedContainer extends DockerReport {
   readonly project: string | undefined;
   /** The Compose services that it depends on. */
   readonly dependsOn: readonly string[];
+  /** Those of them for whose health check it waits. */
+  readonly awaited: readonly string[];
 }
 
 /** A reason without its object and fixes. It is an error unless it says otherwise. */
@@ -32,8 +34,8 @@ export const endsWithNote = ({ end, isOneOff }: ReportedContainer): boolean =>
 export function reportedContainer(object: DockerContainer): ReportedContainer | undefined {
   const { metadata, status, report } = object;
   const name = metadata.labels?.['com.docker.compose.service'] ?? metadata.name;
-  const dependsOn =
-    metadata.labels?.['com.docker.compose.depends_on']?.split(',').map((each) => each.replace(/:.*/, '')) ?? [];
+  const needs = metadata.labels?.['com.docker.compose.depends_on']?.split(',').map((each) => each.split(':')) ?? [];
+  const dependsOn = needs.map(([service = '']) => service);
   return (
     report && {
       ...report,
@@ -43,6 +45,7 @@ export function reportedContainer(object: DockerContainer): ReportedContainer | 
       state: status.state,
       project: metadata.labels?.['com.docker.compose.project'],
       dependsOn,
+      awaited: needs.flatMap(([service = '', condition]) => (condition === 'service_healthy' ? service : [])),
     }
   );
 }

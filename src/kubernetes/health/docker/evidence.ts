@@ -21,6 +21,7 @@ export function evidenceOf(
     ...own,
     cluster: undefined,
     others: others.filter((other) => belongTogether(container, other)).flatMap((other) => observedOf(other) ?? []),
+    namesWithoutValue: container.changes?.flatMap(({ name, cause }) => (cause === 'noValue' ? name : [])),
     stranded: [],
     isRunning: end === undefined,
     hasCrashed: Boolean(end?.exitCode),

@@ -76,14 +76,21 @@ function findMistake(
   return found && accessInDocker(found);
 }
 
-function explainStartError({ image, portProblem }: ReportedContainer, error: string): Message | undefined {
+/** The common options of `docker run`, started as a program. Example: `exec: "-p": executable file not found`. */
+const runOption =
+  /exec: "(-[ditepvuw]+|--(rm|name|env|env-file|publish|volume|mount|net|network|restart|detach|entrypoint))[="]/;
+
+function explainStartError({ image, portProblem, project }: ReportedContainer, error: string): Message | undefined {
   if (portProblem !== undefined && isPortClosed(portProblem))
     return message(
       'At its last start: {0} Once the port is free, {1} works. Or publish another port.',
       portProblemMessage(portProblem),
       'docker start',
     );
-  if (error.includes('exec: "-')) return message('Options of {0} belong before the name of the image.', 'docker run');
+  if (error.includes('exec: "-'))
+    return project === undefined && runOption.test(error)
+      ? message('Options of {0} belong before the name of the image.', 'docker run')
+      : message('The arguments replace the whole command of the image, so they must begin with the program.');
   if (/exec: ".*permission denied/.test(error)) return explainExitCode(126, message('cannot start'))?.more;
   return /exec: ".*(not found|no such file)/.test(error)
     ? message('The image {0} has no program with this name.', image)

@@ -208,7 +208,7 @@ function neededByNginx(setup: Setup): string | undefined {
 
 /** For a subPath that a volume lacks, the kubelet creates a folder. So subPath helps only if the volume comes with files. */
 export const hidingAdvice = (mount: Mount): Message =>
-  isProjected(mount)
+  isProjected(mount) && !mount.spec.subPath
     ? message('A volume hides all that the image has in its folder. A mount with subPath adds only one file.')
     : message('A volume hides all that the image has in its folder. Mount it at another folder.');
 

@@ -2,6 +2,7 @@
 import { type Message, message } from '../../../base/index.ts';
 import type { CallPod, ErrorResponse, FailedCall, ObjectRef, RequestResult, RequestUrl } from '../../api/index.ts';
 import { withBlamedField } from '../blamed-field.ts';
+import { withFacts } from '../facts/with-facts.ts';
 import { isIngressController, matchIngressRule } from '../ingress-rule.ts';
 import { withPlaceholder } from '../placeholders/tried-request.ts';
 import { podReason } from '../pod-reason.ts';
@@ -70,7 +71,7 @@ export function causesOnPathsOf(
 export function causesOf(path: RequestPath, view: HealthView): readonly Reason[] {
   const { type, cause: reason, notes = [] } = path.at(-1) ?? {};
   const pod = reason?.cause?.kind === 'Pod' ? view.get('Pod', reason.cause.namespace, reason.cause.name) : undefined;
-  const withField = (each: Reason): Reason => withBlamedField(each, view);
+  const withField = (each: Reason): Reason => withFacts(withBlamedField(each, view), view);
   const causes = [pod && podReason(pod, view), reason, ...notes].filter((each) => each !== undefined).map(withField);
   const stale = staleReasonsOn(path, view).map(withField);
   // The caller's new configuration may have the right address already.

@@ -148,7 +148,7 @@ function homePageAdvice(
 ): Reason | undefined {
   const pod = exchange?.status === 403 && path.length > 0 ? livePod(attempt?.target?.pod, view) : undefined;
   const log = pod?.spec.containers.map(({ name }) => view.logOf(pod, name, metadata.uid)?.tail).join('\n') ?? '';
-  const finding = pod && explainHomePage(log, accessesOf(pod, view));
+  const finding = pod && explainHomePage(log, accessesOf(pod, view), setupsIn(pod, view));
   return finding && maskSecrets(podAdvice(pod, finding, view), pod, view);
 }
 

@@ -1,11 +1,14 @@
 // Maps the reason that nginx has recorded for a response to its setting: an annotation of an Ingress, or a directive.
 import { type Message, message } from '../../../base/index.ts';
 import type { ContainerAccess, ErrorResponse, Ingress, Pod, Service } from '../../api/index.ts';
-import { instructionsOf } from '../access/evidence.ts';
+import { instructionsOf, listOf } from '../access/evidence.ts';
 import { whereBuilt } from '../access/image-files.ts';
 import { accessesOf } from '../access/pod-access.ts';
 import { matchIngressRule, nginxAnnotation, nginxPrefix } from '../ingress-rule.ts';
 import { setupsOf } from '../mistakes/find-mistakes.ts';
+import type { Setup } from '../mistakes/mistake.ts';
+import { mountAt } from '../mistakes/mounted-files.ts';
+import { hidingAdvice } from '../mistakes/mounts.ts';
 import { type Finding, observation } from '../observation.ts';
 import { podAdvice } from '../pod-advice.ts';
 import { inLog, quote, quoteField } from '../proofs.ts';
@@ -80,7 +83,11 @@ const unservedHomePage =
   /(?:directory index of "(.*?)" is forbidden|".*\(13: Permission denied\))(?=.*request: "\w+ \/[ ?])/;
 
 /** A 403 for the home page may be meant, unless nginx logs that it cannot find or read that page. */
-export function explainHomePage(log: string, records: readonly ContainerAccess[]): Finding | undefined {
+export function explainHomePage(
+  log: string,
+  records: readonly ContainerAccess[],
+  setups: readonly Setup[],
+): Finding | undefined {
   const [line, folder] = unservedHomePage.exec(log) ?? [];
   if (line === undefined) return undefined;
   return {
@@ -88,12 +95,30 @@ export function explainHomePage(log: string, records: readonly ContainerAccess[]
     lesson: 'web-service/nginx-in-front',
     sentence: message('nginx answered a request for {0} with {1}.', '/', 403),
     ...(folder && {
-      more: message('{0} has no index page. Copy your pages there in the image, or mount them there.', folder),
+      more: homePageAdvice(folder, records, setups),
       ...pointToBuiltFile(records, `${folder}index.html`),
     }),
     short: message('request failed'),
     proof: quote(inLog, line),
   };
+}
+
+/** Does not advise to copy or mount pages if the user has done that. */
+function homePageAdvice(folder: string, records: readonly ContainerAccess[], setups: readonly Setup[]): Message {
+  const page = `${folder}index.html`;
+  const [mount] = setups.flatMap((setup) => mountAt(setup, page) ?? []);
+  const built = records.flatMap((access) => access.built ?? []).filter((path) => path.startsWith(folder));
+  if (mount !== undefined)
+    return built.includes(page)
+      ? hidingAdvice(mount)
+      : message('The mount at {0} has no {1}.', mount.target, page.slice(mount.target.length + 1));
+  return built.length > 0
+    ? message(
+        '{0} has no index page. The build has put only these files there: {1}',
+        folder,
+        listOf(built.map((path) => path.slice(folder.length))),
+      )
+    : message('{0} has no index page. Copy your pages there in the image, or mount them there.', folder);
 }
 
 function pointToBuiltFile(records: readonly ContainerAccess[], path: string): Pick<Reason, 'next'> {

@@ -1,6 +1,8 @@
 import { message, shortText } from '../../../base/index.ts';
 import type { Pod } from '../../api/index.ts';
 import { complaintLines, errorLines, isTolerated } from '../error-lines.ts';
+import { podSubject } from '../facts/pod-subjects.ts';
+import { explainsError, withFacts } from '../facts/with-facts.ts';
 import { openLog } from '../fixes.ts';
 import { logFacts } from '../log-facts.ts';
 import { maskSecrets } from '../mask-secrets.ts';
@@ -31,7 +33,8 @@ export function repeatedErrorAdvice(pod: Pod, container: string, log: string, vi
   const more = traceError(pod, container, line, log, view);
   const mistake = (link ?? more) ? undefined : mistakeAdvice(pod, container, log, view);
   if (mistake !== undefined) return mistake;
-  if ((repeated ?? link ?? more) === undefined) return undefined;
+  const leadsToFact = (): boolean => !view.isOtherCluster && explainsError(podSubject(pod, container, view), line);
+  if ((repeated ?? link ?? more) === undefined && !leadsToFact()) return undefined;
   const explained = {
     id: repeated ? 'log-repeats' : 'log-error',
     lesson: 'debugging/previous',
@@ -44,7 +47,7 @@ export function repeatedErrorAdvice(pod: Pod, container: string, log: string, vi
     fixes: [openLog(refOf(pod, 'Pod'), container)],
     ...link,
   };
-  const advice = maskSecrets(podAdvice(pod, explained, view), pod, view);
+  const advice = withFacts(maskSecrets(podAdvice(pod, explained, view), pod, view), view);
   const isLockedOut = more !== undefined && isComparableLogin(line) && (line === lastWords || isRetried(line, log));
   return isLockedOut ? { ...advice, health: 'warning' } : advice;
 }

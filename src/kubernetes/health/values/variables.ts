@@ -85,7 +85,8 @@ export function resolveVariables(setup: Setup, readSecret: SecretReader = () => 
   return variables;
 }
 
-function expandReferences(
+/** Replaces `$(NAME)` and `$$` as the kubelet does. */
+export function expandReferences(
   written: string,
   earlier: Variables,
   setup: Setup,

@@ -1,5 +1,5 @@
 import { checkCapabilities } from './container-privileges.ts';
-import { messageOf, serverText } from '../../../base/index.ts';
+import { messageOf, serverText, valueChangesMax } from '../../../base/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse, refuseUntilTrusted } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -101,7 +101,7 @@ export class ContainerList {
     const id = newId(around.world.random);
     const name = wantedName || newName(around.world.random, (other) => this.named(other) !== undefined);
     const whole = withImageDefaults({ ...request, Hostname: request.Hostname || shortId(id) }, image.config);
-    const { HostConfig: host, NetworkingConfig: _, ...config } = whole;
+    const { HostConfig: host, NetworkingConfig: _, DrydockValueChanges: changes, ...config } = whole;
     const folders = allFolders(from, image.folders);
     const checkRoom = () => {
       this.checkNewName(name);
@@ -126,6 +126,7 @@ export class ContainerList {
     const additions = [...commandOf(request), ...request.Env, ...request.WorkingDir, ...mounts];
     const record: ContainerRecord = {
       ...{ id, name, config, host, mounts, networks, folders },
+      ...(changes.length > 0 && { changes: changes.slice(0, valueChangesMax) }),
       createdMs: around.world.clock.nowMs(),
       imageId: image.id,
       runsImageAsIs: image.isOfLab === true && additions.length === 0 && !request.OpenStdin,

@@ -9,7 +9,9 @@ export interface ContainerRecord {
   readonly imageId: string;
   /** The program for which the image is only a placeholder. */
   placeholder?: string | undefined;
-  readonly config: Omit<CreateRequest, 'HostConfig' | 'NetworkingConfig'>;
+  readonly config: Omit<CreateRequest, 'HostConfig' | 'NetworkingConfig' | 'DrydockValueChanges'>;
+  /** The values that its client has not passed on as they are written. */
+  readonly changes?: CreateRequest['DrydockValueChanges'];
   readonly host: CreateRequest['HostConfig'];
   readonly mounts: readonly MountSpec[];
   /** Its aliases, by the name of each network. */

@@ -4,7 +4,7 @@ import type { Engine } from '../engine.ts';
 import { commandOf } from '../run-config.ts';
 import type { DockerContainer } from './docker-container.ts';
 import { wantedPorts } from './published-ports.ts';
-import { baseImageOf, reportMounts } from './reported-settings.ts';
+import { baseImageOf, reportChanges, reportCommand, reportMounts } from './reported-settings.ts';
 
 const url = /^([\w+]+:\/\/)(?:([^:/]*):(.*)@)?([\w.:-]+)(?:[/?]|$)/s;
 
@@ -35,11 +35,16 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const end = run.end?.error === undefined ? run.end : { ...run.end, error: mask(run.end.error) };
   const failedCheck = container.task && health?.Status === 'unhealthy' ? health.Log.at(-1) : undefined;
   const log = mask(withoutColours(run.readLog()));
-  const hasFailed = (end ?? failedCheck) !== undefined || log !== '' || run.nginxResponses.size > 0;
+  const hasFailed =
+    (end ?? failedCheck) !== undefined ||
+    log !== '' ||
+    run.nginxResponses.size + run.responses.size + run.refusedPorts.size > 0;
   return {
     entrypoint: ownEntrypointOf(container),
     args: image?.isOfLab && !hasOwnCommand ? [] : (config.Cmd ?? []),
     env,
+    command: image && reportCommand(config, image.config, mask),
+    changes: reportChanges(record, mask),
     mounts: reportMounts(record, run, mask),
     baseImage: baseImageOf(record, engine),
     networks: Object.keys(record.networks),

@@ -1,8 +1,9 @@
 // What the user has given a container, for its report.
+import type { ValueChange } from '../../../base/index.ts';
 import { familiarName } from '../../../formats/index.ts';
-import type { DockerMount } from '../../../kubernetes/api/index.ts';
+import type { CommandSources, DockerMount } from '../../../kubernetes/api/index.ts';
 import type { Engine } from '../engine.ts';
-import { variablesOf } from '../run-config.ts';
+import { type RunConfig, variablesOf } from '../run-config.ts';
 import type { ContainerRecord } from './container-record.ts';
 import type { RunObserver } from './run-observer.ts';
 
@@ -22,6 +23,32 @@ export function baseImageOf({ imageId }: ContainerRecord, { images }: Engine): s
   while (image?.parent !== undefined) image = images.byId.get(image.parent);
   const name = image?.isOfLab ? image.names[0] : undefined;
   return name && familiarName(name);
+}
+
+/** The image's ENTRYPOINT and CMD, and what the container has in their place. */
+export function reportCommand(own: RunConfig, image: RunConfig, mask: (text: string) => string): CommandSources {
+  const wordsOf = (words: readonly string[] | null): readonly string[] => (words ?? []).map(mask);
+  const differs = (field: 'Entrypoint' | 'Cmd'): boolean => String(own[field] ?? '') !== String(image[field] ?? '');
+  return {
+    imageEntrypoint: wordsOf(image.Entrypoint),
+    imageCmd: wordsOf(image.Cmd),
+    ...(differs('Entrypoint') && { entrypoint: wordsOf(own.Entrypoint) }),
+    ...(own.Cmd?.length && (differs('Cmd') || differs('Entrypoint')) && { cmd: wordsOf(own.Cmd) }),
+  };
+}
+
+/** The changed values. One that has a secret of another variable keeps only its lengths. */
+export function reportChanges(
+  { changes }: ContainerRecord,
+  mask: (text: string) => string,
+): readonly ValueChange[] | undefined {
+  return changes?.map(({ cause, detail, usedIn, written, value, ...rest }) => ({
+    ...rest,
+    cause: cause as ValueChange['cause'],
+    ...(detail !== null && { detail }),
+    ...(usedIn !== null && { usedIn }),
+    ...(written !== null && value !== null && mask(written + value) === written + value && { written, value }),
+  }));
 }
 
 /** The mounts, with the names of their first files. */

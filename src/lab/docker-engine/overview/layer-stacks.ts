@@ -1,9 +1,8 @@
-import { addTo } from '../../../base/index.ts';
+import { addTo, maskInstruction } from '../../../base/index.ts';
 import { familiarName, shortId } from '../../../formats/index.ts';
 import type { DockerOverview, ImageLayer, LayerStack } from '../../../kubernetes/api/index.ts';
 import type { Engine } from '../engine.ts';
 import { type LocalImage, tagsOf } from '../images/local-images.ts';
-import { maskInstruction } from './mask-command.ts';
 
 /** Older images are left out, unless a container, a newer image or the last build needs them. */
 const imagesMax = 60;

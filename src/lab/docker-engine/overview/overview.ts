@@ -1,3 +1,4 @@
+import { maskCommand } from '../../../base/index.ts';
 import { familiarName, parseImageReference, shortId } from '../../../formats/index.ts';
 import type { ContainerSummary, DockerOverview } from '../../../kubernetes/api/index.ts';
 import type { MountSpec } from '../containers/container-mounts.ts';
@@ -6,7 +7,6 @@ import type { DockerContainer } from '../containers/docker-container.ts';
 import type { Engine } from '../engine.ts';
 import { anonymousLabel } from '../named-volumes.ts';
 import { layerStacksOf } from './layer-stacks.ts';
-import { maskCommand } from './mask-command.ts';
 import { createOwnLayerReader } from './own-layers.ts';
 
 /** The command and the variables of a container never change. */

@@ -1,11 +1,12 @@
-import type { Container, ContainerAccess, Pod, VolumeMount } from '../../../kubernetes/api/index.ts';
+import type { Container, ContainerAccess, CoveredFile, Pod, VolumeMount } from '../../../kubernetes/api/index.ts';
 import { type AccessObserver, resolvePath } from '../../../linux/kernel/index.ts';
 import type { ImageState } from '../../containers/index.ts';
+import { findCoveredFiles } from './covered-files.ts';
 
 type PortState = Parameters<AccessObserver['onPort']>[1];
 type List = Exclude<
   keyof ContainerAccess,
-  'name' | 'unusedMounts' | 'hasUnseenReads' | 'truncated' | 'ports' | 'built' | 'installed'
+  'name' | 'unusedMounts' | 'hasUnseenReads' | 'truncated' | 'ports' | 'built' | 'installed' | 'covered' | 'command'
 >;
 
 /** A full list keeps its first entries, because programs read their settings at the start. */
@@ -44,6 +45,7 @@ export const needsAccessLog = ({ metadata, spec }: Pod, { builtFiles = [] }: Ima
 export class AccessLog implements AccessObserver {
   /** What a build has added to its image. A folder of packages ends with a slash. */
   builtFiles: readonly string[] | undefined;
+  command: ContainerAccess['command'];
   /** Called when a list has grown, or a mount was first used. */
   onChange: (() => void) | undefined;
   private readonly name: string;
@@ -52,6 +54,7 @@ export class AccessLog implements AccessObserver {
   private readonly lists: { [Name in List]?: Set<string> } = {};
   /** As the manifest writes them, and as real paths. */
   private unusedMounts: readonly { readonly mountPath: string; readonly folder: string }[];
+  private covered: readonly CoveredFile[] = [];
   private truncated: readonly List[] = [];
   private hasUnseenReads = false;
   private hasStarted = false;
@@ -65,7 +68,8 @@ export class AccessLog implements AccessObserver {
 
   /** The number of its entries. */
   get size(): number {
-    const others = this.unusedMounts.length + this.ports.length + (this.builtFiles?.length ?? 0);
+    const others =
+      this.unusedMounts.length + this.ports.length + (this.builtFiles?.length ?? 0) + (this.command ? 1 : 0);
     return Object.values(this.lists).reduce((sum, { size }) => sum + size, others);
   }
 
@@ -91,6 +95,12 @@ export class AccessLog implements AccessObserver {
     if (access === 'found' || access === 'listed' || lists[access]?.has(path)) return;
     if (access === 'missing' && searchPath.test(path)) return;
     if (access === 'hidden' || !systemPath.test(path)) this.add(access, path);
+  }
+
+  onMounts(...[image, mounts]: Parameters<AccessObserver['onMounts']>): void {
+    this.covered = findCoveredFiles(image, this.builtFiles ?? [], mounts).filter(
+      ({ path }) => path.length <= entryLengthMax,
+    );
   }
 
   onPort(port: number, state: PortState): void {
@@ -123,6 +133,10 @@ export class AccessLog implements AccessObserver {
     const open = this.ports.filter(({ state }) => state !== 'closed');
     const built = this.rankBuiltFiles();
     const installed = this.builtFiles?.filter((path) => path.endsWith('/')).slice(0, entriesMax) ?? [];
+    // The program, or another container, may have written the file since.
+    const isWritten = ({ path, state }: CoveredFile): boolean =>
+      Boolean(this.lists.created?.has(path) || (state === 'absent' && this.lists.opened?.has(path)));
+    const covered = this.covered.filter((file) => !isWritten(file));
     return {
       name: this.name,
       missing: list('missing'),
@@ -138,6 +152,8 @@ export class AccessLog implements AccessObserver {
       ports: (open.length > 0 ? open : this.ports).map(({ port }) => port),
       ...(built.length > 0 && { built: built.slice(0, entriesMax).map(mask) }),
       ...(installed.length > 0 && { installed: installed.map(mask) }),
+      ...(covered.length > 0 && { covered: covered.map((file) => ({ ...file, path: mask(file.path) })) }),
+      ...(this.command && { command: this.command }),
     };
   }
 

@@ -62,6 +62,8 @@ export async function containerConfig(
   if (observer !== undefined) {
     (volumes.accessLogs ??= new Map()).set(spec.name, observer);
     observer.builtFiles = image.builtFiles;
+    if (image.config && image.placeholder === undefined)
+      observer.command = { imageEntrypoint: image.config.entrypoint, imageCmd: image.config.command };
     observer.start(environment, variables);
   }
   return {

@@ -71,7 +71,9 @@ export const composeRun = dockerCommand({
     const members = await currentMembers(docker, project, others);
     await startMembers(docker, members);
     await awaitDependencies(docker, [...service.dependsOn], members);
-    const variables = [...service.config.Env, ...(await readVariables(docker, env, envFile))];
+    const given = await readVariables(docker, env, envFile);
+    const variables = [...service.config.Env, ...given];
+    const overridden = new Set([...given.map((text) => splitPair(text)[0]), command.length > 0 && 'command']);
     const config = {
       ...service.config,
       ...streamFields(mode),
@@ -87,7 +89,8 @@ export const composeRun = dockerCommand({
       PortBindings: servicePorts ? service.hostConfig.PortBindings : {},
     };
     const name = givenName || `${project.name}-${service.name}-run-${docker.machine.random.uuid().slice(-12)}`;
-    const id = await createMember(docker, project, { ...service, config, hostConfig }, name);
+    const valueChanges = () => service.valueChanges().filter((change) => !overridden.has(change.usedIn ?? change.name));
+    const id = await createMember(docker, project, { ...service, config, hostConfig, valueChanges }, name);
     const start = () => docker.engine.post(`/containers/${id}/start`);
     await (detach ? start().then(() => docker.print(id)) : followContainer(docker, id, mode, start));
   },

@@ -85,8 +85,11 @@ async function openDocuments(
   const documents = await reader.readDocuments(path).catch((error: unknown) => {
     throw error instanceof YamlError ? new Error(`failed to parse ${path}: ${error.message}`) : error;
   });
-  return documents.map((tagged) => {
-    const content = toLongSyntax(reader.interpolate(withoutTags(tagged) ?? {}, variables), folder, reader);
+  const written = reader.documentsAsWritten(path);
+  return documents.map((tagged, index) => {
+    const read = reader.interpolate(withoutTags(tagged) ?? {}, variables);
+    reader.trail.noteDocument(path, withoutTags(written[index]), read, variables);
+    const content = toLongSyntax(read, folder, reader);
     return { path, folder, content, tagged };
   });
 }

@@ -8,6 +8,7 @@ import type { VariableSource } from './interpolation.ts';
 import { withoutTags } from './merge-rules.ts';
 import { withProjectDefaults } from './model-defaults.ts';
 import { type FileScope, type ProjectHost, ProjectReader } from './project-reader.ts';
+import type { ValueTrail } from './value-trail.ts';
 
 /** All files of a project as one document. `config` prints it, and the other commands make containers from it. */
 export interface ComposeModel extends FileScope {
@@ -17,6 +18,7 @@ export interface ComposeModel extends FileScope {
   readonly top: ComposeValue;
   /** The services that have no profile, or one that is on. */
   readonly enabled: ReadonlySet<string>;
+  readonly trail: ValueTrail;
 }
 
 /** The flags between `compose` and its command. */
@@ -69,6 +71,7 @@ export async function loadModel(
       files,
       variables,
       top,
+      trail: reader.trail,
       enabled: enabledServices(top.at('services'), profiles, names),
     };
     return interpolates ? { ...model, top: await withResolvedServices(model, reader) } : model;
@@ -139,7 +142,7 @@ async function withResolvedServices(
       .texts()
       .map((path) => new ComposeValue({ path, required: true }));
     const environment = await inField(['services', name, 'env_file'], () =>
-      readPairs('env', service.at('env_file').items(), service.at('environment'), variables, reader),
+      readPairs('env', service.at('env_file').items(), service.at('environment'), variables, reader, name),
     );
     const labels = await inField(['services', name, 'label_file'], () =>
       readPairs('label', labelFiles, service.at('labels'), variables, reader),
@@ -160,6 +163,7 @@ async function readPairs(
   listed: ComposeValue,
   outer: VariableSource,
   reader: ProjectReader,
+  service?: string,
 ): Promise<Mapping> {
   const own = new Map(listed.named().map(([name, value]) => [name, value.text() ?? null]));
   const pairs = new Map<string, string>();
@@ -169,7 +173,15 @@ async function readPairs(
     if (await reader.machine.files.stat(path)) {
       const text = await reader.readText(path);
       const read =
-        file.at('format').text() === 'raw' ? readRawEnv(text, variables) : readDotenv(text, path, variables, pairs);
+        file.at('format').text() === 'raw'
+          ? readRawEnv(text, variables)
+          : readDotenv(
+              text,
+              path,
+              variables,
+              pairs,
+              (entry, source) => service && reader.trail.noteEnvFile(service, path, entry, source),
+            );
       for (const [name, value] of read) pairs.set(name, reader.count(value));
     } else if (file.at('required').isTrue())
       throw withField([index], new Error(`${kind} file ${path} not found: stat ${path}: no such file or directory`));

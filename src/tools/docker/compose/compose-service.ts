@@ -82,6 +82,7 @@ export function readService(name: string, service: ComposeValue, project: Servic
     labels: service.at('labels').pairs(),
     grants,
     ignored: ignoredKeysOf(service),
+    valueChanges: () => project.trail.changesOf(name, service.raw),
     config: {
       ...processOf(service),
       Env: Object.entries(service.at('environment').pairs(() => undefined)).map((pair) => pair.join('=')),

@@ -1,6 +1,7 @@
 import { checkGrantSources, copyGrants } from './compose-grants.ts';
 import { encodeText, messageOf, placeholderWarning } from '../../../base/index.ts';
 import { dockerNameOf } from '../../../formats/index.ts';
+import { valueChangesField } from '../input/value-changes.ts';
 import { withComputerPaths } from '../input/bind-sources.ts';
 import { sha256 } from '../../../platform/index.ts';
 import { sendBuild } from '../commands/build-command.ts';
@@ -213,6 +214,7 @@ export async function createMember(
   });
   const body = {
     ...service.config,
+    ...valueChangesField(service.valueChanges()),
     Image: service.image,
     Labels: { ...service.labels, ...labels },
     HostConfig: { ...service.hostConfig, Binds: [...Binds, ...inherited] },

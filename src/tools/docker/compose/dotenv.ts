@@ -1,6 +1,7 @@
 import { messageOf } from '../../../base/index.ts';
 import { splitPair } from '../input/parse-flag-values.ts';
 import { interpolate, type VariableSource } from './interpolation.ts';
+import type { EnvFileEntry } from './value-trail.ts';
 
 const escapes: Readonly<Record<string, string>> = {
   a: '\x07',
@@ -24,6 +25,7 @@ export function readDotenv(
   file: string,
   outer: VariableSource,
   ofEarlierFiles?: ReadonlyMap<string, string>,
+  onEntry?: (entry: EnvFileEntry, variables: VariableSource) => void,
 ): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   const source = {
@@ -37,21 +39,30 @@ export function readDotenv(
     at += taken.length;
     return taken;
   };
-  const readValue = (): string => {
+  const readValue = (name: string): string => {
+    const fill = (written: string, template: string | undefined, literal = ''): string => {
+      const value = template === undefined ? literal : interpolate(template, source);
+      onEntry?.({ name, written, template, value }, source);
+      return value;
+    };
     take(/[ \t\xa0]*/y);
-    if (text[at] !== '"' && text[at] !== "'")
-      return interpolate((take(/[^\n]*/y).split(' #', 1)[0] as string).trimEnd(), source);
+    if (text[at] !== '"' && text[at] !== "'") {
+      const line = take(/[^\n]*/y).trimEnd();
+      return fill(line, (line.split(' #', 1)[0] as string).trimEnd());
+    }
     const quoted = take(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'/sy);
     if (quoted === '') throw new Error(`unterminated quoted value ${take(/[^\n]*/y)}`);
     const inner = quoted.slice(1, -1);
-    return quoted.startsWith('"') ? interpolate(unescaped(inner), source) : inner.replaceAll("\\'", "'");
+    return quoted.startsWith('"')
+      ? fill(inner, unescaped(inner))
+      : fill(inner, undefined, inner.replaceAll("\\'", "'"));
   };
   try {
     for (take(/\s*/y); at < text.length; take(/\s*/y)) {
       if (take(/#[^\n]*/y) !== '') continue;
       take(/export[ \t]+/y);
       const name = checkedName(take(/[^=:\n]*/y));
-      const value = take(/[=:]/y) === '' ? outer.valueOf(name) : readValue();
+      const value = take(/[=:]/y) === '' ? outer.valueOf(name) : readValue(name);
       if (value !== undefined && name !== '') values.set(name, value);
     }
   } catch (error) {

@@ -7,6 +7,7 @@ import { isMapping, type Mapping, mapValues } from './compose-value.ts';
 import { readDotenv } from './dotenv.ts';
 import { interpolate, type VariableSource } from './interpolation.ts';
 import { markTag } from './merge-rules.ts';
+import { type EnvFileEntry, ValueTrail } from './value-trail.ts';
 
 /** What the relative paths and the variables of a file refer to. Each included project has its own. */
 export interface FileScope {
@@ -31,6 +32,7 @@ export class ProjectReader {
   readonly machine: ProjectHost['machine'];
   /** False for `config --no-interpolate`. */
   readonly interpolates: boolean;
+  readonly trail: ValueTrail = new ValueTrail();
   private readonly docker: ProjectHost;
   private readonly texts = new Map<string, string>();
   private readonly warnings = new Set<string>();
@@ -80,14 +82,22 @@ export class ProjectReader {
     return this.warnOnce(`${path}: ${problem}. ${advice}`);
   }
 
+  /** The same documents with each number, boolean and date as it is written. Call `readDocuments` first. */
+  documentsAsWritten(path: string): readonly unknown[] {
+    const asWritten = (source: string, value: YamlScalar): YamlScalar => (value === null ? value : source);
+    return [...readYamlStream(this.texts.get(path) ?? '', { version: 3, onTag: markTag, onPlain: asWritten })];
+  }
+
   /** Adds the variables of env files, or else of the folder's .env. Those of the scope take precedence. */
   async readVariables({ folder, variables: outer }: FileScope, envFiles: readonly string[]): Promise<VariableSource> {
     const { files } = this.machine;
     const ofFiles = new Map<string, string>();
     const variables = { ...outer, valueOf: (name: string) => outer.valueOf(name) ?? ofFiles.get(name) };
     for (const file of envFiles.length > 0 ? envFiles : [files.join(folder, '.env')]) {
+      const note = (entry: EnvFileEntry, source: VariableSource): void =>
+        this.trail.noteProjectVariable(file, entry, source, outer.valueOf(entry.name));
       if ((await files.stat(file))?.isFolder === false)
-        for (const [name, value] of readDotenv(await this.readText(file), file, outer, ofFiles))
+        for (const [name, value] of readDotenv(await this.readText(file), file, outer, ofFiles, note))
           ofFiles.set(name, this.count(value));
       else if (envFiles.length > 0) throw new Error(`couldn't find env file: ${files.resolve(file)}`);
     }

@@ -12,6 +12,7 @@ import {
   splitPair,
   splitVolume,
 } from './parse-flag-values.ts';
+import { type Definition, fileNameOf, findValueChanges, valueChangesField, verbatimChangeOf } from './value-changes.ts';
 
 /** The flags of run, create and exec. */
 export const processFlags = {
@@ -104,11 +105,14 @@ async function createBodyOf(
   if (rm && restart !== 'no') throw new Error('conflicting options: cannot specify both --restart and --rm');
   if (aliases.length > 0 && ['default', 'bridge', 'host', 'none'].includes(network))
     throw new Error('network-scoped aliases are only supported for user-defined networks');
+  const definitions: Definition[] = [];
+  const variables = await readVariables(docker, env, envFile, definitions);
   return {
     Image: image,
     Cmd: command.length === 0 ? null : command,
     Entrypoint: docker.given.has('entrypoint') ? [entrypoint] : null,
-    Env: await readVariables(docker, env, envFile),
+    Env: variables,
+    ...valueChangesField(findValueChanges(definitions)),
     Hostname: hostname,
     User: user,
     WorkingDir: workdir,
@@ -144,21 +148,38 @@ export function streamFields({
   };
 }
 
-/** The variables of --env-file and -e. A name alone takes its value from this shell. Quotes are part of a value. */
+/** The variables of --env-file and -e. A name alone takes its value from this shell. Quotes are part of a value. Each is added to `definitions`. */
 export async function readVariables(
   docker: Docker,
   texts: readonly string[],
   files: readonly string[] = [],
+  definitions: Definition[] = [],
 ): Promise<readonly string[]> {
   const withValue = (text: string) => {
     if (splitPair(text)[0] === '') throw new Error(`invalid environment variable: ${text}`);
     const value = text.includes('=') ? undefined : ownValue(docker.machine.environment, text);
     return value === undefined ? text : `${text}=${value}`;
   };
-  return [
-    ...(await readPairFiles(docker, files)).map(withValue).filter((line) => line.includes('=')),
-    ...texts.map((text) => flagValue('-e, --env', text, withValue)),
-  ];
+  const define = (origin: string, line: string, isFile: boolean): void => {
+    const [name, value] = splitPair(line);
+    definitions.push({
+      name,
+      origin,
+      written: value ?? '',
+      value,
+      change: isFile ? verbatimChangeOf(value ?? '') : undefined,
+    });
+  };
+  const ofFiles: string[] = [];
+  for (const file of files)
+    for (const line of (await readPairFiles(docker, [file])).map(withValue)) {
+      if (!line.includes('=')) continue;
+      define(fileNameOf(file), line, true);
+      ofFiles.push(line);
+    }
+  const ofFlags = texts.map((text) => flagValue('-e, --env', text, withValue));
+  for (const line of ofFlags) define('-e', line, false);
+  return [...ofFiles, ...ofFlags];
 }
 
 /** The lines of files with NAME=value, without comments. */

@@ -1,5 +1,5 @@
 import { message } from '../../../../base/index.ts';
-import { isFixedOnNode, isProblem, type Reason } from '../../../../kubernetes/health/index.ts';
+import { isFixedOnNode, isProblem, type Reason, withoutFactsIn } from '../../../../kubernetes/health/index.ts';
 import { isLiveFile } from '../../../language/index.ts';
 import { type Lesson, lessonNameOf, lessonReferenceOf, type LessonStep } from '../../../lessons/index.ts';
 import { needsOwnLab, recipeOfLesson } from '../../../practice/index.ts';
@@ -126,7 +126,7 @@ export function withoutShortCut(reason: Reason, scope: LessonScope): Reason {
 export function asPartOfLesson(reason: Reason, scope: LessonScope | undefined): Reason {
   if (scope === undefined || !(scope.hasFaults || isAbout(reason, scope))) return reason;
   if (scope.provokes?.includes(reason.id)) {
-    const { next: _next, lesson: _lesson, ...rest } = reason;
+    const { next: _next, lesson: _lesson, facts: _facts, ...rest } = reason;
     const more = message('The lesson asks for this. Nothing is broken.');
     return { ...rest, health: 'none', advice: 'observation', more, fixes: [] };
   }
@@ -165,7 +165,9 @@ export function withoutSpoilers(
 }
 
 /** The reason without its cause and its way out, if that would reveal the hidden cause. */
-export function withoutAnswer(reason: Reason, hiddenCause: HiddenCause, scope?: LessonScope): Reason {
+export function withoutAnswer(found: Reason, hiddenCause: HiddenCause, scope?: LessonScope): Reason {
+  // A fact may be about another object than its reason, such as the pod behind a Service.
+  const reason = withoutFactsIn(hiddenNamespacesOf(hiddenCause), found);
   const isPosedHere = scope?.hasFaults === true && hiddenCause.filesOf !== 'practice';
   const isAsked = isAbout(reason, hiddenCause) || (isPosedHere && isFixedOnNode(reason));
   if (isAsked && reason.id === 'claim-waits') {

@@ -67,6 +67,7 @@ export function toGraphReason(reason: Reason, { t, placeOf, isRunning, lessons }
     ...(describeIndex < 0 ? {} : { describeIndex }),
     ...(alike.length === 0 ? {} : { alike: alike.slice(0, alikeMax) }),
     ...(more === '' ? {} : { more }),
+    ...(reason.facts && { facts: reason.facts.map((fact) => say(fact, t)) }),
     ...(down && { down }),
     ...(proof === undefined ? {} : { proof: { label: say(proof.label, t), parts: partsOf(proof, t) } }),
     ...(cause === undefined ? {} : { isFollowUp: true }),

@@ -87,6 +87,15 @@ describe('while a lesson asks the learner to find a mistake', () => {
     expect(givesAnswer(posed, `file:///storage/lessons/ingress/files/${file}`, 'not-there')).toBe(true);
   });
 
+  it('no fact gives the cause away, not even on a note or on another object of the namespace', () => {
+    const facts = [message('From {0}: {1}', 'args', '--port 80')];
+    const inDefault = { ...reason, object: { ...service, namespace: 'default' }, facts };
+    expect(withoutAnswer({ ...reason, facts }, hiddenCause).facts).toBeUndefined();
+    expect(withoutAnswer({ ...reason, health: 'none', facts }, hiddenCause).facts).toBeUndefined();
+    expect(withoutAnswer(inDefault, { ...hiddenCause, names: ['typo'] }).facts).toBeUndefined();
+    expect(withoutAnswer(inDefault, hiddenCause).facts).toBe(facts);
+  });
+
   it('a claim does not say what it waits for, and stays no problem', () => {
     const { health, more, short } = withoutAnswer({ ...reason, id: 'claim-waits', health: 'none' }, hiddenCause);
     expect([health, more, short]).toEqual(['none', undefined, message('no volume yet')]);

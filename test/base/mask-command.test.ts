@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { maskCommand, maskInstruction } from '../../../src/lab/docker-engine/overview/mask-command.ts';
+import { maskCommand, maskInstruction } from '../../src/base/index.ts';
 
 it.each([
   [['redis-server', '--requirepass', 'hunter2', '--port', '1'], 'redis-server --requirepass *** --port 1'],

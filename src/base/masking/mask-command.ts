@@ -1,10 +1,12 @@
-import { shortText, createMasker, secretMask } from '../../../base/index.ts';
+import { shortText } from '../text.ts';
+import { createMasker } from './masker.ts';
+import { secretMask } from './spans.ts';
 
 const lengthMax = 160;
 /** More than is shown, so that a password at the cut is still recognised. */
 const searchedLengthMax = 512;
 
-const maskLine = createMasker();
+const maskLine = (line: string): string => createMasker()(line);
 /** Between two words of an exec form: `["redis-server", "--requirepass", "x"]`. */
 const listSeparator = /"\s*,\s*"/;
 

@@ -1,0 +1,128 @@
+import { addTo, type ValueChange } from '../../../base/index.ts';
+import { type Definition, fileNameOf, findValueChanges } from '../input/value-changes.ts';
+import { ComposeValue, isMapping, type Mapping } from './compose-value.ts';
+import { interpolate, type VariableSource } from './interpolation.ts';
+
+/** A value of an env file. */
+export interface EnvFileEntry {
+  readonly name: string;
+  /** The rest of its line, or what is between its quotes. */
+  readonly written: string;
+  /** The part of it in which variables are filled in. Undefined: none are. */
+  readonly template: string | undefined;
+  readonly value: string;
+}
+
+const commandFields = ['command', 'entrypoint'];
+
+/** Remembers how the variables and commands of a project are written, while its files are read. */
+export class ValueTrail {
+  /** By service, in the order in which they are read. */
+  private readonly ofDocuments = new Map<string, Definition[]>();
+  private readonly ofEnvFiles = new Map<string, Definition[]>();
+  /** The last definition of each name and value in any service, which may be one that others extend. */
+  private readonly ofAnyService = new Map<string, Definition>();
+  /** Those of .env, by name. They only fill in `${NAME}`. */
+  private readonly ofProject = new Map<string, Definition[]>();
+
+  /** Notes an entry of the project's .env. shellValue: the value that takes precedence. */
+  noteProjectVariable(file: string, entry: EnvFileEntry, variables: VariableSource, shellValue?: string): void {
+    const { name } = entry;
+    addTo(this.ofProject, name, this.define(file, entry, variables));
+    if (shellValue !== undefined)
+      addTo(this.ofProject, name, { name, origin: 'shell', written: shellValue, value: shellValue });
+  }
+
+  /** Notes an entry of a service's `env_file`. */
+  noteEnvFile(service: string, file: string, entry: EnvFileEntry, variables: VariableSource): void {
+    addTo(this.ofEnvFiles, service, this.define(file, entry, variables));
+  }
+
+  /** Notes the services of a document. written: with each scalar as its text. read: after interpolation. */
+  noteDocument(file: string, written: unknown, read: unknown, variables: VariableSource): void {
+    const servicesRead = fieldOf(read, 'services');
+    for (const [service, settings] of isMapping(servicesRead) ? Object.entries(servicesRead) : []) {
+      const texts = settingsOf(fieldOf(fieldOf(written, 'services'), service));
+      for (const [index, [name, value]] of settingsOf(settings).entries()) {
+        const text = texts[index]?.[1] ?? value;
+        const definition =
+          value === undefined || text === undefined
+            ? this.passThrough(file, name, variables)
+            : this.define(file, { name, written: text, template: text, value }, variables);
+        addTo(this.ofDocuments, service, definition);
+        this.ofAnyService.set(`${name}=${definition.value}`, definition);
+      }
+    }
+  }
+
+  /** What has happened to the values of a finished service. */
+  changesOf(name: string, service: unknown): readonly ValueChange[] {
+    const final = new Map(settingsOf(service));
+    const own = [...(this.ofEnvFiles.get(name) ?? []), ...(this.ofDocuments.get(name) ?? [])];
+    const lastValues = new Map(own.map((each) => [each.name, each.value]));
+    const extended = [...final].flatMap(([key, value]) =>
+      lastValues.has(key) && lastValues.get(key) === value ? [] : (this.ofAnyService.get(`${key}=${value}`) ?? []),
+    );
+    const definitions = [...own, ...extended].filter((each) => final.has(each.name));
+    const unused = [...this.ofProject].flatMap(([key, [first]]): Definition[] =>
+      final.has(key) || !first ? [] : [{ ...first, written: '', value: undefined, change: { cause: 'notPassed' } }],
+    );
+    return findValueChanges([...definitions, ...unused]);
+  }
+
+  private passThrough(file: string, name: string, variables: VariableSource): Definition {
+    const value = variables.valueOf(name);
+    return { name, origin: fileNameOf(file), written: value ?? '', value, inherited: this.changesBehind([name]) };
+  }
+
+  private define(
+    file: string,
+    { name, written, template, value }: EnvFileEntry,
+    variables: VariableSource,
+  ): Definition {
+    const definition = { name, origin: fileNameOf(file), written, value };
+    if (template === undefined || written === value) return definition;
+    const used = new Set<string>();
+    const missing: string[] = [];
+    try {
+      interpolate(template, {
+        valueOf: (each) => (used.add(each), variables.valueOf(each)),
+        onMissing: (each) => missing.push(each),
+      });
+    } catch {
+      return definition; // the reader reports it
+    }
+    const inherited = this.changesBehind([...used]);
+    if (missing.length > 0) return { ...definition, inherited, change: { cause: 'unset', detail: missing[0] } };
+    if (written.includes('$$')) return { ...definition, inherited, change: { cause: 'dollars' } };
+    if (written.startsWith(template) && written.includes(' #', template.length))
+      return { ...definition, inherited, change: { cause: 'comment' } };
+    if (used.size > 0) return { ...definition, inherited, change: { cause: 'expanded' } };
+    return written === template ? { ...definition, change: { cause: 'scalar' } } : definition;
+  }
+
+  private changesBehind(names: readonly string[]): readonly ValueChange[] {
+    const changes = names.map((name) => {
+      const definitions = this.ofProject.get(name) ?? [];
+      // Only one step back is followed, and two definitions of a name, so the work for a reference is bounded.
+      return findValueChanges(definitions.slice(-2).map((each) => ({ ...each, inherited: [] })));
+    });
+    return changes.flat();
+  }
+}
+
+const fieldOf = (value: unknown, key: string): unknown => (isMapping(value) ? value[key] : undefined);
+
+/** The variables and commands of a service as texts. What has a wrong form is left out, for checkForm to report. */
+function settingsOf(service: unknown): readonly (readonly [name: string, value: string | undefined])[] {
+  const isScalar = (value: unknown): boolean => typeof value !== 'object' || value === null;
+  const toText = (value: unknown): string | undefined => new ComposeValue(value).text();
+  const environment = fieldOf(service, 'environment');
+  const isValid = !isScalar(environment) && Object.values(environment as Mapping).every(isScalar);
+  const variables = isValid ? new ComposeValue(environment).named() : [];
+  const commands = commandFields.flatMap((field) => {
+    const words = [fieldOf(service, field) ?? []].flat();
+    return words.length > 0 && words.every(isScalar) ? [[field, words.map(toText).join(' ')] as const] : [];
+  });
+  return [...variables.map(([name, value]) => [name, value.text()] as const), ...commands];
+}
