@@ -73,8 +73,17 @@ function bears(subject: Subject, command: CommandSources, failure: Failure): boo
   const isCombined = isOwn ? hasEntrypoint || !isTrivial(imageCmd) : isBuilt && hasEntrypoint && imageCmd.length > 0;
   const words = [...(entrypoint ?? imageEntrypoint), ...(cmd ?? (entrypoint ? [] : imageCmd))];
   if (!isCombined) return isBuilt && !isOwn && failure.isOpen && failure.isDown && failure.isSilent;
+  // Another program in an official image, such as redis-cli, is meant to replace its server.
+  const isOtherProgram = !isBuilt && !hasEntrypoint && !isForServer(command);
+  if (isOtherProgram) return failure.isOpen && failure.isDown && !subject.access?.ports?.length;
   if (failure.isOpen && (failure.isDown || isBuilt)) return true;
   return words.slice(1).some((word) => mentions(failure, word.replace(/=.*/s, '')));
+}
+
+/** True if the user's words are options for the image's own program, or begin with it. */
+function isForServer({ imageCmd, entrypoint = [], cmd = [] }: CommandSources): boolean {
+  const [first = ''] = [...entrypoint, ...cmd];
+  return first.startsWith('-') || first === imageCmd[0];
 }
 
 /** The options of `docker run` that stand after the image, each with its value. */

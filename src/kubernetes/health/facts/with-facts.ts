@@ -24,13 +24,13 @@ const symptomIds =
 const errorLinesMax = 5;
 
 /** Adds the facts that bear on a failure. A reason about anything else stays as it is. */
-export function withFacts(reason: Reason, view: HealthView): Reason {
+export function withFacts(reason: Reason, view: HealthView, knownPod?: Pod): Reason {
   const { object, health, proof, affects, cause } = reason;
   if (view.isOtherCluster || cause?.kind === 'Pod' || cause?.kind === 'DockerContainer') return reason;
   if (object.kind === 'DockerContainer') return withDockerFacts(reason, view);
   if (health === 'none' && proof?.label !== inLog && affects === undefined && !symptomIds.test(reason.id))
     return reason;
-  const pod = podBehind(reason, view);
+  const pod = knownPod ?? podBehind(reason, view);
   if (pod === undefined) return reason;
   const started = containersOf(pod).filter(({ status }) => !status.state?.waiting || status.lastState?.terminated);
   const failing = started.filter(({ status }) => isPodReady(pod) || !status.ready);
@@ -118,7 +118,8 @@ function withMovedOptions(reason: Reason, options: readonly string[][]): Reason 
     flag.replace(/=.*/s, '').replace(/^--(e)nv$|^--(p)ublish$|^--(v)olume$/, '-$1$2$3'),
   );
   const isFollowed = (advice: Message | undefined): boolean =>
-    advice?.values?.some((value) => flags.includes(String(value).split(' ')[0] ?? '')) === true;
+    advice?.values?.some((value) => value === 'docker run' || flags.includes(String(value).split(' ')[0] ?? '')) ===
+    true;
   const move = message(
     'Move {0} before the image’s name. Docker passes all that follows the image to the program.',
     maskCommand(options.flat()),

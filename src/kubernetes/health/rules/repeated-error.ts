@@ -47,7 +47,7 @@ export function repeatedErrorAdvice(pod: Pod, container: string, log: string, vi
     fixes: [openLog(refOf(pod, 'Pod'), container)],
     ...link,
   };
-  const advice = withFacts(maskSecrets(podAdvice(pod, explained, view), pod, view), view);
+  const advice = withFacts(maskSecrets(podAdvice(pod, explained, view), pod, view), view, pod);
   const isLockedOut = more !== undefined && isComparableLogin(line) && (line === lastWords || isRetried(line, log));
   return isLockedOut ? { ...advice, health: 'warning' } : advice;
 }
