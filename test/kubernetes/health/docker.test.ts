@@ -178,6 +178,10 @@ it('explains how containers have ended, without their passwords', async () => {
       nginx goes to the background, so its container exits.
       A container lasts only as long as its first process. With -g "daemon off;", nginx stays in the foreground.
       Last line of the log: …
+      The command line was: /docker-entrypoint.sh nginx
+      From the image’s ENTRYPOINT: /docker-entrypoint.sh
+      From the words after the image, as arguments: nginx
+      That replaces the image’s CMD, which was not used: nginx -g 'daemon off;'
 
     Error: dockercontainer/db
       The database does not start without a password.
@@ -191,8 +195,10 @@ it('explains how containers have ended, without their passwords', async () => {
 
     Error: dockercontainer/option
       The program cannot start.
-      Options of docker run belong before the name of the image.
       Docker says: exec: "-p": executable file not found in $PATH
+      The command line was: -p 80:80
+      From the words after the image, as arguments: -p 80:80
+      Move -p 80:80 before the image’s name. Docker passes all that follows the image to the program.
 
     Error: dockercontainer/prompt
       The program has ended without an error, so its container has stopped.
