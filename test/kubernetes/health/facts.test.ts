@@ -87,6 +87,14 @@ it('shows the facts of a pod whose crash no rule knows, but not in a puzzle', as
   expect(String(await why('pod/odd', 'Error', { DRYDOCK_HIDDEN_NAMESPACES: 'default' }))).not.toMatch(/DB_PASS|CMD/);
 });
 
+it('names the files of the base image that a mount hides from a silent server', async () => {
+  const mount = 'volumeMounts: [{name: v, mountPath: /etc/nginx/conf.d}]';
+  const probe = 'readinessProbe: {tcpSocket: {port: 80}, periodSeconds: 1}';
+  write({ 'pod.yaml': pod('mute', `image: nginx, ${probe}, ${mount}`, 'volumes: [{name: v, emptyDir: {}}]') });
+  await run('kubectl apply -f pod.yaml');
+  await why('pod/mute', 'The mount at /etc/nginx/conf.d hides these files of the image: default.conf');
+});
+
 it('follows values through Compose’s files, and says nothing of a healthy service', async () => {
   write({
     '.env': 'PASS=pa$word\nMODE=fast #er\nAPI_URL=http://api\nPLAIN=yes\n',
@@ -121,7 +129,7 @@ it('tells of a running program’s error only if a fact bears on it', async () =
   write({ 'run.env': 'API_TOKEN="abcdefgh"\n' });
   const logs = (name: string, error: string): string =>
     `docker run -d --init --name ${name} --env-file run.env busybox sh -c 'echo error: ${error}; sleep 999'`;
-  await run(logs('other', 'disk is slow'), logs('api', 'API_TOKEN is refused'));
+  await run(logs('other', 'FATAL: role "root" does not exist'), logs('api', 'API_TOKEN is refused'));
   expect(['docker-log', ...(await why('dockercontainer/api', 'API_TOKEN'))].slice(1)).toEqual([
     'The program runs, but has logged an error.',
     'Its log says: error: API_TOKEN is refused',

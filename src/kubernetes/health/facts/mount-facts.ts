@@ -7,7 +7,7 @@ import { type Failure, mentions, type Subject } from './subject.ts';
 const factsMax = 2;
 
 /** The files of the image that a mount hides, or has in another version. */
-export function mountFacts({ access }: Subject, failure: Failure): readonly Message[] {
+export function mountFacts({ access, filledOnce = [] }: Subject, failure: Failure): readonly Message[] {
   const { covered = [], hidden = [], opened = [] } = access ?? {};
   const isNamed = ({ path }: CoveredFile): boolean => mentions(failure, path) || mentions(failure, baseName(path));
   const isWanted = (file: CoveredFile): boolean => isNamed(file) || [...hidden, ...opened].includes(file.path);
@@ -19,12 +19,14 @@ export function mountFacts({ access }: Subject, failure: Failure): readonly Mess
     if (isNamed(file)) return true;
     // Most mounts are meant to replace what the base image has.
     if (!file.isBuilt) return failure.isOpen && failure.isDown && failure.isSilent;
-    return isWanted(file) || (failure.isOpen && file.state !== 'different');
+    return failure.isOpen && (isWanted(file) || file.state !== 'different');
   };
   const groups = new Map<string, CoveredFile[]>();
   const bearing = covered.filter(bears).sort((a, b) => Number(isWanted(b)) - Number(isWanted(a)));
   for (const file of bearing) addTo(groups, `${file.state} ${file.mountPath}`, file);
-  return [...groups.values()].slice(0, factsMax).flatMap(describeCovered);
+  const facts = [...groups.values()].slice(0, factsMax).flatMap(describeCovered);
+  const isStale = bearing.some(({ mountPath, state }) => state !== 'different' && filledOnce.includes(mountPath));
+  return isStale ? [...facts, message('Docker fills a volume from the image only while it is empty.')] : facts;
 }
 
 /** Describes files that have the same mount and state. */

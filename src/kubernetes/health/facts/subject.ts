@@ -10,6 +10,8 @@ export interface Subject {
   readonly access: ContainerAccess | undefined;
   readonly command: CommandSources | undefined;
   readonly changes: readonly ValueChange[];
+  /** The paths of Docker's volumes, which an earlier image may have filled. */
+  readonly filledOnce?: readonly string[];
   /** The values of its Secrets, which a command line may repeat. */
   readonly secrets: readonly string[];
 }

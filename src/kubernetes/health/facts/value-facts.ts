@@ -5,6 +5,8 @@ import { type Failure, mentions, type Subject } from './subject.ts';
 const changesMax = 3;
 /** These happen in most projects, and are meant. */
 const ordinaryCauses: readonly ValueChange['cause'][] = ['expanded', 'notPassed'];
+/** Not a missing role, which the usual health check of PostgreSQL logs all the time. */
+const wrongPassword = /password|auth|WRONGPASS|denied/i;
 const loginName = /USER(NAME)?$|_DB$|DATABASE|DB_NAME|_UR[LI]$/;
 
 /** The values that the program has not got as they are written. Those that the error is about come first. */
@@ -28,7 +30,9 @@ function isNamed(change: ValueChange, { access }: Subject, failure: Failure): bo
   const { name, usedIn = name, cause, value } = change;
   if (cause === 'notPassed' || cause === 'noValue')
     return mentions(failure, name) || (failure.isOpen && access?.unsetVariables.includes(name) === true);
-  if (isRefusedLogin(failure.text) && isOfLogin(change) && cause !== 'expanded') return true;
+  const isOfPassword = isSecretName(usedIn) || value === undefined;
+  if (isOfPassword && cause !== 'expanded' && isRefusedLogin(failure.text) && wrongPassword.test(failure.text))
+    return true;
   if (failure.isDown && failure.isSilent && /PORT$/.test(usedIn)) return true;
   return (usedIn !== usedIn.toLowerCase() && mentions(failure, usedIn)) || mentions(failure, value?.trim());
 }

@@ -44,26 +44,35 @@ export function withFacts(reason: Reason, view: HealthView, knownPod?: Pod): Rea
   return facts.length === 0 ? reason : { ...reason, facts };
 }
 
-/** True if a fact bears on an error of a running program, which may otherwise be harmless. */
-export const explainsError = (subject: Subject | undefined, error: string): boolean =>
-  subject !== undefined &&
-  factsAbout(subject, { text: error, isOpen: false, isSilent: false, isDown: false }).length > 0;
+/** True if something unusual bears on an error of a running program, which may otherwise be harmless. */
+export function explainsError(subject: Subject | undefined, error: string): boolean {
+  if (subject === undefined) return false;
+  const changes = subject.changes.filter(({ cause }) => cause !== 'expanded');
+  return factsAbout({ ...subject, changes }, { text: error, isOpen: false, isSilent: false, isDown: false }).length > 0;
+}
 
 /** A container of Docker. */
-export const dockerSubject = ({ name, project, access, command, changes = [] }: ReportedContainer): Subject => ({
+export const dockerSubject = ({
+  name,
+  project,
+  access,
+  command,
+  mounts,
+  changes = [],
+}: ReportedContainer): Subject => ({
   name,
   starter: project === undefined ? 'run' : 'compose',
   access,
   command,
   changes,
+  filledOnce: mounts.flatMap(({ type, mountPath }) => (type === 'volume' || type === 'anonymous' ? mountPath : [])),
   secrets: [],
 });
 
-const factsAbout = (subject: Subject, failure: Failure): readonly Message[] => [
-  ...mountFacts(subject, failure),
-  ...commandFacts(subject, failure),
-  ...valueFacts(subject, failure),
-];
+function factsAbout(subject: Subject, told: Failure): readonly Message[] {
+  const failure = { ...told, isDown: told.isDown || (told.isOpen && subject.access?.ports?.length === 0) };
+  return [...mountFacts(subject, failure), ...commandFacts(subject, failure), ...valueFacts(subject, failure)];
+}
 
 const isOpen = ({ id }: Reason): boolean => downIds.test(id) || symptomIds.test(id);
 
