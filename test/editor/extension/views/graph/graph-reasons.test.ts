@@ -30,6 +30,12 @@ describe('the reasons for the graph', () => {
     expect([problemCount, ...reasons.map(({ id }) => id)]).toEqual([2, 'crash', 'image-name', 'service-not-ready']);
   });
 
+  it('have the facts line by line, as a tooltip does', () => {
+    const crash = reason('crash', 'web', { facts: [message('From {0}: {1}', 'args', '--port 80')] });
+    expect(toGraphReasons([crash], options).reasons[0]?.facts).toEqual(['From args: --port 80']);
+    expect(sayAll(crash, inEnglish)).toBe('It is broken.\nFrom args: --port 80');
+  });
+
   it('name the file and the line when they are known, and the lesson that explains them', () => {
     const typo = reason('image-name', 'typo', {
       lesson: 'manifest/typo',
