@@ -14,7 +14,6 @@ import { root } from '../root.ts';
 import { costRow, middleOf, type Row } from './row.ts';
 import { closeLesson, logMarks, timeClick } from './waits.ts';
 
-/** None uses the whole cluster, so the release opens each without a clean-up. */
 const lessonIds = [
   'first-app',
   'heal-and-scale',
@@ -42,10 +41,10 @@ interface Side {
   readonly openings: Opening[];
 }
 
-/** Opens ten lessons, in turn in today's VS Code and in that of the last release whose lessons shared the user's lab. */
+/** Opens ten lessons, in turn in today's VS Code and in that of 0.6.0. */
 export async function measureLessonLabs(folder: string): Promise<readonly Row[]> {
   const vsix = await packageVsix();
-  const checkouts = [root, buildRelease('204befc7').checkout];
+  const checkouts = [root, buildRelease('30858290').checkout];
   const browser = await launchChromium();
   const sides: Side[] = [];
   try {
@@ -103,7 +102,7 @@ function timeRows(sides: readonly Side[]): readonly Row[] {
       const [ours = 0, peer] = sides.map(({ openings }) =>
         middleOf(openings.filter((_, index) => index % 2 === parity).map((opening) => opening[mark])),
       );
-      return costRow(`from a click on a lesson to its ${mark}, ${situation}; peer: 0.5.0`, ours, 'ms', peer);
+      return costRow(`from a click on a lesson to its ${mark}, ${situation}; peer: 0.6.0`, ours, 'ms', peer);
     }),
   );
 }
@@ -122,7 +121,7 @@ async function memoryRows(sides: readonly Side[]): Promise<readonly Row[]> {
   const [ours, peer] = await Promise.all(sides.map(async ({ code }) => find(await lockHolder(code.lab))));
   return [
     costRow(
-      'after ten lessons: the extension host and its processes; peer: 0.5.0',
+      'after ten lessons: the extension host and its processes; peer: 0.6.0',
       treeSize(ours?.parent),
       'MB',
       treeSize(peer?.parent),

@@ -32,7 +32,10 @@ export function parseTopics(source: string): Topics {
 
 /** All kinds, fields and words of one lesson. */
 export function keywordsOf({ kinds, fields, words }: Topics, lessonId: string): readonly string[] {
-  return [...kinds, ...fields, ...words].filter(([, id]) => id === lessonId).map(([keyword]) => keyword);
+  const keywords: string[] = [];
+  // forEach makes no pair for each entry. The course map calls this for all lessons.
+  for (const map of [kinds, fields, words]) map.forEach((id, keyword) => id === lessonId && keywords.push(keyword));
+  return keywords;
 }
 
 /** The lesson about a field in a manifest of the given kind. The most specific entry wins. */

@@ -1,5 +1,5 @@
 import type { Translate } from '../../../../base/index.ts';
-import { plain, toPassages, toSearchPassages } from '../../../book/index.ts';
+import { plain } from '../../../book/index.ts';
 import {
   doneStepsOf,
   choiceOf,
@@ -18,12 +18,12 @@ import {
   listedIn,
   personalLesson,
   type Term,
-  termsIn,
   type Topics,
   usualVariantOf,
 } from '../../../lessons/index.ts';
 import type { CourseLessonView, CourseView, LessonRecord } from '../../../protocol/index.ts';
 import { toDocumentViews } from './document-view.ts';
+import { indexLesson } from './lesson-index.ts';
 import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
 
 /** The files of the course, parsed in one language. */
@@ -84,7 +84,7 @@ export function toCourseView(
     desktopOnlyCount: lessons.filter((lesson) => !canTake(lesson)).length,
     chapters,
     glossary,
-    documents: toDocumentViews(documents, lessons, listed, progressOf),
+    documents: toDocumentViews(documents, lessons, listed, progressOf, glossary),
     lessons: [...listed.map(withAllWords), ...later],
     records: lessons.flatMap((lesson) => recordOf(lesson, progressOf(lesson.id), text) ?? []),
   };
@@ -99,7 +99,7 @@ function toLessonEntry(
   const steps = countedStepsOf(lesson, progress);
   const doneCount = steps.filter((step) => doneStepsOf(lesson, progress).includes(step.id)).length;
   const untouched = progress.isSkipped ? 'skipped' : 'new';
-  const passages = toPassages(lesson);
+  const { termIds, passages } = indexLesson(lesson, glossary);
   return {
     id,
     title,
@@ -110,8 +110,8 @@ function toLessonEntry(
     state: areTasksDone(lesson, progress) ? 'done' : doneCount > 0 ? 'begun' : untouched,
     ...(isRecapOpen(lesson, progress) && { isRecapOpen: true }),
     isBrokenCluster: isBrokenCluster(lesson),
-    terms: termsIn(passages, glossary).map((term) => term.id),
-    passages: passages.flatMap((passage) => toSearchPassages(id, passage)),
+    terms: termIds,
+    passages,
   };
 }
 

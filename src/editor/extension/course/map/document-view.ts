@@ -1,12 +1,13 @@
-import { toPassages } from '../../../book/index.ts';
 import {
   doneStepsOf,
   type DocumentSection,
   isBrokenCluster,
   type Lesson,
   type LessonProgress,
+  type Term,
 } from '../../../lessons/index.ts';
 import type { DocumentSectionView, StepLinkView } from '../../../protocol/index.ts';
+import { indexLesson } from './lesson-index.ts';
 
 /**
  * Gives each heading of the study documents the steps that teach it. Of a lesson's Node.js and Python versions, the one
@@ -17,12 +18,13 @@ export function toDocumentViews(
   lessons: readonly Lesson[],
   listed: readonly Lesson[],
   progressOf: (lessonId: string) => LessonProgress,
+  glossary: readonly Term[],
 ): readonly DocumentSectionView[] {
   const steps = lessons
     .filter((lesson) => !isBrokenCluster(lesson))
     .flatMap((lesson) => {
       const progress = progressOf(lesson.id);
-      return toPassages(lesson).map(({ id, title }, index) => ({
+      return indexLesson(lesson, glossary).steps.map(({ id, title }, index) => ({
         covers: lesson.steps[index]?.covers ?? [],
         isListed: listed.includes(lesson),
         link: {
