@@ -6,7 +6,7 @@ import { readCourse, readLessons } from '../../scripts/lesson/course.ts';
 import { CourseVisit } from '../support/site/course-visit.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { createVisitor, startSite, untilEditor } from '../support/site/site-tab.ts';
-import { describeTabMemory } from '../support/site/tab-memory.ts';
+import { describeTabMemory, watchTabMemory } from '../support/site/tab-memory.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { partsOf } from '../support/window/walk.ts';
@@ -20,6 +20,7 @@ const memoryAfter = Number(process.env['MEMORY_AFTER'] ?? 10);
 /**
  * The core path in the site's window, in Korean and in real time. LESSONS chooses among the ids of lessons, `core`,
  * `retry` and `guestbook`. The tab's memory is printed after ten lessons, or after MEMORY_AFTER, and at the end.
+ * READING_SECONDS adds a pause to each step, in which a person would read.
  */
 it('a learner takes the core path on the site', async ({ browser, scratch, steps: { step } }) => {
   browser.removeAllListeners('context'); // a trace costs more CPU time than the lessons
@@ -40,6 +41,9 @@ it('a learner takes the core path on the site', async ({ browser, scratch, steps
   await webviewWith(page, '.summary');
   const visit = new CourseVisit(page, await readLessons('ko', () => false));
 
+  const peak = await watchTabMemory(browser);
+  const describeMemory = async () => `peak ${peak()} MiB; ${await describeTabMemory(browser)}`;
+
   let lessonCount = 0;
   for (const id of chosen) {
     const problemCount = problems.length;
@@ -48,11 +52,11 @@ it('a learner takes the core path on the site', async ({ browser, scratch, steps
       await step('a visitor signs the guestbook', () => visit.attempt(id, () => sign(visit)));
     else {
       await step(id, () => visit.attempt(id, () => visit.take(id)));
-      if (++lessonCount === memoryAfter) console.log(`    after ${lessonCount}: ${await describeTabMemory(browser)}`);
+      if (++lessonCount === memoryAfter) console.log(`    after ${lessonCount}: ${await describeMemory()}`);
     }
     for (const problem of problems.slice(problemCount)) if (!answered.has(problem)) console.log(`    ${problem}`);
   }
-  console.log(`    at the end: ${await describeTabMemory(browser)}`);
+  console.log(`    at the end: ${await describeMemory()}`);
   await step('no request has left the site or failed, and nothing has thrown', async () =>
     assert.deepEqual(
       problems.filter((problem) => !answered.has(problem)),

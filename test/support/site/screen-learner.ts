@@ -30,6 +30,8 @@ import { changeEditedObject, changeFile } from './edit-files.ts';
 import { koreanTitleOf } from './korean-titles.ts';
 import { readStoredProgress } from './stored-progress.ts';
 
+const readingMs = Number(process.env['READING_SECONDS'] ?? 0) * 1000;
+
 /**
  * Plays a lesson's learner.yaml on its Korean page, without the wrong turns. It has no connection to the lab, so it acts
  * only through the screen. The stored progress tells it when a step has begun, and which objects the texts name.
@@ -62,6 +64,7 @@ export class ScreenLearner {
       try {
         await this.untilBegun(step);
         if (step.id === endId) return;
+        if (readingMs > 0) await this.panel.waitForTimeout(readingMs);
         await this.solve(step);
         if (process.env['SCREENSHOTS'] === '1')
           await partsOf(this.page).picture(`steps/site-${this.lesson.id}-${step.id}`);

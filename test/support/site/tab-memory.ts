@@ -1,11 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser, CDPSession } from 'playwright-core';
+import { onTestFinished } from 'vitest';
 import { messageOf } from '../../../src/base/index.ts';
 
 const mebibyte = 2 ** 20;
 /** A script never pauses to read, and V8 gives memory back only in a pause. */
 const restMs = 45_000;
+const samplePeriodMs = 1000;
 const answerMsMax = 20_000;
 
 /** Describes the memory of a Chromium that has one tab: its renderers' PSS, and each thread's heap after a collection. */
@@ -29,14 +31,33 @@ export async function describeTabMemory(browser: Browser): Promise<string> {
   }
 }
 
+/** Samples the renderers' PSS each second until the test ends. The result returns the highest sum so far, in MiB. */
+export async function watchTabMemory(browser: Browser): Promise<() => number> {
+  const session = await browser.newBrowserCDPSession();
+  let peak = 0;
+  const sample = async (): Promise<void> => {
+    const sizes = await measureRenderers(session).catch(() => []); // a renderer may end meanwhile
+    peak = Math.max(
+      peak,
+      sizes.reduce((sum, size) => sum + size, 0),
+    );
+  };
+  const timer = setInterval(sample, samplePeriodMs);
+  onTestFinished(() => clearInterval(timer));
+  return () => peak;
+}
+
 async function describeRenderers(session: CDPSession): Promise<string> {
   if (!existsSync('/proc/self/smaps_rollup')) return 'unknown on this system';
+  return `${(await measureRenderers(session)).join(' + ')} MiB`;
+}
+
+async function measureRenderers(session: CDPSession): Promise<readonly number[]> {
   const { processInfo } = await session.send('SystemInfo.getProcessInfo');
-  const sizes = processInfo
+  return processInfo
     .filter(({ type }) => type === 'renderer')
     .map(({ id }) => Number(/^Pss: +(\d+)/m.exec(readFileSync(`/proc/${id}/smaps_rollup`, 'utf8'))?.[1]))
     .map((kibibytes) => Math.round(kibibytes / 1024));
-  return `${sizes.join(' + ')} MiB`;
 }
 
 /** Resolves with the bytes that stay. Playwright has no session for a Worker, so the browser's passes the calls on. */
