@@ -86,6 +86,20 @@ it.each(names)('asking by URL knows all that asking by object knows: %s', async 
 
 it('a URL gets nothing about the other apps', async () => expect((await byUrl('good.localhost')).reasons).toEqual([]));
 
+it('a URL starts no watch of a custom kind that the cluster lacks', async () => {
+  const kinds = new Set<string>();
+  const informer: FindOptions['informer'] = (ref, selection) => {
+    kinds.add(ref.kind);
+    return objects.informer(ref, selection);
+  };
+  const lab = {
+    objects: { ...objects, informer, hasCustomKind: () => false },
+    createTrace: createTrace.bind(undefined, clinic),
+  };
+  await clinic.lab.passUntil(followUrl(lab, 'good.localhost', undefined));
+  expect(['Deployment', 'Application', 'HTTPRoute'].filter((kind) => kinds.has(kind))).toEqual(['Deployment']);
+});
+
 it('a server that never listens is not told to add a probe', async () => {
   const told = async (name: string): Promise<string> => (await byUrl(`${name}.localhost`)).reasons.map(tell).join('\n');
   expect(await told('unread')).toMatch(/^warning Pod .*\nnginx does not read \S+site-conf\.(?!.*readinessProbe)/s);

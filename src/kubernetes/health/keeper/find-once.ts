@@ -1,4 +1,11 @@
-import { type AccessReport, isPodReady, type KubernetesObject, type ObjectRef, type Pod } from '../../api/index.ts';
+import {
+  type AccessReport,
+  isPodReady,
+  type KubernetesObject,
+  type ObjectRef,
+  type Pod,
+  type ResourceRef,
+} from '../../api/index.ts';
 import type { Informer } from '../../client/index.ts';
 import {
   explainedCustomKinds,
@@ -29,6 +36,8 @@ export interface FindOptions extends Omit<ReasonKeeperOptions, 'clock' | 'follow
   readLog(pod: Pod, container: string, query: string): Promise<string>;
   /** Chooses, by what a person has written, the ready pods of the namespace whose logs are read. Default: none. */
   readonly wantsLogOf?: (source: ObjectRef, pod: Pod) => boolean;
+  /** False for a custom kind that the cluster lacks, so that no lasting watch waits for it. Default: all are listed. */
+  readonly hasCustomKind?: (ref: ResourceRef<KubernetesObject>) => boolean;
   /** The cluster's time. */
   nowMs(): number;
   /** Only objects of this namespace are looked at, those that have none, and what they depend on. Default: all. */
@@ -50,10 +59,11 @@ export async function findReasons(options: FindOptions): Promise<readonly Reason
   const isInside = (own: string | undefined) => namespace === undefined || own === undefined || own === namespace;
   const isNeeded = ({ dependents = [] }: Reason): boolean =>
     dependents.some((ref) => (ref.kind === 'Namespace' ? ref.name : ref.namespace) === namespace);
+  const customKinds = explainedCustomKinds.filter((kind) => options.hasCustomKind?.(viewedResources[kind]) !== false);
   const look = (view: HealthView) => {
     const list = new ReasonList();
     const explaining: Reason[] = [];
-    for (const kind of [...explainedKinds, ...explainedCustomKinds]) {
+    for (const kind of [...explainedKinds, ...customKinds]) {
       view.list(kind); // so that the kind is waited for. The lister also has a list with gaps
       const { lister } = options.informer<KubernetesObject>(viewedResources[kind]);
       for (const object of lister.list(({ metadata }) => kind === 'Application' || isInside(metadata.namespace))) {

@@ -25,7 +25,10 @@ export const sayNoHelpInExam = (): string => t('There is no report during a mock
 /** Reads a cluster from the window's watches. */
 export function whySourcesOf(session: ClusterSession, tools: HiddenCauseTools): WhySources {
   return {
-    objects: healthSourcesOf(session),
+    objects: {
+      ...healthSourcesOf(session),
+      hasCustomKind: ({ group, kind }) => session.discovery.ofGroupKind(group, kind) !== undefined,
+    },
     hidden: hiddenNamespacesOf(tools),
     createTrace: (spec) => askForPacket(session.client, spec),
     reasonOf: (ref) => tools.reasons.of(ref),
