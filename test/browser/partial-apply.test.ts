@@ -81,11 +81,13 @@ it('Apply all asks before it applies a part of a file', async ({ walk }) => {
       applyAll,
     ];
     for (const way of ways) {
+      await keyboard.press(systemKeys.fileStart);
+      await page.locator('.statusbar-item', { hasText: 'Ln 1, Col 1' }).waitFor();
       await way();
       await dialog.getByText(t('{0} can’t be applied.', 'Deployment shop')).waitFor();
       if (way === applyAll) await picture('partial-apply-1-question');
       await keyboard.press('Enter');
-      await dialog.waitFor({ state: 'detached' });
+      await page.locator('.statusbar-item', { hasText: 'Ln 5, Col 3' }).waitFor(); // at the selector
     }
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
@@ -129,7 +131,7 @@ it('Apply all asks before it applies a part of a file', async ({ walk }) => {
     const rows = page.locator('.markers-panel .monaco-list-row');
     await rows.filter({ hasText: '---' }).first().waitFor();
     await picture('partial-apply-6-separator');
-    assert.equal(await rows.filter({ hasText: 'kube-apiserver' }).count(), 0);
+    assert.equal(await rows.filter({ hasText: /kube-apiserver|shop\.yaml/ }).count(), 0); // the open diff has none
     await problemCount.waitFor();
     await openFile(page, 'joined.yaml');
     await keyboard.press(systemKeys.fileStart);

@@ -3,6 +3,7 @@ import type { Middleware } from 'vscode-languageclient/node';
 import { type Disposable, Emitter, type Listen } from '../../../../base/index.ts';
 import { isClosedLessonFile, onDidChangeLessonTab } from '../documents/closed-lesson-files.ts';
 import { onSettingChange, readSettings } from '../../settings.ts';
+import { isLabText } from '../../ui/read-only-texts.ts';
 import { problemsWhileTyping } from '../typing/held-problems.ts';
 import { suggestForTyping } from '../typing/suggestions.ts';
 import { trackTyping } from '../typing/typed-line.ts';
@@ -39,7 +40,8 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
     middleware: {
       handleDiagnostics(uri, all, show) {
         const publish = (): void => {
-          const isHelped = isOn() && !isClosedLessonFile(uri) && !isServedByOther(uri);
+          // Nobody can edit a side of a diff, and its objects are soon out of date.
+          const isHelped = isOn() && !isLabText(uri) && !isClosedLessonFile(uri) && !isServedByOther(uri);
           const found = isHelped ? all.filter((diagnostic) => isShown(uri, diagnostic)) : [];
           const typed = typing.lineOf(uri);
           const before = files.get(uri.toString())?.shown ?? [];
