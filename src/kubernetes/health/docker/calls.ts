@@ -117,7 +117,7 @@ function explainUnknownHost(host: string, neighbours: readonly ReportedContainer
     return message(
       'No container has this address. In the lab, containers reach neither your computer nor the internet.',
     );
-  const names = [...new Set(neighbours.map(({ name }) => name))];
+  const names = [...new Set(neighbours.map(({ name }) => name))].sort();
   const meant =
     closestName(host, names) ??
     soleItem(
