@@ -54,7 +54,7 @@ describe('a file of a kustomization', () => {
     ],
     [
       'resources: [a]\nvars: [{name: HOST}]',
-      `${service('db')}---\n${object('networking.k8s.io/v1', 'Ingress', 'a', 'spec: {rules: [{host: $(HOST).test}]}')}`,
+      `${service('db')}---\n${object('networking.k8s.io/v1', 'Ingress', 'a', 'spec: {rules: [{host: $(HOST).test}], defaultBackend: {service: {name: db, port: {number: 80}}}}')}`,
     ],
     ['generators: [a]', object('v1', 'ConfigMap', 'my_function')],
     ['transformers: [a]', object('builtin', 'LabelTransformer', 't')],

@@ -116,7 +116,7 @@ describe('syntax', () => {
     ));
   it('a star, which means something else in YAML', () => {
     const ingress = (host: string) =>
-      `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata:\n  name: a\nspec:\n  rules:\n    - host: ${host}\n`;
+      `apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata:\n  name: a\nspec:\n  defaultBackend:\n    resource: { kind: Bucket, name: a }\n  rules:\n    - host: ${host}\n`;
     check(
       ingress('*.example.com'),
       '    - host: *.example.com',

@@ -154,7 +154,7 @@ it('tells of a volume that an earlier build has filled, and of a mount over buil
   await why(`localhost:${port}`, 'has succeeded');
   expect(['mount-stale', ...(await why('dockercontainer/web', 'older'))].slice(1)).toEqual([
     'The volume at /usr/share/nginx/html hides the image’s newer /usr/share/nginx/html/index.html behind an older copy.',
-    'A new image does not update a volume. Mount it only at the folder that has your data.',
+    'A new image does not update a volume. If these files are your data, that is as it should be. If they are your program or its pages, mount the volume at a folder without them.',
   ]);
 
   mkdirSync(path.join(cwd, 'empty'));

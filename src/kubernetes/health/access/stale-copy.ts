@@ -21,7 +21,9 @@ export const staleCopy: AccessRule = (evidence) => {
         mountPath,
         listOf(paths),
       ),
-      more: message('A new image does not update a volume. Mount it only at the folder that has your data.'),
+      more: message(
+        'A new image does not update a volume. If these files are your data, that is as it should be. If they are your program or its pages, mount the volume at a folder without them.',
+      ),
       short: message('old files'),
       field: [...mount.field, 'mountPath'],
     };

@@ -66,6 +66,10 @@ export function findMisplacedResources(rules: readonly PolicyRule[]): readonly M
       settled.add(name);
       const shown = group || '""';
       const isOnlyGroup = resources.every((each) => groupsByResource.get(withoutSubresource(each))?.includes(group));
+      const repair =
+        isOnlyGroup && apiGroups.length === 1
+          ? setField(message('Set {0}', `apiGroups: [${shown}]`), ['rules', index, 'apiGroups', 0], group)
+          : setField(message('Add the API group {0}', shown), ['rules', index, 'apiGroups', endOfList], group);
       return {
         id: 'role-group',
         lesson: 'rbac/role',
@@ -73,10 +77,8 @@ export function findMisplacedResources(rules: readonly PolicyRule[]): readonly M
         more: message('Its {0} has only {1}.', 'apiGroups', apiGroups.map((each) => each || '""').join(', ')),
         short: message('wrong API group'),
         field: ['rules', index, 'resources', item],
-        repair:
-          isOnlyGroup && apiGroups.length === 1
-            ? setField(message('Set {0}', `apiGroups: [${shown}]`), ['rules', index, 'apiGroups', 0], group)
-            : setField(message('Add the API group {0}', shown), ['rules', index, 'apiGroups', endOfList], group),
+        // With a wildcard, the new group would grant all its resources, such as Secrets.
+        repair: resources.some((each) => each.startsWith('*')) ? undefined : repair,
         written: apiGroups,
         group,
       };

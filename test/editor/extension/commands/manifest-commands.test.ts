@@ -327,6 +327,15 @@ describe('Apply all', () => {
     expect(await live(namespace())).toBeUndefined();
   });
 
+  it.each([
+    ['networking.k8s.io/v1beta1', 'Ingress'],
+    ['networking.k8s.io/v1', 'Ingres'],
+  ])('asks about %s %s, which no new namespace can bring', async (apiVersion, kind) => {
+    const ingress = { apiVersion, kind, metadata: { name: 'a' } };
+    expect(await open([namespace(), inOwnNamespace(ingress)]).click()).toHaveLength(1);
+    expect(await live(namespace())).toBeUndefined();
+  });
+
   it('asks nothing if everything fails, and forgets that when the namespace comes', async () => {
     await session.objects.informer(resourceRefs.Namespace).waitForSync();
     const { click, refused } = open([configMap('1'), service('a')].map(inOwnNamespace));

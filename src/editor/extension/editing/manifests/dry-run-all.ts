@@ -1,4 +1,5 @@
 import {
+  apiVersionOf,
   type CustomResourceDefinition,
   hasReason,
   type KubernetesObject,
@@ -85,7 +86,9 @@ async function dryRunOne(
     target = await targetOf(session, file);
   } catch (error) {
     // An add-on brings its kinds when its namespace is created.
-    const mayCome = body !== undefined && changes.admits && header.apiVersion?.includes('.');
+    const [group = ''] = header.apiVersion?.split('/') ?? [];
+    const isNewGroup = group.includes('.') && !session.discovery.resources.some((each) => each.group === group);
+    const mayCome = body !== undefined && changes.admits && isNewGroup;
     return mayCome ? { file, type: 'dependent' } : { file, type: 'refused', error };
   }
   try {
@@ -93,7 +96,8 @@ async function dryRunOne(
     return { file, type: 'accepted', target, sent };
   } catch (error) {
     if (!(error instanceof StatusError) || refusalsOf(error).length === 0) return { file, type: 'unknown', error };
-    if (!mayPassAfter(changes, error)) return { file, type: 'refused', error };
+    const isOtherVersion = header.apiVersion !== apiVersionOf(target.resource);
+    if (isOtherVersion || !mayPassAfter(changes, error)) return { file, type: 'refused', error };
     const invalid = missingNamespaceIn(error.message) && (await validateElsewhere(session, target, command));
     return invalid ? { file, type: 'refused', error: invalid } : { file, type: 'dependent' };
   }
