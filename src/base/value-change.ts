@@ -1,5 +1,5 @@
 // What happens to a value between the user's file and the program. Docker's client records it, and Why? shows it.
-import { findSecrets, isSecretName } from './masking/index.ts';
+import { findSecrets, isSecretName, isUsualVariable } from './masking/index.ts';
 
 /**
  * dollars: `$$` became `$`. unset: a variable without a value became nothing. expanded: variables were filled in.
@@ -49,13 +49,20 @@ export function toValueChange(
   change: Omit<ValueChange, 'writtenLength' | 'length'> & { readonly written: string; readonly value: string },
   isSecret = false,
 ): ValueChange {
-  const { written, value, detail, ...rest } = change;
+  const { written, value } = change;
   const lengths = { writtenLength: [...written].length, length: [...value].length };
   const isLong = Math.max(written.length, value.length) > shownLengthMax;
-  if (!isSecret && !isLong && !maybeSecret(change)) return { ...change, ...lengths };
+  const whole = { ...change, ...lengths };
+  return isSecret || isLong || maybeSecret(change) ? concealValueChange(whole) : whole;
+}
+
+/** The same change without its texts, for one that turns out to be of a secret. */
+export function concealValueChange(change: ValueChange): ValueChange {
+  const { written, value: _, detail, ...rest } = change;
+  if (written === undefined) return change;
   // In `pa$word`, the name of the unset variable is a part of the password.
-  const isRevealing = change.cause === 'unset' && !written.includes(`\${${detail}}`);
-  return { ...rest, ...lengths, ...(!isRevealing && { detail }) };
+  const isReference = written.includes(`\${${detail}}`) && isUsualVariable(detail ?? '');
+  return { ...rest, ...((change.cause !== 'unset' || isReference) && { detail }) };
 }
 
 function maybeSecret({ name, usedIn = '', written = '', value = '' }: Partial<ValueChange>): boolean {

@@ -1,7 +1,7 @@
 import { withListsAsWords } from './listed-words.ts';
-import { readUntilQuote, readWord, spansOf } from './read-value.ts';
+import { readUntilQuote, readWord, spansOf, type Value } from './read-value.ts';
 import { isSecretName } from './secret-names.ts';
-import { matchAt, type Span } from './spans.ts';
+import { matchAt, type Span, skipAt } from './spans.ts';
 
 /** One command of a pipeline or list, with its continued lines. */
 const commandEnd = /[;|&]|(?<!\\\r?)\n|$/g;
@@ -27,9 +27,15 @@ const passwordReader = /chpasswd|--password-stdin|\bbase64\b|\bcreate +secret\b/
 const hereInput = /<<< *|<<-? ?["']?\w{1,40}["']?[^\n]{0,200}\n[ \t]{0,40}/y;
 /** The file of `> password.txt`. One with another extension has names beside its values. */
 const plainFile = /> ?["']?([\w./~-]{0,200}\/)?([\w-]{1,64})(?:\.txt)?["']?\s*$/;
+/** A word of a command that is no flag of kubectl, no operator, no comment and no continuation. */
+const beforeArgument = String.raw`(?![\s|&;<>\\#]|$|\d>|--[a-z][a-z-]{0,40}(?:[=\s]|$)|-[nohv](?:[=\s]|$)|-o(?:yaml|json|name)|-n[a-z][a-z-]{0,62}(?:\s|$))`;
+const beforeStrayWord = new RegExp(` {1,40}${beforeArgument}`, 'y');
+const beforeObjectName = / {1,40}[a-z\d][a-z\d.-]{0,252}(?=\s|$)/y;
 /** `kubectl create secret` makes each literal a secret, whatever its name. Its `=` may have spaces, or be missing. */
-const literal =
-  /\bcreate +(secret|configmap|cm)\b|--from-literal[= ] {0,40}(["']?)([\w.-]+)((?: {0,40}[=:])? {1,40}(?![\s|&;<>\\=-])| {0,40}[=:])/g;
+const literal = new RegExp(
+  String.raw`\bcreate +(secret(?: +\w+)?|configmap|cm)\b|--from-literal[= ] {0,40}(["']?)([\w.-]+)((?: {0,40}[=:])? {1,40}(?!=)${beforeArgument}| {0,40}[=:])`,
+  'g',
+);
 const quotedText = /'[^'\n]{0,500}'|"[^"\n]{0,500}"/g;
 
 /** Finds the passwords that commands take without a telling name. */
@@ -95,16 +101,34 @@ function writesSecretFile(command: string): boolean {
 function findLiterals(text: string): readonly Span[] {
   const spans: Span[] = [];
   let isOfSecret = false;
+  let hasName = false;
   let read = 0;
   for (const match of text.matchAll(literal)) {
     const [whole, kind, quote, name = '', sign = ''] = match;
-    if (kind !== undefined) isOfSecret = kind === 'secret';
-    if (kind !== undefined || !isOfSecret || match.index < read) continue;
+    if (kind !== undefined) {
+      isOfSecret = kind.startsWith('secret');
+      hasName = matchAt(beforeObjectName, text, match.index + whole.length) !== undefined;
+      continue;
+    }
+    if (!(isOfSecret || isSecretName(name)) || match.index < read) continue;
     const at = match.index + whole.length - (quote ? sign.length - sign.trimEnd().length : 0);
     const value = quote ? readUntilQuote(text, at, quote) : readWord(text, at);
     // If a literal is mistyped, or the shell has cut it, an error may quote a value that no Secret has.
     spans.push(...spansOf(value, !isSecretName(name) && sign === '=' && /^[\w./:-]*$/.test(value.content)));
-    read = value.next;
+    // A substitution has spaces of its own, and a backtick ends a command in a sentence.
+    const strays = /\$\(|`/.test(value.content) ? [] : readStrayWords(text, value.next);
+    if (!hasName && /^[a-z\d.-]+$/.test(strays.at(-1)?.content ?? '')) strays.pop();
+    for (const { start, end, content } of strays)
+      spans.push({ start, end, secrets: /^[a-z]*$/.test(content) ? [] : [content] });
+    read = (strays.at(-1) ?? value).next;
   }
   return spans;
+}
+
+/** The words up to the next flag. After a literal, they are the rest of a value that has a space and no quotes. */
+function readStrayWords(text: string, start: number): Value[] {
+  const words: Value[] = [];
+  for (let at = start; matchAt(beforeStrayWord, text, at); at = words.at(-1)?.next ?? at)
+    words.push(readWord(text, skipAt(beforeStrayWord, text, at)));
+  return words;
 }

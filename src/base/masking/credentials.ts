@@ -6,9 +6,10 @@ const shapes: readonly RegExp[] = [
   // postgres://me:x@db. The password may hold `@` and `/`, but `db:80/a@b` is a port and a path.
   /:\/\/[^:/\s]{0,256}:(?!\d{1,5}[/?,"'])((?:(?!:\/\/|",)\S){1,512})@/dg,
   // https://TOKEN@github.com, and TOKEN:x-oauth-basic@. A short word in lower case is a user's name.
-  /:\/\/(?![a-z][a-z_.-]{0,14}\d?[:@])([\w.%+=~!$&*;-]{1,512})(?::(?:x-oauth-basic)?)?@(?!sha256:)/dg,
+  // NATS takes a token in the same place. A database has only its user there.
+  /(?<=\b(?:https?|HTTPS?|git|nats)):\/\/(?![a-z][a-z_.-]{0,14}\d?[:@])([\w.%+=~!$&*;-]{1,512})(?::(?:x-oauth-basic)?)?@(?!sha256:)/dg,
   // https://TOKEN:x@github.com
-  /:\/\/(?=[a-z_.-]{0,64}\d)([\w.%+=~-]{16,512}):[^\s@/]{1,64}@/dgi,
+  /(?<=\b(?:https?|git)):\/\/(?=[a-z_.-]{0,64}\d)([\w.%+=~-]{16,512}):[^\s@/]{1,64}@/dgi,
   // Cookie: session=x
   /\b[Cc]ookie: [\w.-]{1,64}=([^\r\n"']+)/dg,
   // me:x@tcp(db:3306), of Go's MySQL driver

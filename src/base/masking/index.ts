@@ -8,6 +8,6 @@ export { base64FormsOf, decodePercents } from './encoded-forms.ts';
 export { createMasker, createValueMasker, findSecrets, findSecretsOfManifest, type MaskerOptions } from './masker.ts';
 export { maskCommand, maskInstruction } from './mask-command.ts';
 export { maskPersonalNames } from './personal-names.ts';
-export { isPublicName, isSecretName } from './secret-names.ts';
+export { isPublicName, isSecretName, isUsualVariable } from './secret-names.ts';
 export { secretValuesOf } from './secret-values.ts';
 export { secretMask } from './spans.ts';

@@ -2,165 +2,103 @@
 // have a mistyped key. So in a document with a Secret, a value is hidden unless its place is known to be public.
 import { decodeBase64 } from '../base64.ts';
 import { decodeText } from '../text.ts';
-import { readQuoted, readScalar, type Value } from './read-value.ts';
+import { type DocumentKinds, dataKey, findPlaces, type Place, secretKind } from './manifest-places.ts';
+import { readQuoted, type Value } from './read-value.ts';
 import { matchAt, type Span, skipAt } from './spans.ts';
-
-/** Lines whose values are hidden. */
-interface Section {
-  /** The column of the key that starts it. */
-  readonly indent: number;
-  /** True for `data`, whose values are in base64. */
-  readonly isEncoded: boolean;
-}
+import { type OutlineNode, readOutline, yamlKey } from './yaml-outline.ts';
 
 const documentStart = /^(?=---(?:\s|$))/m;
 const kindField = /\bkind["']?[ \t]{0,40}[:=][ \t]{0,40}["']?(\w+)/gi;
-/** Also a mistyped one, but not SecretStore. */
-const secretKind = /^sec\w{2,4}$/i;
 const secretField = /string_?data|\bOpaque\b/i;
-/** What stands before a line's key: spaces, dashes, and the brackets of JSON. */
-const lineStart = /(?:[ \t{}[\],]|-(?=\s)|^---(?=\s|$))*/my;
-const key = /["']?([\w./-]{1,253})["']?[ \t]{0,40}:(?:[ \t]+|(?=[\n"'{]|$))/y;
-/** A mistyped entry: `user:me` or `user=me`. The `=` at the end of base64 is none. */
-const tightKey = /[\w.-]{1,253}[:=](?=[^=\s])/y;
-/** There `a:b` is the value of the key above. */
-const belowEmptyKey = /(?<=[:|>-][ \t]{0,40}\n[ \t]{0,200})(?<!data:\s{1,240})/iy;
-const dataKey = /^(?!meta)\w*data$/i;
-const inlineData = /(?<![a-z])(string_?)?data["']?[ \t]{0,40}:[ \t]{0,40}\{/gi;
-const objectKey = /^(?:apiVersion|kind|metadata|type|immutable|items|status|(?:string|binary)?data)$/i;
-/** These may have lost their indentation below `metadata`. */
-const metadataKey = /^(?:name|namespace|labels|annotations)$/;
-const otherKindsKey = /^(?:spec|rules|subjects|roleRef)$/;
 /** `${A}` for envsubst, and `{{ .Values.a }}` for Helm. */
 const reference = /^(?:\$\{[A-Z_][A-Z\d_]*\}|\{\{[ \w.|-]*\}\})$/;
+/** `*name`, also as a merge key's value. */
+const alias = /^(?:<<: *)?\*(\S+)$/;
+/** Looks back from a comment's text. */
+const ownLine = /(?<=(?:^|\n)[ \t]{0,200}#)/y;
+const publicInComment = /^(?:apiVersion|kind|type|name|namespace): [\w./-]+$/;
 
-/** The values of a manifest's Secrets, and the comments among them. Keys stay. The lines must end with `\n`. */
+const isHidden = (place: Place | undefined): boolean => place === 'secret' || place === 'encoded' || place === 'note';
+
+/** The values of a manifest's Secrets, and the comments around them. Keys stay. The lines must end with `\n`. */
 export function findManifestSecrets(text: string): readonly Span[] {
+  const documents = text.split(documentStart).map((each) => ({ text: each, ...kindsOf(each) }));
   let offset = 0;
-  return text.split(documentStart).flatMap((document) => {
-    const moved = findInDocument(document).map((span) => ({
-      ...span,
-      start: span.start + offset,
-      end: span.end + offset,
-    }));
-    offset += document.length;
+  return documents.flatMap((document, at) => {
+    const spans = findInDocument(document.text, document, documents[at + 1]?.hasSecret === true);
+    const moved = spans.map((span) => ({ ...span, start: span.start + offset, end: span.end + offset }));
+    offset += document.text.length;
     return moved;
   });
 }
 
-function findInDocument(text: string): readonly Span[] {
+function kindsOf(text: string): DocumentKinds {
   const kinds = Array.from(text.matchAll(kindField), ([, kind = '']) => kind.toLowerCase());
-  const hasSecret = kinds.some((kind) => secretKind.test(kind)) || secretField.test(text);
-  const hasConfigMap = kinds.includes('configmap');
+  return {
+    hasSecret: kinds.some((kind) => secretKind.test(kind)) || secretField.test(text),
+    hasConfigMap: kinds.includes('configmap'),
+    hasKind: kinds.length > 0,
+  };
+}
 
-  const spans: Span[] = [];
-  // Until the first field of an object, the lines may be the rest of a Secret after a stray `---`.
-  let isStrict = true;
-  let isAfterSecretKind = false;
-  const isField = (name: string): boolean => objectKey.test(name) || (!isAfterSecretKind && otherKindsKey.test(name));
-  let topIndent = Number.POSITIVE_INFINITY;
-  let section: Section | undefined;
-  for (let start = 0, at = 0; start < text.length; start = endOfLine(text, at) + 1) {
-    at = skipAt(lineStart, text, start);
-    const indent = at - start;
-    const name = matchAt(key, text, at)?.[1];
-    if (name !== undefined) {
-      topIndent = Math.min(topIndent, indent);
-      if (section && (indent < section.indent || (indent === section.indent && isField(name)))) section = undefined;
-      if (section === undefined && isField(name)) isStrict = hasSecret || kinds.length === 0;
-    }
-
-    const isTop = indent === topIndent;
-    if (section === undefined && isTop && name === 'kind')
-      isAfterSecretKind = secretKind.test(matchAt(/["']?(\w*)/y, text, skipAt(key, text, at))?.[1] ?? '');
-    const isData = name !== undefined && dataKey.test(name) && (isStrict || (isTop && !hasConfigMap));
-    if (isData || (isStrict && isTop && isStray(text, at, name, isField)))
-      section ??= { indent, isEncoded: name === 'data' && !hasConfigMap };
-
-    if (section !== undefined) at = readEntry(text, at, indent, section.isEncoded, spans);
-    else if (isStrict) readInlineData(text, at, spans);
-  }
+function findInDocument(text: string, kinds: DocumentKinds, isAboveSecret: boolean): readonly Span[] {
+  const nodes = readOutline(text);
+  const values = findValues(nodes, findPlaces(nodes, kinds));
+  const hidesAllComments = kinds.hasSecret || !kinds.hasKind || values.length > 0;
+  const lastComments = isAboveSecret ? nodes.slice(nodes.findLastIndex(({ type }) => type !== 'comment') + 1) : [];
+  const spans = [...values, ...findInComments(text, hidesAllComments ? nodes : lastComments)];
   // Without a kind, the values may be ordinary words of another program's file.
-  return hasSecret || kinds.length > 0 ? spans : spans.map((span) => ({ ...span, secrets: [] }));
+  return kinds.hasSecret || kinds.hasKind ? spans : spans.map((span) => ({ ...span, secrets: [] }));
 }
 
-/** True for a line that is no field of an object, and no comment. */
-function isStray(text: string, at: number, name: string | undefined, isField: (name: string) => boolean): boolean {
-  if (name !== undefined) return !isField(name) && !metadataKey.test(name);
-  const word = matchAt(/\w+/y, text, at)?.[0];
-  return word !== undefined && (dataKey.test(word) || !isField(word));
+/** The scalars in hidden places, and those that an alias brings into one. */
+function findValues(nodes: readonly OutlineNode[], places: Map<OutlineNode, Place>): readonly Span[] {
+  const anchors = new Set(nodes.flatMap(({ anchor }) => anchor?.content.slice(1) ?? []));
+  const aliasOf = ({ type, value }: OutlineNode): string | undefined => {
+    const name = type === 'scalar' ? alias.exec(value.content)?.[1] : undefined;
+    return name !== undefined && anchors.has(name) ? name : undefined;
+  };
+
+  const aliased = new Set(nodes.flatMap((node) => (isHidden(places.get(node)) && aliasOf(node)) || []));
+  const brought = new Set<OutlineNode | undefined>();
+  return nodes.flatMap((node) => {
+    const { type, value, anchor, parent } = node;
+    const isAliased = anchor !== undefined && aliased.has(anchor.content.slice(1));
+    if (isAliased || brought.has(parent)) brought.add(node);
+    const place = brought.has(node) && places.get(node) !== 'encoded' ? 'secret' : places.get(node);
+    if (!isHidden(place)) return [];
+    // An anchor without an alias is a password that starts with `&`.
+    if (anchor !== undefined && !isAliased) return spanOf(anchor, place);
+    const isValue = type === 'scalar' && value.content !== '' && !reference.test(value.content) && !aliasOf(node);
+    return isValue ? spanOf(value, place) : [];
+  });
 }
 
-function endOfLine(text: string, at: number): number {
-  const end = text.indexOf('\n', at);
-  return end < 0 ? text.length : end;
+/** Of a field that is commented out, the key stays. So do the kind and name of an object, unless they may be data. */
+function findInComments(text: string, nodes: readonly OutlineNode[]): readonly Span[] {
+  let isInData = false;
+  const noteKey = (key: string): void => {
+    isInData = dataKey.test(key) || (isInData && !/^(?:apiVersion|kind|metadata)$/.test(key));
+  };
+  return nodes.flatMap(({ type, value }): Span | Span[] => {
+    if (type === 'key') noteKey(value.content);
+    if (type !== 'comment' || /^[\s#-]*$/.test(value.content)) return [];
+    const { start, end } = value;
+    const field = matchAt(ownLine, text, start) && matchAt(yamlKey, text, skipAt(/[ \t#-]*/y, text, start));
+    if (!field) return { start, end };
+
+    const [whole, key = ''] = field;
+    noteKey(key);
+    const at = Math.min(end, field.index + whole.length);
+    const content = text.slice(at, end);
+    if (/^[|>]?-?$/.test(content) || (!isInData && publicInComment.test(`${key}: ${content}`))) return [];
+    if (!isInData || /\s/.test(content)) return { start: at, end };
+    return spanOf({ start: at, end, next: end, content: readQuoted(content, 0)?.content ?? content }, 'secret');
+  });
 }
 
-/** Adds the value of one line of a section. Returns a position in the value's last line. */
-function readEntry(text: string, start: number, indent: number, isEncoded: boolean, spans: Span[]): number {
-  const afterKey = skipAt(key, text, start);
-  const at = afterKey > start || matchAt(belowEmptyKey, text, start) ? afterKey : skipAt(tightKey, text, start);
-  const line = text.slice(at, endOfLine(text, at));
-  if (line.trim() === '' || reference.test(line.trim()) || (at === start && /^(?:string)?data\s*$/i.test(line)))
-    return at;
-  if (line.startsWith('{')) {
-    readInlineData(text, readFlowMap(text, at + 1, isEncoded, spans), spans);
-    return at;
-  }
-  if (line.startsWith('#')) {
-    hideRest(text, at, spans);
-    return at;
-  }
-
-  const value = readScalar(text, at, indent);
-  const isBlock = value.start > at + 1;
-  const isPlain = value.start === at;
-  const end = isPlain ? at + value.content.length : value.end;
-  const content = isBlock ? blockContent(value.content, line) : unescaped(text, value);
-  spans.push(spanOf({ ...value, end, content }, isEncoded));
-  hideRest(text, isPlain ? end : value.next, spans);
-  return value.next;
-}
-
-/** Hides a comment, or what else follows a value in its line. */
-function hideRest(text: string, at: number, spans: Span[]): void {
-  spans.push({ start: skipAt(/[ \t,}\]]*#?/y, text, at), end: endOfLine(text, at) });
-}
-
-/** Finds `"data": {…}` in the rest of a line. */
-function readInlineData(text: string, start: number, spans: Span[]): void {
-  const line = text.slice(start, endOfLine(text, start));
-  let read = 0;
-  for (const { 0: opening, 1: isPlain, index } of line.matchAll(inlineData))
-    if (start + index >= read) read = readFlowMap(text, start + index + opening.length, !isPlain, spans);
-}
-
-/** Adds the values of `a: b, "c": "d"}`. Returns the position after them, which is in the same line. */
-function readFlowMap(text: string, start: number, isEncoded: boolean, spans: Span[]): number {
-  let at = skipAt(/[ \t]*/y, text, start);
-  while (matchAt(key, text, at)) {
-    at = skipAt(key, text, at);
-    const content = matchAt(/(?:[^,}\n]|\}(?![\s,}\]]|$))*/y, text, at)?.[0].trimEnd() ?? '';
-    const end = at + content.length;
-    const value = readQuoted(text, at) ?? { start: at, end, content, next: end };
-    spans.push(spanOf(value, isEncoded));
-    at = skipAt(/[ \t,]*/y, text, value.next);
-  }
-  if (text[at] === '}') return at;
-  hideRest(text, at, spans);
-  return endOfLine(text, at);
-}
-
-function blockContent(lines: string, header: string): string {
-  const indent = /\n( *)\S/.exec(lines)?.[1] ?? '';
-  return lines.replaceAll(`\n${indent}`, '\n') + (header.includes('-') ? '' : '\n');
-}
-
-function unescaped(text: string, { start, content }: Value): string {
-  return text[start - 1] === '"' ? content.replaceAll('\\n', '\n') : content;
-}
-
-function spanOf({ start, end, content }: Value, isEncoded: boolean): Span {
+function spanOf({ start, end, content }: Value, place: Place | undefined): Span {
   const bytes = decodeBase64(content);
-  return { start, end, value: (isEncoded && bytes) || content, secrets: [content, bytes ? decodeText(bytes) : ''] };
+  const secrets = place === 'note' ? [] : [content, bytes ? decodeText(bytes) : ''];
+  return { start, end, value: (place === 'encoded' && bytes) || content, secrets };
 }

@@ -2,6 +2,7 @@ import { findCommandPasswords } from './command-passwords.ts';
 import { findCredentials } from './credentials.ts';
 import { decodePercents, decodePrintableBase64 } from './encoded-forms.ts';
 import { KnownValues, valueLengthMin } from './known-values.ts';
+import { findListedVariables } from './listed-variables.ts';
 import { findManifestSecrets } from './manifest-secrets.ts';
 import { findNamedValues } from './named-values.ts';
 import { findOddVariables, PasswordParts } from './password-parts.ts';
@@ -25,7 +26,14 @@ export interface MaskerOptions {
   readonly publicWords?: readonly string[];
 }
 
-const finders = [findNamedValues, findCommandPasswords, findCredentials, findSecretData, findOddVariables];
+const finders = [
+  findNamedValues,
+  findListedVariables,
+  findCommandPasswords,
+  findCredentials,
+  findSecretData,
+  findOddVariables,
+];
 const findByPatterns = (text: string): readonly Span[] => finders.flatMap((find) => find(text));
 
 /**

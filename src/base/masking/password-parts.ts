@@ -1,6 +1,6 @@
 // A shell, Compose or a URL's parser cuts a password at its own signs, and then quotes a part of it in an error.
 import { valueLengthMin } from './known-values.ts';
-import { isCommonWord, isSecretName } from './secret-names.ts';
+import { isCommonWord, isSecretName, isUsualVariable } from './secret-names.ts';
 import type { Span } from './spans.ts';
 
 const sign = /[$;&|<>(){}`'"\\#!*?@/:,]/;
@@ -10,7 +10,6 @@ const variableStart = /^\$\{\w+:?[-?+]?/;
 const quotedWord = /(?<=["'`])[^\s"'`\\]{1,64}(?=\\?["'`](?!:))|(?<=: )[^\s:]{1,64}(?=: )/g;
 /** Example: The "Tail7" variable is not set */
 const composeWarning = /(?<=The \\?")\w{1,256}(?=\\?" variable is not set)/g;
-const usualVariable = /^(?:[A-Z_][A-Z\d_]*|[a-z_]+)$/;
 
 /** The parts of passwords, each with its password. */
 export class PasswordParts {
@@ -39,7 +38,7 @@ export class PasswordParts {
 
 /** Finds an unusual name in Compose's warning. It is probably a part of a password, whose file may be unknown. */
 export const findOddVariables = (text: string): readonly Span[] =>
-  findWords(text, composeWarning, (name) => !usualVariable.test(name));
+  findWords(text, composeWarning, (name) => !isUsualVariable(name));
 
 function findWords(text: string, pattern: RegExp, isHidden: (word: string) => boolean): readonly Span[] {
   return Array.from(text.matchAll(pattern))
@@ -54,6 +53,6 @@ function partsOf(password: string): readonly string[] {
     .flatMap((word) => word.replace(variableStart, '').split(sign))
     // The name of a variable ends at any other character, and a host's name is printed in lower case.
     .flatMap((part) => [part, /^\w*/.exec(part)?.[0] ?? '', part.length < valueLengthMin ? '' : part.toLowerCase()]);
-  const isVariable = (part: string): boolean => part.includes('_') && usualVariable.test(part) && isSecretName(part);
+  const isVariable = (part: string): boolean => part.includes('_') && isUsualVariable(part) && isSecretName(part);
   return parts.filter((part) => part !== '' && !isVariable(part));
 }

@@ -1,4 +1,4 @@
-const secretWord = /pass|_pwd?$|secret|token|key|auth$|credential|_salt$/;
+const secretWord = /pass|pwd?\d*$|secret|token|jwt$|key|auth$|credential|creds?$|_salt$/;
 /** Words that hold a secret word by chance, and keys that open nothing. */
 const harmlessWord = new RegExp(
   [
@@ -21,7 +21,7 @@ const describingStart = /^_+(?:no|ask|show|use|allow|automount|existing|image_pu
 
 /** Whether a variable, field or flag of this name holds a secret: `DB_PASSWORD`, `apiKey`, but not `secretName`. */
 export function isSecretName(name: string): boolean {
-  if (name === 'PWD') return false;
+  if (name === 'PWD' || name === 'OLDPWD') return false;
   const words = `_${name.replace(/([a-z\d])([A-Z])/g, '$1_$2').replace(/[.-]/g, '_')}`.toLowerCase();
   if (describingStart.test(words) || (describingEnd.test(words) && !words.endsWith('_api_keys'))) return false;
   return secretWord.test(words.replace(harmlessWord, '_'));
@@ -30,6 +30,9 @@ export function isSecretName(name: string): boolean {
 /** Whether a name says that its value is an address or an account: `DB_HOST`, `username`. */
 export const isPublicName = (name: string): boolean =>
   /(HOST(NAME)?|ADDR(ESS)?|SERVER|PORT|USER(NAME)?|_DB|DB_NAME|DATABASE|PGDATA)$/i.test(name) && !isSecretName(name);
+
+/** Whether a name is spelled as variables are. Another one after a `$` is probably a part of a password. */
+export const isUsualVariable = (name: string): boolean => /^(?:[A-Z_][A-Z\d_]*|[a-z_]+)$/.test(name);
 
 const commonWords: ReadonlySet<string> = new Set(
   `password passwd secret secrets token postgres postgresql redis valkey mysql mariadb mongo mongodb rabbitmq nginx

@@ -1,3 +1,4 @@
+import { cleanText } from '../../formats/index.ts';
 import {
   type AppliedFile,
   appliedFilesMax,
@@ -33,17 +34,22 @@ export class AppliedFiles {
   receive(folder: string, body: unknown): void {
     for (const file of parseAppliedFiles(body)) {
       const key = JSON.stringify([folder, file.id]);
-      const text = file.text?.trim() ?? '';
+      const text = cleanText(file.text ?? '').trim();
       this.entries.delete(key);
       if (file.isSolution) this.solutions.add(text);
       else {
         const isSolution = text !== '' && (this.solutions.has(text) || text.startsWith(suppliedMark));
-        this.entries.set(key, { folder, file: isSolution ? { ...file, text: undefined, isSolution } : file });
+        this.entries.set(key, { folder, file: isSolution ? withoutSolution(file) : file });
       }
       dropOldest(this.entries, appliedFilesMax);
       dropOldest(this.solutions, solutionsMax);
     }
   }
+}
+
+/** Keeps only that it has failed, because the error of a patch quotes the manifest. */
+function withoutSolution(file: AppliedFile): AppliedFile {
+  return { ...file, text: undefined, error: file.error === '' ? '' : '[…]', isSolution: true };
 }
 
 function dropOldest(kept: Map<string, Entry> | Set<string>, countMax: number): void {

@@ -14,6 +14,7 @@ function mask(...bodies: readonly (string | Partial<Part>)[]): string[] {
   return maskParts(parts, secrecy, (text) => say(text, inEnglish)).map(({ text }) => text);
 }
 const maskFile = (body: string): string => mask({ body, isManifest: true }).join();
+const withoutFacts = (text: string): string => text.replace(/(?<=\*{3}) \(.*?\)/g, '');
 
 /** Each word has a Q, which no other text of these tests has. */
 const words = fc.array(fc.stringMatching(/^[a-zA-Z\d]{0,4}Q[a-zA-Z\d]{0,6}$/), { minLength: 2, maxLength: 4 });
@@ -44,7 +45,7 @@ const places = [
   "$ echo -n '§' | base64",
   '$ helm install a b --set auth.password=§',
   '$ psql postgres://me:§@db/shop',
-  ...['password=§', 'word=§', 'password= §', 'word= §', 'word =§', 'word = §', 'word §'].map(
+  ...['password=§', 'word=§', 'password= §', 'word= §', 'word =§', 'word = §', 'word §', 'word=a §'].map(
     (literal) => `$ kubectl create secret generic a --from-literal=${literal} -n b`,
   ),
   'environment:\n  - REDIS_PASSWORD=§',
@@ -94,7 +95,50 @@ it.each([
   'docker run -e POSTGRES_PASSWORD= postgres:16',
   'kubectl create secret generic a --from-literal=word= -n b',
   'PASSWORD= ./run.sh',
+  'postgres://appuser12@db/x mysql://shopUser:@db mongodb+srv://Shop1@db',
+  'kubectl create secret generic a --from-literal=word= -oyaml --from-literal=b= --dry-run=client',
+  'OLDPWD=/srv JWT_ISSUER=shop CREDIT=many',
 ])('leaves %j readable', (text) => expect(mask(text)).toEqual([text]));
+
+it.each([
+  ['a --from-literal=password= -Zq9LEAKx -n b', 'a --from-literal=password= *** -n b'],
+  ['a --from-literal=password=Zq9 LEAKx more -n b', 'a --from-literal=password=*** *** *** -n b'],
+  ['a --from-literal=word=Zq9 -LEAKx 2>&1 | cat', 'a --from-literal=word=*** *** 2>&1 | cat'],
+  ['--from-literal=word=Zq9 LEAKx login', '--from-literal=word=*** *** login'],
+  ['a --from-literal=word=$(cat file) -n b', 'a --from-literal=word=$(cat file) -n b'],
+])('hides the words that a space has cut from the literal in %j', (typed, shown) => {
+  const command = 'kubectl create secret generic ';
+  expect(withoutFacts(mask(command + typed).join())).toBe(command + shown);
+});
+
+it('keeps a long name of a database user', () => {
+  expect(withoutFacts(mask('postgres://shop_application_2:zebra1@db').join())).toBe(
+    'postgres://shop_application_2:***@db',
+  );
+});
+
+it.each(['PGPW', 'ROOTPW', 'DB_CRED', 'dbCreds', 'JWT'])('takes %s for the name of a secret', (name) =>
+  expect(mask(`${name}=zebra1`)).toEqual([`${name}=*** (value 1, 6 bytes)`]),
+);
+
+it.each([
+  '- name: PG_PASSWORD # root\n  value: §',
+  '- name: PG_PASSWORD\n# of root\n\n  value: "§"',
+  '- name: PG_PASSWORD\n- value: §',
+  '- value: §\n- name: PG_PASSWORD',
+  '- value: §\n\n  # of root\n  name: PG_PASSWORD',
+  '- name:   PG_PASSWORD  \n    value: §',
+  '- name: PG_PASSWORD\nvalue: §',
+  '- name: PG_PASSWORD\n  value:\n    §',
+  '- value: |\n    §\n  name: PG_PASSWORD',
+  '- name: PG_PASSWORD\n  valueFrom:\n    secretKeyRef: {name: db, key: a}\n  value: §',
+  '- name: PG_PASSWORD\n  # value: §\n  value: §',
+  '# - name: PG_PASSWORD\n#   value: §',
+  '- {name: PG_PASSWORD, valueFrom: null, value: §}',
+])('hides the value of the variable %j, and not those of its neighbours', (variable) => {
+  const text = `kind: Pod\nspec:\n env:\n${`- name: A\n  value: first\n${variable}\n- value: last\n  name: B`.replace(/^/gm, '  ')}\n`;
+  expect(withoutFacts(maskFile(text.replaceAll('§', 'zebra1')))).toBe(text.replaceAll('§', '***'));
+});
 
 it('keeps the name of a variable that has a default', () => {
   expect(mask('A_PASSWORD=${LOGIN:-zebra1}', 'LOGIN is zebra1')[1]).toBe('LOGIN is *** (a part of value 1)');
@@ -138,8 +182,24 @@ const secrets = [
     '  data:\n  word: §',
     'spec:\n  word: §',
     'word: §',
+    '# stringData:\n#   word: §\n#   name: §',
+    '  word: §',
+    '  labels:\n    a: b\n  word: §',
+    '  namespace: a # §',
+    '  annotations:\n    a: §',
+    '  annotations:\n    a: &p §\nstringData:\n  word: *p',
+    '  labels: &p\n    a: §\nstringData: *p',
+    'type: Opaque\n  word: §',
+    'status:\n  word: §',
   ].map((body) => `${head}${body}\n`),
   'data:\n  word: §\nkind: secret\n',
+  `# §\n${head}`,
+  `# it is §\n---\n${head}`,
+  `${head}data:\n  word: |\n    §`.replace(/^/gm, '# ').concat('\n'),
+  'apiVersion: v1\nspec:\n  word: §\nkind: Secret\n',
+  'kind: List\nitems:\n- spec:\n    word: §\n  kind: Secret\n',
+  'kind: List\nitems:\n- kind: Secret\n  word: §\n',
+  '{"spec": {"word": "§"}, "kind": "Secret", "metadata": {"word": "§"}}\n',
   'kind: Secert\ndata:\n  word: §\n',
   'kind: List\nitems:\n- data:\n    word: §\n  kind: Secret\n',
   '{"kind": "Secret", "data": {"a": "b" "word": "§"}}\n',
@@ -162,6 +222,17 @@ it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret
   });
   fc.assert(law, { seed: 1, numRuns: 15 });
 });
+
+it.each([
+  `${head}  namespace: shop\n  labels: {app: shop}\n  annotations:\n    helm.sh/hook: pre-install\n  word: §\ntype: Opaque\n`,
+  'apiVersion:v1\n kind: Secret\nmetadata\nname: login\ndata:\n  word: §\n',
+  `# kind: Secret\n# metadata:\n#   name: login\n# stringData:\n#   word: §\n---\n# the shop\n${service}`,
+  'kind: List\nitems:\n- spec: {word: §}\n  kind: Secret\n- spec:\n    image: &a nginx:1\n    ports: [80]\n  kind: Pod\n',
+  '{"kind":"Secret","metadata":{"name":"login"},"spec":{"word":"§"},"type":"Opaque"}',
+  'kind: Gateway\nspec:\n  port: 443\n  certificateRefs:\n  - kind: Secret\n    group: core\n',
+])('hides nothing but the values in %j', (text) =>
+  expect(withoutFacts(maskFile(text.replaceAll('§', 'zebra1')))).toBe(text.replaceAll('§', '***')),
+);
 
 it('describes the values of a file as its Secret would have them, and hides them in errors too', () => {
   const values = `data:\n  a: ${base64('zebra1\n')}\nstringData:\n  b: zebra1 #2\n  c: |\n    x\n    y\n  d: \${D}\n`;
@@ -194,6 +265,12 @@ it('takes linear time on hostile files', () => {
     '---\n',
     '://a',
     '{a: ',
+    '[',
+    '"a" ',
+    '&a ',
+    '\n# a: b',
+    '\nvalue: a',
+    '\n- name: key\n- value: a',
   ];
   const commands = ['a$b;', 'token= ', 'token=a&', '?key=a&b', "echo 'a;", 'create secret --from-literal=a '];
   const slow = [...units, ...commands].filter((unit) => {

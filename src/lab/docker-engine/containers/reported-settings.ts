@@ -1,5 +1,5 @@
 // What the user has given a container, for its report.
-import type { ValueChange } from '../../../base/index.ts';
+import { concealValueChange, type ValueChange } from '../../../base/index.ts';
 import { familiarName } from '../../../formats/index.ts';
 import type { CommandSources, DockerMount } from '../../../kubernetes/api/index.ts';
 import type { Engine } from '../engine.ts';
@@ -42,13 +42,17 @@ export function reportChanges(
   { changes }: ContainerRecord,
   mask: (text: string) => string,
 ): readonly ValueChange[] | undefined {
-  return changes?.map(({ cause, detail, usedIn, written, value, ...rest }) => ({
-    ...rest,
-    cause: cause as ValueChange['cause'],
-    ...(detail !== null && { detail }),
-    ...(usedIn !== null && { usedIn }),
-    ...(written !== null && value !== null && mask(written + value) === written + value && { written, value }),
-  }));
+  return changes?.map(({ cause, detail, usedIn, written, value, ...rest }) => {
+    const change = {
+      ...rest,
+      cause: cause as ValueChange['cause'],
+      ...(detail !== null && { detail }),
+      ...(usedIn !== null && { usedIn }),
+      ...(written !== null && value !== null && { written, value }),
+    };
+    const texts = (written ?? '') + (value ?? '');
+    return mask(texts) === texts ? change : concealValueChange(change);
+  });
 }
 
 /** The mounts, with the names of their first files. */

@@ -1,4 +1,4 @@
-import { addTo, type ValueChange } from '../../../base/index.ts';
+import { addTo, findSecrets, isSecretName, type ValueChange } from '../../../base/index.ts';
 import { type Definition, fileNameOf, findValueChanges } from '../input/value-changes.ts';
 import { ComposeValue, isMapping, type Mapping } from './compose-value.ts';
 import { interpolate, type VariableSource } from './interpolation.ts';
@@ -24,6 +24,8 @@ export class ValueTrail {
   private readonly ofAnyService = new Map<string, Definition>();
   /** Those of .env, by name. They only fill in `${NAME}`. */
   private readonly ofProject = new Map<string, Definition[]>();
+  /** The variables that any file fills into a password. */
+  private readonly secretNames = new Set<string>();
 
   /** Notes an entry of the project's .env. shellValue: the value that takes precedence. */
   noteProjectVariable(file: string, entry: EnvFileEntry, variables: VariableSource, shellValue?: string): void {
@@ -67,7 +69,7 @@ export class ValueTrail {
     const unused = [...this.ofProject].flatMap(([key, [first]]): Definition[] =>
       final.has(key) || !first ? [] : [{ ...first, written: '', value: undefined, change: { cause: 'notPassed' } }],
     );
-    return findValueChanges([...definitions, ...unused]);
+    return findValueChanges([...definitions, ...unused], this.secretNames);
   }
 
   private passThrough(file: string, name: string, variables: VariableSource): Definition {
@@ -89,15 +91,16 @@ export class ValueTrail {
         valueOf: (each) => (used.add(each), variables.valueOf(each)),
         onMissing: (each) => missing.push(each),
       });
+      for (const each of secretVariablesOf(name, template)) this.secretNames.add(each);
     } catch {
       return definition; // the reader reports it
     }
-    const inherited = this.changesBehind([...used]);
-    if (missing.length > 0) return { ...definition, inherited, change: { cause: 'unset', detail: missing[0] } };
-    if (written.includes('$$')) return { ...definition, inherited, change: { cause: 'dollars' } };
+    const filled = { ...definition, used: [...used], inherited: this.changesBehind([...used]) };
+    if (missing.length > 0) return { ...filled, change: { cause: 'unset', detail: missing[0] } };
+    if (written.includes('$$')) return { ...filled, change: { cause: 'dollars' } };
     if (written.startsWith(template) && written.includes(' #', template.length))
-      return { ...definition, inherited, change: { cause: 'comment' } };
-    if (used.size > 0) return { ...definition, inherited, change: { cause: 'expanded' } };
+      return { ...filled, change: { cause: 'comment' } };
+    if (used.size > 0) return { ...filled, change: { cause: 'expanded' } };
     return written === template ? { ...definition, change: { cause: 'scalar' } } : definition;
   }
 
@@ -109,6 +112,15 @@ export class ValueTrail {
     });
     return changes.flat();
   }
+}
+
+/** The variables that stand where a password does, as B in `postgres://${A}:${B}@db`. Throws as `interpolate` does. */
+function secretVariablesOf(name: string, template: string): readonly string[] {
+  const names: string[] = [];
+  const marked = interpolate(template, { valueOf: (each) => `Variable${names.push(each) - 1}x`, onMissing: () => {} });
+  if (isSecretName(name)) return names;
+  const secrets = findSecrets(`${name}=${marked}`).join(' ');
+  return Array.from(secrets.matchAll(/Variable(\d+)x/g)).flatMap(([, index]) => names[Number(index)] ?? []);
 }
 
 const fieldOf = (value: unknown, key: string): unknown => (isMapping(value) ? value[key] : undefined);

@@ -1,5 +1,12 @@
 // Finds the variables of a container that do not arrive as they are written. Only the client sees the user's files.
-import { addTo, leftoverIn, toValueChange, type ValueChange, valueChangesMax } from '../../../base/index.ts';
+import {
+  addTo,
+  concealValueChange,
+  leftoverIn,
+  toValueChange,
+  type ValueChange,
+  valueChangesMax,
+} from '../../../base/index.ts';
 
 /** One place that sets a variable, or a field such as `command`. */
 export interface Definition {
@@ -11,15 +18,28 @@ export interface Definition {
   readonly value: string | undefined;
   /** What the reader of the file has done to it. */
   readonly change?: Pick<ValueChange, 'cause' | 'detail'> | undefined;
+  /** The variables that were filled in. */
+  readonly used?: readonly string[];
   /** The changes of the variables that were filled in. */
   readonly inherited?: readonly ValueChange[];
 }
 
-/** The changes of some definitions. Of those with one name, the last one wins. */
-export function findValueChanges(definitions: readonly Definition[]): readonly ValueChange[] {
+/**
+ * The changes of some definitions. Of those with one name, the last one wins. `secretNames` are variables that are
+ * filled into a password somewhere. Of them, and of all that is made of them, only the lengths are kept.
+ */
+export function findValueChanges(
+  definitions: readonly Definition[],
+  secretNames: ReadonlySet<string> = new Set(),
+): readonly ValueChange[] {
   const byName = new Map<string, Definition[]>();
   for (const definition of definitions) addTo(byName, definition.name, definition);
-  const changes = [...byName.values()].flatMap(changesOf);
+  const changes = [...byName.values()].flatMap((ofName) => {
+    const isSecret = ofName.some(({ used = [] }) => used.some((name) => secretNames.has(name)));
+    const isHidden = ({ name, usedIn }: ValueChange): boolean =>
+      secretNames.has(name) || (isSecret && usedIn === undefined);
+    return changesOf(ofName).map((change) => (isHidden(change) ? concealValueChange(change) : change));
+  });
   const isOrdinary = ({ cause }: ValueChange): number => Number(cause === 'expanded' || cause === 'notPassed');
   return changes.toSorted((a, b) => isOrdinary(a) - isOrdinary(b)).slice(0, valueChangesMax);
 }
