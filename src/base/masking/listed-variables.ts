@@ -11,7 +11,7 @@ const isKey = (node: OutlineNode | undefined, name: string): boolean =>
 
 /** Finds the `value` of each `name` that says "secret", also if it is commented out or has a dash of its own. */
 export function findListedVariables(text: string): readonly Span[] {
-  if (!/\bvalue["']? ?:/i.test(text)) return [];
+  if (!/\bvalue\b/i.test(text)) return [];
   return [...new Set([text, text.replace(commentSign, '$1 ')])].flatMap((each) => {
     const nodes = readOutline(each);
     const names = namesOfValues(nodes.filter(({ type }) => type === 'key'));

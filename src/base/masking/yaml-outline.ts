@@ -24,8 +24,9 @@ interface OpenNode extends OutlineNode {
 
 /** A key with its colon. The group is its name. */
 export const yamlKey: RegExp = /["']?([\w./-]{1,253})["']?[ \t]{0,40}:(?:[ \t]+|(?=[\r\n"'{[]|$))/y;
-/** A mistyped key: `user:me`, `user=me`, or `data` alone. The `=` at the end of base64 is none. */
-const mistypedKey = /([\w.-]{1,253})[:=](?=[^=\s])|((?:string|meta)?data|spec)(?=[ \t]*(?:\r?\n|$))/iy;
+/** A mistyped key: `user:me`, `user=me`, `data` alone, or `value x`. The `=` at the end of base64 is none. */
+const mistypedKey =
+  /([\w.-]{1,253})[:=](?=[^=\s])|((?:string|meta)?data|spec)(?=[ \t]*$)|(name|value) {1,40}(?=\S+$)/imy;
 /** There `a:b` is the value of the key above. */
 const belowEmptyKey = /(?<=[:|>-][ \t]{0,40}\n[ \t]{0,200})(?<!data:\s{1,240})/iy;
 const plainInBraces = /(?:\$\{\w+\}|[^,}\r\n ]| (?!#)|\}(?![\s,}\]]|$))*/y;
@@ -91,7 +92,7 @@ class OutlineReader {
       // A key below one that has its value is indented too far.
       if (open?.scalar) this.open = open.parent;
       const next = at + key[0].length;
-      this.push('key', { start: at, end: next, next, content: key[1] ?? key[2] ?? '' }, indent);
+      this.push('key', { start: at, end: next, next, content: key[1] ?? key[2] ?? key[3] ?? '' }, indent);
       return next;
     }
 

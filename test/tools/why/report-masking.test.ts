@@ -125,6 +125,8 @@ it.each([
   '- name: PG_PASSWORD # root\n  value: §',
   '- name: PG_PASSWORD\n# of root\n\n  value: "§"',
   '- name: PG_PASSWORD\n- value: §',
+  '- name: PG_PASSWORD\n  value §',
+  '- name PG_PASSWORD\n  value: §',
   '- value: §\n- name: PG_PASSWORD',
   '- value: §\n\n  # of root\n  name: PG_PASSWORD',
   '- name:   PG_PASSWORD  \n    value: §',
