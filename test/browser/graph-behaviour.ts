@@ -363,7 +363,7 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await page.locator('.text', { hasText: /updating to nginx:2$/ }).waitFor();
   const labels = { 'job-name': 'once', 'controller-uid': '51de', 'batch.kubernetes.io/controller-uid': '51de' };
   await panel.show({ items: [...nodes, pod('once', { node: 'node-1', state: 'done', labels })] });
-  await page.locator('.summary', { hasText: 'No pods of yours' }).waitFor();
+  await page.locator('.summary', { hasText: '1 finished' }).waitFor();
   assert.equal(await page.locator('.head').first().innerText(), 'node-1\n1 finished');
   await page.locator('.pod.done').click();
   assert.doesNotMatch(await page.locator('.box', { hasText: 'job-name=once' }).innerText(), /51de/);

@@ -27,6 +27,12 @@ export function countAll(rows: readonly Pick<PlannedRow, 'count'>[]): Pick<AppCo
   return { pods: sumOf('pods'), ready: sumOf('ready') };
 }
 
+/** How many pods of these rows have completed, or are the failed attempts of a Job. */
+export function countFinished(rows: readonly Pick<PlannedRow, 'app'>[]): number {
+  const cells = rows.flatMap(({ app }) => app.sets.flatMap(({ pods }) => [...pods.cells.values()]));
+  return cells.reduce((sum, { done, failedTries }) => sum + done + failedTries, 0);
+}
+
 /** Speaks of apps that have gained or lost ready pods. readyByApp is what was known before, and is updated. */
 export function speakOfChanges(
   rows: readonly Pick<PlannedRow, 'app' | 'count'>[],

@@ -23,7 +23,7 @@ import { createAnnouncer } from './announcer.ts';
 import { showChoices } from './break-menu.ts';
 import { chooseRows, type RowChoice } from './choose-rows.ts';
 import { closeStyles } from './close/close-styles.ts';
-import { countAll, podsByNode, speakOfChanges } from './counts.ts';
+import { countAll, countFinished, podsByNode, speakOfChanges } from './counts.ts';
 import { type DrawnGrid, GridInput, type StageContext } from './grid-input.ts';
 import { keepTabStop } from './grid-keys.ts';
 import { createListView, type ListView } from './list-view.ts';
@@ -240,6 +240,7 @@ export class Stage implements DrawnGrid {
     const hiddenApps = census.apps.filter(rows.isHiddenByLesson);
     this.tools.showSummary({
       ...countAll(counted),
+      finishedPods: countFinished(counted),
       hiddenPods: hiddenApps.reduce((sum, app) => sum + countApp(app, census.isLost).pods, 0),
       problems: isNow ? Math.max(0, lab.reasons.count - hiddenProblems - lab.reasons.unmarkedCount) : 0,
       lesson: own && { showsAll, hasLeftoverApps: rows.hasLeftovers },

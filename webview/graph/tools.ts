@@ -23,6 +23,8 @@ export interface Tools {
 export interface Summary {
   readonly ready: number;
   readonly pods: number;
+  /** Pods that have ended for good. They are drawn, but `pods` leaves them out. */
+  readonly finishedPods: number;
   /** The pods of earlier work, which a lesson hides although kubectl lists them. */
   readonly hiddenPods: number;
   readonly problems: number;
@@ -125,9 +127,11 @@ export function createTools(actions: ToolsActions): Tools {
     setTabs: (all) => tabs.replaceChildren(...all),
     showSummary(state) {
       ({ ready } = state);
+      const withoutRunning =
+        state.finishedPods === 0 ? translate('No pods of yours') : translate('{0} finished', state.finishedPods);
       const shown =
         state.pods === 0
-          ? translate('No pods of yours')
+          ? withoutRunning
           : translate('{0} of {1} pods ready', numberText(state.ready), numberText(state.pods));
       const text = state.hiddenPods === 0 ? shown : `${shown} · ${translate('{0} hidden', state.hiddenPods)}`;
       if (summary.textContent !== text) summary.textContent = text;

@@ -126,3 +126,27 @@ it.each([
   const nodes = [{ kind: 'Node', metadata: { name: 'node-9' }, spec: { taints } }];
   expect((await judge('node-down', 'reserve', { nodes })).reason).toBe(reason);
 });
+
+it.each(['en', 'ko'] as const)(
+  'a step names the word from an earlier step that a log or a response must have, in %s',
+  async (language) => {
+    const needed = (await readLessons(language)).flatMap(({ id: lessonId, steps }) =>
+      steps.flatMap((step, index) => {
+        const earlier = steps.slice(0, index).flatMap(({ asks }) => asks.map(({ id }) => `{{${id}}}`));
+        const searched = step.checks.flatMap((check) =>
+          /^(logs|http)$/.test(check.kind) ? JSON.stringify(check) : [],
+        );
+        const shown = JSON.stringify([
+          step.body,
+          step.commands,
+          [...step.checks, ...step.mistakes].map(({ text }) => text),
+        ]);
+        return earlier
+          .filter((value) => searched.some((check) => check.includes(value)))
+          .map((value) => ({ place: `${lessonId}/${step.id} ${value}`, isShown: shown.includes(value) }));
+      }),
+    );
+    expect(needed.length).toBeGreaterThan(3);
+    expect(needed.filter(({ isShown }) => !isShown)).toEqual([]);
+  },
+);

@@ -57,7 +57,8 @@ export function createLanguageAnswers(cluster: ChosenCluster): LanguageAnswers {
         await sendManifest(session, target, { dryRun: 'All', force: true });
         return { problems: [] };
       } catch (error) {
-        if (!(error instanceof StatusError)) return {};
+        // A file for `kubectl create` has no mistake just because its kind can't be patched.
+        if (!(error instanceof StatusError) || error.reason === 'MethodNotAllowed') return {};
         const [namespaces, name] = [session.discovery.ofKind('v1', 'Namespace'), missingNamespaceIn(error.message)];
         if (namespaces !== undefined && name !== undefined) watch.add(session, namespaces, { name });
         else watch.add(session, resource, { namespace: target.namespace, name: body.metadata?.name ?? '' });

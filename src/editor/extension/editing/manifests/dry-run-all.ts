@@ -3,6 +3,7 @@ import {
   type CustomResourceDefinition,
   hasReason,
   type KubernetesObject,
+  splitApiVersion,
   StatusError,
 } from '../../../../kubernetes/api/index.ts';
 import { withoutNulls } from '../../../../tools/kubectl/index.ts';
@@ -86,7 +87,7 @@ async function dryRunOne(
     target = await targetOf(session, file);
   } catch (error) {
     // An add-on brings its kinds when its namespace is created.
-    const [group = ''] = header.apiVersion?.split('/') ?? [];
+    const { group } = splitApiVersion(header.apiVersion ?? '');
     const isNewGroup = group.includes('.') && !session.discovery.resources.some((each) => each.group === group);
     const mayCome = body !== undefined && changes.admits && isNewGroup;
     return mayCome ? { file, type: 'dependent' } : { file, type: 'refused', error };

@@ -13,6 +13,7 @@ import { editorText } from '../../ui/user-text.ts';
 import type { Reasons } from '../why/reasons.ts';
 import { createApplyAllButton } from './apply-all-button.ts';
 import { fixAllLink, fixableLines, onDidChangeFixable } from '../../editing/manifests/fix-all.ts';
+import { isKubectlEdit, kubectlEditLens, warnIfAbandoned } from './kubectl-edit-lens.ts';
 import { isBlankDocument, type LensRow, placeRows } from './lens-rows.ts';
 import { createLiveStates, type LiveStates } from './live-states.ts';
 import { type LiveState, manifestLinks } from './manifest-links.ts';
@@ -93,6 +94,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
   disposables.add(vscode.window.onDidChangeActiveTextEditor(disposables.add(switched).soon));
   const scrolled = disposables.add(afterPause(scrollPauseMs, look));
   disposables.add(vscode.window.onDidChangeTextEditorVisibleRanges(scrolled.soon));
+  disposables.add(vscode.workspace.onDidSaveTextDocument(warnIfAbandoned));
   disposables.add(vscode.workspace.onDidCloseTextDocument((document) => said.delete(document.uri.toString())));
   disposables.add(
     vscode.languages.registerCodeLensProvider(
@@ -102,7 +104,7 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
         async provideCodeLenses(document, token) {
           // These documents are live objects already.
           if (['drydock', 'drydock-text', 'drydock-node'].includes(document.uri.scheme)) return [];
-          if (/\/kubectl-edit-[^/]+\/[^/]+$/.test(document.uri.path)) return [saveAndCloseLens()];
+          if (isKubectlEdit(document)) return [await kubectlEditLens(document)];
           const { uri, version } = document;
           const isEmpty = editorText(document).trim() === '';
           // An empty file gets its row without waiting for the language server to start.
@@ -136,17 +138,6 @@ export function createManifestLenses(cluster: ChosenCluster, language: LanguageS
     ),
   );
   return disposables;
-}
-
-/** `kubectl edit` sends its file when the tab closes. An Apply before that would conflict with it. */
-function saveAndCloseLens(): vscode.CodeLens {
-  const commands = ['workbench.action.files.save', 'workbench.action.closeActiveEditor'];
-  const title = t('Save and Close, so that kubectl sends the changes');
-  return new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), {
-    title,
-    command: 'runCommands',
-    arguments: [{ commands }],
-  });
 }
 
 function lensesOf(

@@ -20,8 +20,25 @@ export async function openForEditing(file: string, waits: boolean): Promise<void
   return editUntilClosed(uri, path.basename(file));
 }
 
+/** The documents for which a command waits. */
+const awaited = new Set<string>();
+
+/**
+ * True for a file of `kubectl edit` whose tab VS Code has restored, so that nobody reads it any more. A newer file may
+ * belong to `code --wait`, which this window does not hear of.
+ */
+export async function isAbandoned(uri: vscode.Uri): Promise<boolean> {
+  const folder = await vscode.workspace.fs.stat(vscode.Uri.joinPath(uri, '..')).then(undefined, () => undefined);
+  return !awaited.has(uri.toString()) && (folder?.ctime ?? 0) < performance.timeOrigin;
+}
+
 /** Shows a document. Resolves when its last tab is closed and its changes are saved. */
 export async function editUntilClosed(uri: vscode.Uri, name: string): Promise<void> {
+  awaited.add(uri.toString());
+  await showUntilClosed(uri, name).finally(() => awaited.delete(uri.toString()));
+}
+
+async function showUntilClosed(uri: vscode.Uri, name: string): Promise<void> {
   const { document } = await vscode.window.showTextDocument(uri, { preview: false, viewColumn: columnForText(uri) });
   await new Promise<void>((resolve) => {
     const listener = vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {

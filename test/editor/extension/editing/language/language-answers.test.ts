@@ -60,3 +60,11 @@ it('the server learns of a new Secret, with its keys and without its values', as
   const { objects } = await answers.liveObjects({ kind: 'Secret' });
   expect(objects).toContainEqual({ name: 'late', namespace: 'default', keys: ['A'] });
 });
+
+it('finds no mistake in the file of an existing object that can only be created', async () => {
+  const metadata = { name: 'once', namespace: 'default' };
+  const spec = { from: { node: 'node-1' }, to: { address: '10.96.0.1', port: 443 } };
+  const trace = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'PacketTrace', metadata, spec };
+  await session.client.resource(resourceRefs.PacketTrace).create(trace as never);
+  expect(await start().refusalOf(trace)).toBeUndefined();
+});

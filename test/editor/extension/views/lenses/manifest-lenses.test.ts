@@ -24,7 +24,12 @@ vi.mock('vscode', async () => ({
     onDidChangeActiveTextEditor: vi.fn(listen),
     onDidChangeTextEditorVisibleRanges: listen,
   },
-  workspace: { onDidChangeTextDocument: () => ({ dispose() {} }), onDidCloseTextDocument: listen, textDocuments: [] },
+  workspace: {
+    onDidChangeTextDocument: () => ({ dispose() {} }),
+    onDidCloseTextDocument: listen,
+    onDidSaveTextDocument: listen,
+    textDocuments: [],
+  },
 }));
 vi.mock('../../../../../src/editor/extension/settings.ts', () => ({ readSettings: () => ({}) }));
 beforeEach(() => void vi.useFakeTimers());

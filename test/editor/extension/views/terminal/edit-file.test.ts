@@ -1,10 +1,11 @@
 // @module-tag mocks-vscode
 import { expect, it, vi } from 'vitest';
-import { openForEditing } from '../../../../../src/editor/extension/views/terminal/edit-file.ts';
+import { isAbandoned, openForEditing } from '../../../../../src/editor/extension/views/terminal/edit-file.ts';
 
 const editor = vi.hoisted(() => ({
   document: { isDirty: true, isClosed: false },
   changeDocument: (): void => undefined,
+  createdAtMs: 0,
   closeTab: undefined as (() => void) | undefined,
 }));
 
@@ -16,9 +17,10 @@ vi.mock('vscode', () => {
   }
   return {
     TabInputText,
-    Uri: { file: () => 'the file' },
+    Uri: { file: () => 'the file', joinPath: () => 'the folder' },
     ProgressLocation: {},
     workspace: {
+      fs: { stat: async () => ({ ctime: editor.createdAtMs }) },
       onDidChangeTextDocument(listener: () => void) {
         editor.changeDocument = listener;
         return { dispose: () => undefined };
@@ -51,4 +53,20 @@ it('lets kubectl edit read its file only after a save that outlasts the tab', as
   editor.document.isDirty = false;
   editor.changeDocument();
   await editing;
+});
+
+it('calls a file abandoned if it is older than the window, and no command waits for it', async () => {
+  const uri = 'the file' as never;
+  expect(await isAbandoned(uri)).toBe(true);
+
+  editor.closeTab = undefined as typeof editor.closeTab;
+  const editing = openForEditing(import.meta.filename, true);
+  await expect.poll(() => editor.closeTab).toBeDefined();
+  expect(await isAbandoned(uri)).toBe(false);
+  editor.closeTab?.();
+  await editing;
+  expect(await isAbandoned(uri)).toBe(true);
+
+  editor.createdAtMs = Date.now(); // as with KUBE_EDITOR='code --wait'
+  expect(await isAbandoned(uri)).toBe(false);
 });
