@@ -15,6 +15,7 @@ export class DesktopOnlyError extends Error {
  */
 export const refusals: Readonly<Record<string, readonly string[]>> = {
   child_process: ['execFile', 'execFileSync', 'fork', 'spawn', 'spawnSync'],
+  inspector: ['Session'],
   module: ['createRequire'],
   v8: ['setFlagsFromString'],
   vm: ['runInNewContext'],
