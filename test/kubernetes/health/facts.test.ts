@@ -72,6 +72,22 @@ it('shows the parts of a command line, and moves options instead of asking for t
   );
 });
 
+it('shows the command line of a running server that got another command as its arguments', async () => {
+  write({
+    Dockerfile: 'FROM node:lts-alpine\nCOPY app.js /\nEXPOSE 3000\nENTRYPOINT ["node", "/app.js"]\n',
+    'app.js': 'require("http").createServer().listen(3000)',
+  });
+  await run('docker build -t server .', 'docker run -d --name migrate server node /migrate.js');
+  expect(await why('dockercontainer/migrate', 'not published')).toEqual(
+    expect.arrayContaining([
+      'The command line was: node /app.js node /migrate.js',
+      'From the words after the image, as arguments: node /migrate.js',
+      'Your words are added to the ENTRYPOINT, and start no program of their own. To replace it, use --entrypoint.',
+    ]),
+  );
+  await run('docker rm -f migrate');
+});
+
 it('shows the facts of a pod whose crash no rule knows, but not in a puzzle', async () => {
   const variables = 'env: [{name: DB_PASSWORD, value: abc$$def}, {name: A, value: one}, {name: B, value: $(A)}]';
   write({ 'pod.yaml': pod('odd', `image: redis, command: ["false"], args: [--password, hunter22], ${variables}`) });

@@ -72,7 +72,11 @@ const wrong: Readonly<Record<string, readonly [container: object, id: string, sa
   twice: [idle('A=1', 'A=2'), 'variable-value', 'from env[1] replaces the one from env[0]'],
   quotes: [idle('A="db"'), 'variable-value', 'The quotes around'],
   binary: [{ ...idle(), ...from('secretKeyRef', 'A', 'plain') }, 'variable-value', 'is not text'],
-  traced: [{ ...sh('sleep $MODE'), ...from('configMapKeyRef', 'MODE', 'MODE') }, 'crash', 'MODE (ConfigMap app: MODE)'],
+  traced: [
+    { ...sh('sleep $MODE'), ...from('configMapKeyRef', 'MODE', 'MODE') },
+    'crash',
+    'MODE (ConfigMap app → MODE)',
+  ],
   override: [
     { ...sh('sleep $MODE'), ...env('MODE=slow'), envFrom: [{ configMapRef: { name: 'app' } }] },
     'crash',
@@ -89,9 +93,9 @@ const wrong: Readonly<Record<string, readonly [container: object, id: string, sa
     'crash',
     'ServiceAccount token has automount',
   ],
-  anonymous: [login, 'crash', 'sends no password, but the Pod cache requires the one in PW (Secret app: right)'],
+  anonymous: [login, 'crash', 'sends no password, but the Pod cache requires the one in PW (Secret app → right)'],
   unsent: [{ ...login, ...from('secretKeyRef', 'PASSWORD', 'right') }, 'crash', 'although PASSWORD has the right one'],
-  differs: [{ ...login, ...from('secretKeyRef', 'REDISCLI_AUTH', 'other') }, 'crash', '(Secret app: other) differs'],
+  differs: [{ ...login, ...from('secretKeyRef', 'REDISCLI_AUTH', 'other') }, 'crash', '(Secret app → other) differs'],
   encoded: [{ ...login, ...from('secretKeyRef', 'REDISCLI_AUTH', 'twice') }, 'crash', 'encoded once too often'],
 };
 

@@ -44,6 +44,14 @@ export function commandFacts(subject: Subject, failure: Failure): readonly Messa
     facts.push(message('That replaces the image’s {0}, which was not used: {1}', 'ENTRYPOINT', show(imageEntrypoint)));
   if (rest !== imageCmd && !isTrivial(imageCmd))
     facts.push(message('That replaces the image’s {0}, which was not used: {1}', 'CMD', show(imageCmd)));
+  if (appendsProgram(subject))
+    facts.push(
+      message(
+        'Your words are added to the {0}, and start no program of their own. To replace it, use {1}.',
+        'ENTRYPOINT',
+        entrypointName,
+      ),
+    );
   if (dropsArguments(first) && rest.length > 0)
     facts.push(message('{0} runs only its script, so the words after it do not reach the program.', 'sh -c'));
   return facts;
@@ -65,7 +73,7 @@ const dropsArguments = ([shell, flag, script, ...more]: readonly string[]): bool
 
 function bears(subject: Subject, command: CommandSources, failure: Failure): boolean {
   const { imageEntrypoint, imageCmd, entrypoint, cmd } = command;
-  if (misplacedOptions(subject).length > 0) return true;
+  if (misplacedOptions(subject).length > 0 || appendsProgram(subject)) return true;
   const isOwn = (entrypoint ?? cmd) !== undefined;
   const isBuilt = subject.access?.built !== undefined;
   const hasEntrypoint = !isTrivial(imageEntrypoint);
@@ -84,6 +92,14 @@ function bears(subject: Subject, command: CommandSources, failure: Failure): boo
 function isForServer({ imageCmd, entrypoint = [], cmd = [] }: CommandSources): boolean {
   const [first = ''] = [...entrypoint, ...cmd];
   return first.startsWith('-') || first === imageCmd[0];
+}
+
+/** True if the user's words begin with the program that the image's ENTRYPOINT starts already, as if they replaced it. */
+export function appendsProgram({ command }: Pick<Subject, 'command'>): boolean {
+  if (command?.cmd === undefined || command.entrypoint !== undefined) return false;
+  const [program] = command.imageEntrypoint;
+  // An entrypoint script for a shell often ends by running its arguments.
+  return program !== undefined && !isShell(program) && command.cmd[0] === program;
 }
 
 /** The options of `docker run` that stand after the image, each with its value. */

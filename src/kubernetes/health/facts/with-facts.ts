@@ -9,7 +9,7 @@ import { inLog } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { isComparableLogin, loginImageOf } from '../values/refused-login.ts';
 import type { HealthView } from '../viewed-objects.ts';
-import { commandFacts, misplacedOptions } from './command-facts.ts';
+import { appendsProgram, commandFacts, misplacedOptions } from './command-facts.ts';
 import { mountFacts } from './mount-facts.ts';
 import { podSubject } from './pod-subjects.ts';
 import type { Failure, Subject } from './subject.ts';
@@ -103,7 +103,7 @@ function withDockerFacts(reason: Reason, view: HealthView): Reason {
   if (container === undefined || container.placeholder !== undefined || container.end?.needsTrust) return reason;
   const subject = dockerSubject(container);
   const options = misplacedOptions(subject);
-  if (reason.advice === 'forecast' && options.length === 0) return reason;
+  if (reason.advice === 'forecast' && options.length === 0 && !appendsProgram(subject)) return reason;
   const failure = failureOf(reason, isOpen(reason) ? container.log : '');
   const servers = isComparableLogin(failure.text) ? serversOf(container, failure.text, view) : [];
   const facts = [...factsAbout(subject, failure), ...servers.flatMap((server) => serverFacts(dockerSubject(server)))];

@@ -79,7 +79,7 @@ export function resolveVariables(setup: Setup, readSecret: SecretReader = () => 
       const { name: source = '', key, optional } = ref;
       const read = isSecret ? fromSecret(source, key) : { value: dataOf('ConfigMap', source)?.get(key) };
       if (optional && read.value === undefined && variables.has(name)) continue;
-      set({ ...common, ...read, isSecret, origin: `${isSecret ? 'Secret' : 'ConfigMap'} ${source}: ${key}` });
+      set({ ...common, ...read, isSecret, origin: `${isSecret ? 'Secret' : 'ConfigMap'} ${source} → ${key}` });
     }
   }
   return variables;
