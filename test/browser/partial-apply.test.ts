@@ -133,7 +133,8 @@ it('Apply all asks before it applies a part of a file', async ({ walk }) => {
     await picture('partial-apply-6-separator');
     assert.equal(await rows.filter({ hasText: /kube-apiserver|shop\.yaml/ }).count(), 0); // the open diff has none
     await problemCount.waitFor();
-    await openFile(page, 'joined.yaml');
+    await page.locator('.explorer-item', { hasText: 'joined.yaml' }).dblclick();
+    await page.locator('.monaco-editor.focused[data-uri$="joined.yaml"]').waitFor();
     await keyboard.press(systemKeys.fileStart);
     await keyboard.type('#');
     await problemCount.waitFor({ state: 'detached' });
