@@ -10,7 +10,7 @@ job:
     - { do: [kubectl run pi --image=perl:5.34.0], meets: bare, undo: [kubectl delete pod pi] }
     - do:
         - kubectl create job pi --image=perl:5.34.0 -- perl -wle pi
-        - { run: kubectl logs job/pi, until: this is not Perl }
+        - { run: kubectl logs job/pi, until: -Mbignum=bpi }
       meets: failed
       undo: [kubectl delete job pi --cascade=foreground]
     # The log that was read above is not this Job's.

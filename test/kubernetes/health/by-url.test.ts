@@ -100,10 +100,12 @@ it('a URL starts no watch of a custom kind that the cluster lacks', async () => 
   expect(['Deployment', 'Application', 'HTTPRoute'].filter((kind) => kinds.has(kind))).toEqual(['Deployment']);
 });
 
-it('a server that never listens is not told to add a probe', async () => {
+it('a server that never listens gets its cause or its command line, before any word of a probe', async () => {
   const told = async (name: string): Promise<string> => (await byUrl(`${name}.localhost`)).reasons.map(tell).join('\n');
   expect(await told('unread')).toMatch(/^warning Pod .*\nnginx does not read \S+site-conf\.(?!.*readinessProbe)/s);
-  expect(await told('idle')).toMatch(/It has opened no port so far\.(?!.*readinessProbe)/s);
+  expect(await told('idle')).toMatch(/It has opened no port so far\. Check that its command .* only slow to start/s);
+  const { reasons } = await byUrl('idle.localhost');
+  expect(JSON.stringify(reasons.map(({ facts }) => facts))).toContain('The command line was');
   await clinic.lab.advance(120_000);
   expect(await told('idle')).toMatch(/It has run for minutes without opening a port\./);
 });

@@ -85,7 +85,9 @@ export function triedCauses(path: RequestPath, view: HealthView): readonly Reaso
   const blamed = failure && (cause ?? notes?.findLast(({ id }) => !/^(policy-|ingress-certificate)/.test(id)));
   // The client's configuration has no part in a URL that the user has given.
   return causesOf(path.slice(1), view).map((reason) =>
-    reason.sentence === blamed?.sentence && reason.health === 'none' ? { ...reason, health: 'warning' } : reason,
+    reason.sentence === blamed?.sentence && reason.health === 'none'
+      ? withFacts({ ...reason, health: 'warning' }, view)
+      : reason,
   );
 }
 

@@ -151,7 +151,7 @@ function mistakeThatCloses(pod: Pod, view: HealthView): Explanation | undefined 
 /** After so long, a program no longer counts as starting. */
 const startMsMax = 120_000;
 
-/** A readinessProbe helps only if the program listens later. So the lab must have seen its workload listen. */
+/** A readinessProbe helps only if the program listens later. Unless the lab has seen its workload listen, it comes last. */
 function explainSilence(pod: Pod, port: number, view: HealthView): Message {
   const startedMs = Math.max(
     ...containersOf(pod).map(({ status }) => Date.parse(status.state?.running?.startedAt ?? '') || 0),
@@ -168,7 +168,7 @@ function explainSilence(pod: Pod, port: number, view: HealthView): Message {
         'If the program is still starting, add a readinessProbe. Without one, a new pod gets requests before it listens.',
       )
     : message(
-        'It has opened no port so far. If it is not still starting, check that its command starts a server, and read its log.',
+        'It has opened no port so far. Check that its command starts a server, and read its log. If it is only slow to start, a readinessProbe holds requests back until it listens.',
       );
 }
 
