@@ -98,8 +98,9 @@ function isForServer({ imageCmd, entrypoint = [], cmd = [] }: CommandSources): b
 export function appendsProgram({ command }: Pick<Subject, 'command'>): boolean {
   if (command?.cmd === undefined || command.entrypoint !== undefined) return false;
   const [program] = command.imageEntrypoint;
-  // An entrypoint script for a shell often ends by running its arguments.
-  return program !== undefined && !isShell(program) && command.cmd[0] === program;
+  if (program === undefined || command.cmd[0] !== program) return false;
+  // An entrypoint script usually ends by running its arguments.
+  return !isShell(program) && !program.endsWith('.sh');
 }
 
 /** The options of `docker run` that stand after the image, each with its value. */
