@@ -251,7 +251,7 @@ body:not([data-shows=apps]) .hidden-faults { display: none; }
 .box b { font-weight: 600; }
 .proof { display: flex; gap: 10px; align-items: baseline; margin-top: 3px; font-size: 12px; line-height: 18px; color: var(--muted); }
 .proof span { flex: none; }
-.fact { margin-top: 3px; font-size: 12px; line-height: 18px; overflow-wrap: anywhere; }
+.fact { width: 100%; margin-top: 3px; font-size: 12px; line-height: 18px; overflow-wrap: anywhere; }
 code { padding: 0; background: none; font-family: var(--vscode-editor-font-family, monospace); font-size: 12px; color: var(--vscode-foreground); overflow-wrap: anywhere; white-space: pre-wrap; }
 mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); background: none; font-weight: 700; text-decoration: underline; text-underline-offset: 3px; }
 .actions { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
