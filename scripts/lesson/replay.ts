@@ -1,4 +1,4 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { messageOf } from '../../src/base/index.ts';
@@ -17,8 +17,6 @@ import {
   replayLesson,
 } from '../../src/editor/extension/course/player/replay-lesson.ts';
 import type { Lesson, LessonProgress } from '../../src/editor/lessons/index.ts';
-import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { createRealWorld } from '../../src/platform/real/index.ts';
 import { lessonsFolder, readLessonAt, readLessons } from './course.ts';
 import { type Lab, type LabOptions, withLab } from './lab.ts';
 import { type LessonCopy, shellOptionsOf } from './play-lesson.ts';
@@ -87,12 +85,9 @@ export async function withLessonWindow<T>(
   }
 }
 
-/** Starts a new lab, lets `use` work there with the window's credentials, and deletes it. */
+/** Starts a new lab, lets `use` work there, and deletes it. */
 export function withLessonLab<T>(window: LessonWindow, use: (lab: Lab) => Promise<T>): Promise<T> {
-  return withLab({ ...window, isOnDisk: true }, async (lab) => {
-    if (!window.isTrusted) await connectAsUntrustedFolder(lab);
-    return use(lab);
-  });
+  return withLab({ ...window, isOnDisk: true }, use);
 }
 
 /** Replays in a new lab, as rebuild-lab.ts does. An error has the step and the output that were last reported. */
@@ -135,19 +130,4 @@ export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRe
     session.dispose();
     await scene.dispose();
   }
-}
-
-async function connectAsUntrustedFolder(lab: Lab): Promise<void> {
-  const { folderKubeconfig } = await import('../../src/lab/cluster/index.ts'); // it loads most of src
-  const name = 'downloads';
-  await lab.session.client.resource(resourceRefs.Folder).create({
-    apiVersion: 'lab.drydock.dev/v1alpha1',
-    kind: 'Folder',
-    metadata: { name },
-    spec: { path: lab.home, trusted: false },
-  });
-  const kubeconfig = path.join(lab.folder, `${name}.kubeconfig`);
-  await writeFile(kubeconfig, await folderKubeconfig(createRealWorld(lab.folder), name), { mode: 0o600 });
-  lab.session.dispose();
-  lab.session = await connectSession(kubeconfig, waitMsMax, () => undefined);
 }

@@ -29,8 +29,7 @@ export interface InstalledPrograms {
 
 /**
  * Terminals that start each command as a program of the computer, as the system's shell does.
- * cliPath: Drydock's program, which has kubectl, helm, docker and etcdctl. labFolder: where etcdctl finds the lab. It is
- * etcd's guest there, because lessons have to work in folders that are not trusted.
+ * cliPath: Drydock's program, which has kubectl, helm, docker and etcdctl. labFolder: where etcdctl finds the lab.
  */
 export function createTerminal(
   folder: string,
@@ -59,7 +58,6 @@ export function createTerminal(
     DRYDOCK_KUBECONFIG: kubeconfig,
     DRYDOCK_HELM: helm ?? '',
     DRYDOCK_LAB: labFolder,
-    DRYDOCK_ETCD_USER: 'guest',
     KUBE_EDITOR: 'node editor.cjs',
   };
   let login: { readonly line: string; readonly shell: RemoteShell } | undefined;

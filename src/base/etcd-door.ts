@@ -7,17 +7,14 @@ export const etcdEndpointsFile = 'etcd-endpoints';
 /** This folder in the lab's folder has etcd's own certificates, as with kubeadm. */
 export const etcdCertificatesFolder = 'pki/etcd';
 
-/** admin may do everything. guest is for folders that are not trusted, and can't change what is under /registry. */
-export type EtcdUser = 'admin' | 'guest';
-
 /** The variables that point etcdctl at a lab. endpoints is the text of the endpoints file. */
-export function etcdVariables(labFolder: string, endpoints: string, user: EtcdUser) {
+export function etcdVariables(labFolder: string, endpoints: string) {
   const folder = `${labFolder}/${etcdCertificatesFolder}`;
   return {
     ETCDCTL_ENDPOINTS: endpoints.trim(),
     ETCDCTL_CACERT: `${folder}/ca.crt`,
-    ETCDCTL_CERT: `${folder}/${user}.crt`,
-    ETCDCTL_KEY: `${folder}/${user}.key`,
+    ETCDCTL_CERT: `${folder}/admin.crt`,
+    ETCDCTL_KEY: `${folder}/admin.key`,
   };
 }
 

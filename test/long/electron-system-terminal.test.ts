@@ -90,7 +90,7 @@ describe.runIf(process.platform === 'linux')("the tools in the system's terminal
       kubeconfig: cluster.kubeconfig,
       node: env.DRYDOCK_NODE,
       kubectl: undefined,
-      etcd: { labFolder: lab, endpoints: '', user: 'admin' },
+      etcd: { labFolder: lab, endpoints: '' },
       editorSocket: '',
       readyFile: path.join(folder, 'ready'),
       appRoot: path.join(root, installed ?? skip('npm test has not downloaded code-server yet')),

@@ -20,7 +20,7 @@ it("clients of etcd that never read, never finish or never stop can't fill the h
   const lab = await startLab();
   const [folder, read] = [path.join(lab.folder, 'data'), (file: string) => readFileSync(file, 'utf8')];
   const endpoint = await eventually(() => read(path.join(folder, etcdEndpointsFile)));
-  const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(folder, endpoint, 'guest');
+  const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(folder, endpoint);
   const tls = { ca: read(ETCDCTL_CACERT), cert: read(ETCDCTL_CERT), key: read(ETCDCTL_KEY) };
   const client = connect({ endpoint, ...tls });
   const putBig = async (count: number) => {

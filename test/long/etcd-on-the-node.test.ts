@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
@@ -89,19 +88,4 @@ it('restores three members at once', async () => {
     'met',
   );
   await expectRestore(restores['in place, while it runs']);
-});
-
-it('has the rights of a guest from the visit of an untrusted folder until that is trusted', async () => {
-  const remove = () => ssh(`${etcdctl} del /registry/none`);
-  expect(await remove()).toBe('0\n');
-  const [kubeconfig, trust] = [path.join(folder, 'untrusted'), path.join(folder, 'trust.yaml')];
-  writeFileSync(kubeconfig, await drydock(['kubeconfig', '--folder', 'download', '--data-dir', lab]));
-  expect(await drydock('kubectl -n kube-system exec etcd-node-1 -- sh -c :'.split(' '), kubeconfig)).toBe('');
-  expect(await remove()).toMatch('a folder that is not trusted may not change keys under /registry');
-  writeFileSync(
-    trust,
-    'apiVersion: lab.drydock.dev/v1alpha1\nkind: Folder\nmetadata: {name: download}\nspec: {trusted: true}',
-  );
-  await drydock(['kubectl', 'apply', '-f', trust]);
-  expect(await remove()).toBe('0\n');
 });

@@ -4,7 +4,7 @@ import type { HostingSite, Runtime } from '../extension/runtime/runtime.ts';
 import { t } from '../extension/ui/l10n.ts';
 import { availableInTab } from './available.ts';
 import { callPage } from './call-page.ts';
-import { loadLab, startTabLab } from './lab/tab-labs.ts';
+import { startTabLab } from './lab/tab-labs.ts';
 import { onDownloadNews } from './offline/downloads.ts';
 import { stopWaitingCommands, type WaitWatch } from './offline/stop-waiting-command.ts';
 import { panelFolder, tabScheme } from './page/page-commands.ts';
@@ -32,7 +32,6 @@ export function createTabRuntime(saveWork: () => Promise<void>, site: HostingSit
     site,
     startLab: startTabLab,
     connectToLab: createHttp2Client,
-    readFolderKubeconfig: async (_, dataDir, folder) => (await loadLab()).readFolderKubeconfig(dataDir, folder),
     runTool: async (...args) => (await import('./run-tool.ts')).runToolInThread(...args),
     startShell: (options) => stopWaitingCommands(options, (own) => startTabShell(own, loadShell, saveWork), waitWatch),
     createLanguageClient: async (_, options) => (await import('./language/client.ts')).createWorkerClient(options),

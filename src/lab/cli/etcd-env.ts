@@ -9,5 +9,5 @@ export async function printEtcdVariables(args: readonly string[]): Promise<void>
   const endpoints = await readEtcdEndpoints(dataFolder);
   if (endpoints === undefined)
     throw new Error(`no lab runs in ${dataFolder}; start it: drydock up --data-dir "${dataFolder}"`);
-  process.stdout.write(`${variableLines(etcdVariables(dataFolder, endpoints, 'admin'), shell).join('\n')}\n`);
+  process.stdout.write(`${variableLines(etcdVariables(dataFolder, endpoints), shell).join('\n')}\n`);
 }

@@ -33,7 +33,7 @@ export const targetHint = ({ isContainer, errors }: Machine): string =>
 /** Fills in the lab's values for the flags that are not given, unless --endpoints names another etcd. */
 export async function withLab(machine: Machine, given: TargetValues): Promise<TargetValues> {
   if (machine.isContainer) return given;
-  const { DRYDOCK_LAB: folder = '', DRYDOCK_ETCD_USER: user } = machine.environment;
+  const { DRYDOCK_LAB: folder = '' } = machine.environment;
   const endpoints = await readEtcdEndpoints(folder).catch((error: unknown) => {
     if (given.endpoints === '') throw error;
   });
@@ -47,7 +47,7 @@ export async function withLab(machine: Machine, given: TargetValues): Promise<Ta
     );
   const ports = portsOnThisMachine(endpoints ?? '');
   if (given.endpoints !== '' && !portsOnThisMachine(given.endpoints).some((port) => ports.includes(port))) return given;
-  const lab = etcdVariables(folder, endpoints ?? '', user === 'guest' ? user : 'admin');
+  const lab = etcdVariables(folder, endpoints ?? '');
   return {
     endpoints: given.endpoints || lab.ETCDCTL_ENDPOINTS,
     cacert: given.cacert || lab.ETCDCTL_CACERT,

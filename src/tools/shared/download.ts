@@ -36,8 +36,6 @@ export function downloadRefusal({ environment, isContainer }: Machine): Message 
   if (isContainer === true) return message("A container of the lab can't reach the internet. Use a local copy.");
   if (environment['DRYDOCK_DOWNLOADS'] === 'off')
     return message('Downloads are switched off (the setting drydock.downloads, or DRYDOCK_DOWNLOADS).');
-  if (environment['DRYDOCK_ETCD_USER'] === 'guest')
-    return message('To download this, trust the folder, and open a new terminal.');
   return undefined;
 }
 

@@ -5,7 +5,6 @@ import path from 'node:path';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { runtime, setRuntime } from '../../../src/editor/extension/runtime/runtime.ts';
 import { parseCode } from '../../../src/editor/practice/index.ts';
-import { readFolderKubeconfig } from '../../../src/editor/web/lab/start-host.ts';
 import { startTabLab } from '../../../src/editor/web/lab/tab-labs.ts';
 import { runToolInThread } from '../../../src/editor/web/run-tool.ts';
 import { openPracticeLab } from '../../editor/practice/lab.ts';
@@ -46,7 +45,6 @@ setRuntime({
   ...runtime(),
   runTool: runToolInThread,
   startLab: startTabLab,
-  readFolderKubeconfig: (_, dataDir, folder) => readFolderKubeconfig(dataDir, folder),
 });
 
 await play(new URL(import.meta.url).searchParams).catch(note);

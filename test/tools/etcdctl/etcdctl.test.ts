@@ -179,9 +179,9 @@ describe('our etcdctl on our etcd', () => {
       const program = path.join(folder, 'installed');
       writeFileSync(program, `#!/bin/sh\necho "$* $ETCDCTL_ENDPOINTS $ETCDCTL_KEY" >> '${folder}/seen'\nexit 3`);
       chmodSync(program, 0o755);
-      const { ETCDCTL_ENDPOINTS: endpoint, ETCDCTL_KEY: key } = variables('guest');
+      const { ETCDCTL_ENDPOINTS: endpoint, ETCDCTL_KEY: key } = variables();
       for (const line of ['get a', `get --endpoints ${endpoint}`, 'get --endpoints=other:1'])
-        expect(await run(line, { DRYDOCK_ETCDCTL: program, DRYDOCK_ETCD_USER: 'guest' })).toBe('[exit 3]');
+        expect(await run(line, { DRYDOCK_ETCDCTL: program })).toBe('[exit 3]');
       expect(readFileSync(path.join(folder, 'seen'), 'utf8')).toBe(
         `get a ${endpoint} ${key}\nget --endpoints ${endpoint}  ${key}\nget --endpoints=other:1  \n`,
       );

@@ -3,7 +3,6 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { promisify } from 'node:util';
 import { Emitter, type Listen, messageOf } from '../../../base/index.ts';
 import {
   openPortsRequest,
@@ -170,13 +169,6 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
       deadline.dispose();
     },
   };
-}
-
-/** Returns a kubeconfig for a folder that is not trusted. Rejects with the program's error. */
-export async function readFolderKubeconfig(cliPath: string, dataDir: string, folder: string): Promise<string> {
-  const args = [cliPath, 'kubeconfig', '--folder', folder, '--data-dir', dataDir];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { env: childEnvironment(), windowsHide: true });
-  return stdout;
 }
 
 /** The lab of a tool, and where it runs. `kubeconfigPath` may be a list, as in KUBECONFIG. */

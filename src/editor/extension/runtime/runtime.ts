@@ -1,6 +1,6 @@
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
 import { allNeeds, type Need } from '../needs.ts';
-import { readFolderKubeconfig, runDrydock, startClusterProcess } from './cluster-process.ts';
+import { runDrydock, startClusterProcess } from './cluster-process.ts';
 import { createHttp2Client } from './http2-client.ts';
 import { createLanguageClient } from './language-process.ts';
 import { releaseSpareMemory } from './release-memory.ts';
@@ -42,7 +42,6 @@ export interface Runtime {
   readonly releaseSpareMemory: typeof releaseSpareMemory | undefined;
   readonly startLab: typeof startClusterProcess;
   readonly connectToLab: typeof createHttp2Client;
-  readonly readFolderKubeconfig: typeof readFolderKubeconfig;
   readonly runTool: typeof runDrydock;
   readonly startShell: typeof startShellProcess;
   /** Resolves with a client that starts the language server when it is started itself. */
@@ -74,7 +73,6 @@ const desktop: Runtime = {
   releaseSpareMemory,
   startLab: startClusterProcess,
   connectToLab: createHttp2Client,
-  readFolderKubeconfig,
   runTool: runDrydock,
   startShell: startShellProcess,
   createLanguageClient,

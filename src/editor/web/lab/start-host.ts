@@ -3,13 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { labNameVariable } from '../../../base/index.ts';
 import { whenFree } from '../../../lab/cli/when-free.ts';
-import {
-  type ClusterHost,
-  DamagedDataError,
-  folderKubeconfig,
-  NewerDataError,
-  startHost,
-} from '../../../lab/cluster/index.ts';
+import { type ClusterHost, DamagedDataError, NewerDataError, startHost } from '../../../lab/cluster/index.ts';
 import { createJq } from '../../../lab/jq/index.ts';
 import { bundlesFolder, type WebWorker } from '../../../platform/browser/bundles.ts';
 import { removeSync } from '../../../platform/real/systems/index.ts';
@@ -63,7 +57,3 @@ export async function startTabHost(
     throw error instanceof NewerDataError ? new NewerLabError(error.message) : error;
   }
 }
-
-/** Like `drydock kubeconfig --folder`. */
-export const readFolderKubeconfig = (dataDir: string, folder: string): Promise<string> =>
-  folderKubeconfig(createLabWorld(dataDir), folder);

@@ -126,8 +126,7 @@ function keptClient(server: ServerAddress): HttpClient | undefined {
 
 /** The lab's folder is not mounted. Of it, etcdctl gets only the three files with which this window reaches etcd. */
 function withEtcdCertificates({ files, environment }: RemoteParts): Files {
-  const user = environment['DRYDOCK_ETCD_USER'] === 'admin' ? 'admin' : 'guest';
-  const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(environment['DRYDOCK_LAB'] ?? '', '', user);
+  const { ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = etcdVariables(environment['DRYDOCK_LAB'] ?? '', '');
   const certificates: readonly string[] = [ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY];
   return { ...files, read: (file) => (certificates.includes(file) ? readFile(file) : files.read(file)) };
 }

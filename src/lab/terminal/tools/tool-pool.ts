@@ -53,7 +53,7 @@ export class ToolPool {
     await this.takeSlot(process);
     const worker = this.idle.pop() ?? this.startWorker();
     const exited = createDeferred<number>();
-    const { settings, isTrusted } = this.context;
+    const { settings } = this.context;
     const environment = {
       ...Object.fromEntries(process.environment),
       ...(!kubernetesClients.includes(args[0] ?? '') && this.replaceNodeKubeconfig(process)),
@@ -63,7 +63,6 @@ export class ToolPool {
       DRYDOCK_HIDDEN_NAMESPACES: this.context.hiddenNamespaces.join(),
       DRYDOCK_LESSON_TASK: this.context.lessonTask,
       DRYDOCK_SCRIPTED: settings.isScripted ? '1' : '',
-      DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
     };
     if (this.guard !== undefined)
       worker.postMessage({ type: 'authorities', authorities: this.guard.authorities() } satisfies GuardStart);

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import { Emitter, type EtcdUser, etcdEndpointsFile, etcdVariables } from '../../../../src/base/index.ts';
+import { Emitter, etcdEndpointsFile, etcdVariables } from '../../../../src/base/index.ts';
 import { openEtcdDoor } from '../../../../src/lab/cluster/etcd-door.ts';
 import { type Members, onlyMember, openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import {
@@ -35,11 +35,10 @@ export async function serveEtcd(members: Members = onlyMember(openMemoryStore())
     await members.close();
   });
   const read = (file: string) => readFileSync(file, 'utf8');
-  const variables = (user: EtcdUser = 'admin') =>
-    etcdVariables(folder, read(path.join(folder, etcdEndpointsFile)), user);
+  const variables = () => etcdVariables(folder, read(path.join(folder, etcdEndpointsFile)));
   await eventually(variables);
-  const address = (user: EtcdUser = 'admin', index = 0) => {
-    const { ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = variables(user);
+  const address = (index = 0) => {
+    const { ETCDCTL_ENDPOINTS, ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY } = variables();
     const endpoint = ETCDCTL_ENDPOINTS.split(',')[index] as string;
     return { endpoint, ca: read(ETCDCTL_CACERT), cert: read(ETCDCTL_CERT), key: read(ETCDCTL_KEY) };
   };
@@ -47,7 +46,7 @@ export async function serveEtcd(members: Members = onlyMember(openMemoryStore())
     folder,
     variables,
     address,
-    connect: (user?: EtcdUser, index?: number) => connect(address(user, index)),
+    connect: (index?: number) => connect(address(index)),
     tellChange: () => changed.fire(),
     async reopen() {
       await close();

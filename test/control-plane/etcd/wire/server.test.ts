@@ -1,5 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { createCertificates } from '../../../../src/control-plane/apiserver/http/index.ts';
+import {
+  createCertificates,
+  issueClientCertificate,
+  loadOrCreateEtcdCertificates,
+} from '../../../../src/control-plane/apiserver/http/index.ts';
 import { onlyMember, openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
 import { openMembers } from '../../../../src/control-plane/etcd/raft/index.ts';
 import { readBackup } from '../../../../src/control-plane/etcd/backup/index.ts';
@@ -21,34 +25,12 @@ describe("etcd's door", () => {
     expect((await etcd.connect().range({ key: bytes('a') })).count).toBe(0n);
   });
 
-  it("lets a guest read everything, but not change Kubernetes' keys", async () => {
+  it("refuses a certificate that is not an administrator's, such as guest.crt of earlier releases", async () => {
     const etcd = await serveEtcd();
-    const [admin, guest] = [etcd.connect(), etcd.connect('guest')];
-    const key = bytes('/registry/pods/default/web');
-    await admin.put({ key, lease: (await admin.leaseGrant({ id: 7n, ttl: 60n })).id });
-    const refused =
-      '7 etcdserver: permission denied: a folder that is not trusted may not change keys under /registry. Trust the folder, and open a new terminal';
-    for (const call of [
-      () => guest.put({ key }),
-      () => guest.deleteRange({ key }),
-      () => guest.deleteRange({ key: bytes('\0'), rangeEnd: bytes('\0') }),
-      () => guest.txn({ success: [{ txn: { failure: [{ put: { key } }] } }] }),
-      () => guest.leaseRevoke({ id: 7n }),
-    ])
-      expect(await outcome(call())).toBe(refused);
-    expect([await put(guest, 'note'), (await guest.range({ key })).count]).toEqual(['done', 1n]);
-  });
-
-  it('does not let a guest change the members, compact or raise the alarm', async () => {
-    const guest = (await serveEtcd()).connect('guest');
-    for (const call of [
-      () => guest.memberAdd({}),
-      () => guest.memberRemove({ id: 1n }),
-      () => guest.memberPromote({ id: 1n }),
-      () => guest.compact({ revision: 1n }),
-      () => guest.alarm({ action: 1, alarm: 1 }),
-    ])
-      expect(await outcome(call())).toMatch(/^7 etcdserver: permission denied: a folder that is not trusted may not/);
+    const world = createRealWorld(etcd.folder);
+    const { ca } = await loadOrCreateEtcdCertificates(world.disk, 'pki/etcd', world);
+    const { certificatePem: cert, keyPem: key } = await issueClientCertificate(ca, 'guest', [], world);
+    expect(await put(connect({ ...etcd.address(), cert, key }), 'a')).toBe('7 etcdserver: permission denied');
   });
 
   it('keeps its port and its certificates over a restart', async () => {
@@ -110,13 +92,13 @@ describe("etcd's door", () => {
     const etcd = await serveEtcd(members);
     const { members: listed } = await etcd.connect().memberList({});
     expect(listed.flatMap(({ clientUrls }) => clientUrls).join()).toBe(etcd.variables().ETCDCTL_ENDPOINTS);
-    const third = etcd.connect('admin', 2);
+    const third = etcd.connect(2);
     await members.setTrouble('etcd-3', { state: 'Stopped' });
     etcd.tellChange();
     await eventually(async () => expect(await outcome(third.status({}))).not.toBe('done'));
     await eventually(() => etcd.connect().put({ key: bytes('a') }));
     await members.setTrouble('etcd-3', {});
     etcd.tellChange();
-    await eventually(async () => expect((await etcd.connect('admin', 2).range({ key: bytes('a') })).count).toBe(1n));
+    await eventually(async () => expect((await etcd.connect(2).range({ key: bytes('a') })).count).toBe(1n));
   });
 });

@@ -102,7 +102,6 @@ describe('Ask for help', () => {
         DRYDOCK_LANGUAGE: 'en',
         DRYDOCK_HIDDEN_NAMESPACES: '',
         DRYDOCK_LESSON_TASK: '{"step":"one"}',
-        DRYDOCK_ETCD_USER: 'admin',
         DRYDOCK_TUNNEL_KUBECONFIG: kubeconfigPath,
       },
     );

@@ -63,7 +63,7 @@ it('sends a password only to its repository, unless --pass-credentials is given'
     expect(statSync(path.join(folder, 'lab/helm/config/repositories.yaml')).mode & 0o777).toBe(0o600);
 });
 
-it('calls no registry with downloads off, or for an untrusted folder', async () => {
+it('calls no registry with downloads off', async () => {
   let requests = 0;
   const url = await serve((_, answer) => answer.end(String(++requests)));
   const folder = copyCharts();
@@ -72,7 +72,6 @@ it('calls no registry with downloads off, or for an untrusted folder', async () 
       `helm pull ${url.replace('http', 'oci')}/web --plain-http`,
     );
   expect(await pull({ DRYDOCK_DOWNLOADS: 'off' })).toContain('Hint: Downloads are switched off');
-  expect(await pull({ DRYDOCK_ETCD_USER: 'guest' })).toContain('trust the folder');
   expect(requests).toBe(0);
 });
 

@@ -98,10 +98,9 @@ it('keeps a remote base from local files, and from itself', async () => {
   for (const [index, [, problem]] of cases.entries()) expect(await build(`${url}//${index}`)).toContain(problem);
 });
 
-it('sends no request with downloads off, without trust, or from a container', async () => {
+it('sends no request with downloads off, or from a container', async () => {
   const { url, network, build, requests } = await startServer();
   expect(await build(url, { environment: { ...network, DRYDOCK_DOWNLOADS: 'off' } })).toContain('switched off');
-  expect(await build(url, { environment: { ...network, DRYDOCK_ETCD_USER: 'guest' } })).toContain('trust the folder');
   expect(await build(url, { isContainer: true })).toContain("can't reach the internet");
   expect(requests).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { issueClientCertificate, issueServerCertificate, type KeyPair, type Port
 import { KeyFiles } from './key-files.ts';
 
 /** etcd has its own authority, as with kubeadm. So no certificate of the cluster's authority gets in. */
-export type EtcdCertificates = Readonly<Record<'ca' | 'server' | 'admin' | 'guest', KeyPair>>;
+export type EtcdCertificates = Readonly<Record<'ca' | 'server' | 'admin', KeyPair>>;
 
 /** Reads etcd's certificates in a folder. Makes those anew that are missing, damaged or expire soon, and logs the damaged ones. */
 export async function loadOrCreateEtcdCertificates(
@@ -21,6 +21,5 @@ export async function loadOrCreateEtcdCertificates(
     ca: pair,
     server: await leaf('server', (ca) => issueServerCertificate(ca, 'etcd', ['localhost'], ['127.0.0.1'], port)),
     admin: await leaf('admin', (ca) => issueClientCertificate(ca, 'admin', ['system:masters'], port)),
-    guest: await leaf('guest', (ca) => issueClientCertificate(ca, 'guest', [], port)),
   };
 }

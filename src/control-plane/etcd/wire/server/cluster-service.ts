@@ -3,8 +3,7 @@ import { serverText } from '../../../../base/index.ts';
 import type { Member } from '../../members.ts';
 import { StoreError } from '../../store.ts';
 import type { Sent } from '../messages.ts';
-import { notTrusted } from './errors.ts';
-import { type Call, type Handlers, headerOf, type Served } from './served.ts';
+import { type Handlers, headerOf, type Served } from './served.ts';
 
 /** etcd's service Cluster, and moving the leader. etcd: api/v3rpc/member.go. */
 export function clusterService(
@@ -31,19 +30,16 @@ export function clusterService(
   return {
     memberList: async () => list(),
     /** The lab names and starts the new member itself. A program outside of it can't join. */
-    async memberAdd({ isLearner }, call) {
-      refuseGuest(call);
+    async memberAdd({ isLearner }) {
       const added = await members.add();
       if (!isLearner) await members.promote(added.name);
       return { ...list(), member: describe(added) };
     },
-    async memberRemove({ id }, call) {
-      refuseGuest(call);
+    async memberRemove({ id }) {
       await members.remove(nameOf(id));
       return list();
     },
-    async memberPromote({ id }, call) {
-      refuseGuest(call);
+    async memberPromote({ id }) {
       await members.promote(nameOf(id));
       return list();
     },
@@ -61,8 +57,4 @@ export function clusterService(
       return {};
     },
   };
-}
-
-function refuseGuest({ user }: Call): void {
-  if (user === 'guest') throw notTrusted('change the members');
 }

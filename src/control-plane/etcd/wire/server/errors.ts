@@ -33,11 +33,3 @@ export function toGrpcError(error: unknown): ConnectError {
   const { message } = error.code === 'no-space' ? new StoreError(error.code) : error;
   return new ConnectError(message, codes[error.code]);
 }
-
-/** The answer to a guest that would do something that only the administrator may. */
-export function notTrusted(what: string): ConnectError {
-  return new ConnectError(
-    `etcdserver: permission denied: a folder that is not trusted may not ${what}. Trust the folder, and open a new terminal`,
-    Code.PermissionDenied,
-  );
-}

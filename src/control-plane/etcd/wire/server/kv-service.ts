@@ -1,13 +1,9 @@
 import type { Answer, Step } from '../../commands.ts';
-import { isInRange, prefixRangeEnd, StoreError } from '../../store.ts';
+import { StoreError } from '../../store.ts';
 import type { Received } from '../messages.ts';
 import { deleteResponse, putResponse, rangeResponse, txnResponse } from './answers.ts';
-import { notTrusted } from './errors.ts';
 import { toDelete, toPut, toRead, toTransaction } from './requests.ts';
-import { type Call, type Handlers, headerOf, type Served } from './served.ts';
-
-/** A write here would go around admission, which notes the folder on each object. */
-const kubernetesKeys = { key: '/registry/', rangeEnd: prefixRangeEnd('/registry/') };
+import { type Handlers, headerOf, type Served } from './served.ts';
 
 /** About what the store needs for a put, besides its key and its value. */
 const putBytes = 512;
@@ -17,10 +13,9 @@ const txnWeight = 8;
 /** etcd's service KV. etcd: api/v3rpc/key.go. */
 export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRange' | 'txn' | 'compact'> {
   const { room, member } = served;
-  const execute = async <S extends Step>(step: S, { user }: Call, isLocal = false): Promise<Answer<S>> => {
+  const execute = async <S extends Step>(step: S, isLocal = false): Promise<Answer<S>> => {
     let isSlow = false;
     for (const part of partsOf(step)) {
-      if (user === 'guest' && changesKubernetes(part)) throw notTrusted('change keys under /registry');
       if (part.type === 'put' && !room.mayGrowBy(putBytes + part.key.length + (part.value?.length ?? 0)))
         throw new StoreError('no-space');
       isSlow ||= part.type === 'transaction' ? part.conditions.some(hasRange) : hasRange(part);
@@ -30,23 +25,22 @@ export function kvService(served: Served): Handlers<'range' | 'put' | 'deleteRan
   };
   return {
     async range(request, call) {
-      const answer = await execute(toRead(request), call, request.serializable);
+      const answer = await execute(toRead(request), request.serializable);
       return rangeResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
     async put(request, call) {
-      const answer = await execute(toPut(request), call);
+      const answer = await execute(toPut(request));
       return putResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
     async deleteRange(request, call) {
-      const answer = await execute(toDelete(request), call);
+      const answer = await execute(toDelete(request));
       return deleteResponse(request, answer, headerOf(served, answer.revision), call.weigh);
     },
     async txn(request, call) {
-      const answer = await execute(toTransaction(request), call, isSerializable(request));
+      const answer = await execute(toTransaction(request), isSerializable(request));
       return txnResponse(request, answer, headerOf(served, answer.revision), (bytes) => call.weigh(txnWeight * bytes));
     },
-    async compact({ revision }, { user }) {
-      if (user === 'guest') throw notTrusted('compact');
+    async compact({ revision }) {
       const answer = await member.etcd.execute({ type: 'compact', revision: Number(revision) });
       return { header: headerOf(served, answer.revision) };
     },
@@ -60,11 +54,6 @@ function partsOf(step: Step): readonly Step[] {
 
 function hasRange(part: object): boolean {
   return 'rangeEnd' in part;
-}
-
-function changesKubernetes(step: Step): boolean {
-  if (step.type !== 'put' && step.type !== 'delete') return false;
-  return isInRange(kubernetesKeys, step.key) || isInRange(step, kubernetesKeys.key);
 }
 
 function isSerializable({ success, failure }: Received<'TxnRequest'>): boolean {

@@ -4,7 +4,6 @@ import { pacer } from '../../backup/pace.ts';
 import { afterAllKeys, StoreError } from '../../store.ts';
 import { keyToBytes } from '../keys.ts';
 import { enums, type Sent } from '../messages.ts';
-import { notTrusted } from './errors.ts';
 import { type Handlers, headerOf, type Served } from './served.ts';
 
 /** The version of etcd whose answers these are. */
@@ -22,12 +21,11 @@ export function maintenanceService(
   // The alarm is that of the whole store, so it always names the first member.
   const alarms = () => (etcd.isFull() ? [{ memberId: members.list()[0]?.id, alarm: noSpace }] : []);
   return {
-    async alarm(request, { user }) {
+    async alarm(request) {
       const action = enums.alarmAction[request.action];
       const before = alarms();
       if (action === 'get') return { alarms: before };
       if (request.alarm !== noSpace) return {};
-      if (user === 'guest' && action === 'activate') throw notTrusted('raise an alarm');
       await etcd.execute({ type: 'alarm', isRaised: action === 'activate' });
       return { alarms: action === 'activate' ? alarms() : before };
     },

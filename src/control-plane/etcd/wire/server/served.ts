@@ -1,4 +1,3 @@
-import type { EtcdUser } from '../../../../base/index.ts';
 import type { Clock, Random } from '../../../../platform/index.ts';
 import type { Member, Members } from '../../members.ts';
 import type { MethodName, Received, RequestName, ResponseName, Sent, Streaming } from '../messages.ts';
@@ -22,7 +21,6 @@ export type Weigh = (bytes: number) => void;
 
 /** A call with one request and one response. */
 export interface Call {
-  readonly user: EtcdUser;
   readonly weigh: Weigh;
 }
 

@@ -10,7 +10,7 @@ import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
 import { Code, ConnectError, type HandlerContext } from '@connectrpc/connect';
 import { connectNodeAdapter } from '@connectrpc/connect-node';
-import { type EtcdUser, keyExchangeGroups } from '../../../../base/index.ts';
+import { keyExchangeGroups } from '../../../../base/index.ts';
 import { StoreError } from '../../store.ts';
 import { describeMethod } from '../descriptors.ts';
 import { type MethodName, methods } from '../messages.ts';
@@ -51,13 +51,12 @@ const methodsByPath = new Map(
 
 /**
  * Serves etcd's v3 API for one member. Returns the function that takes a new TCP connection. Only a certificate of
- * etcd's own authority gets in, and only that with the organization system:masters is the administrator's.
- * If `userOfCall` is given, it decides that instead, for each call.
+ * etcd's own authority gets in. Unless `clients` is 'all', it also needs the organization system:masters.
  */
 export function createServer(
   served: Served,
   tls: ServerTls,
-  userOfCall?: () => Promise<EtcdUser>,
+  clients: 'administrators' | 'all' = 'administrators',
 ): (socket: Duplex) => void {
   const { room, member, clock } = served;
   const services: Handlers = {
@@ -70,7 +69,7 @@ export function createServer(
   };
   const handlers = withRequestLog(services, served);
   const answerStream = streamServer(served, handlers);
-  const answer = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders, user: EtcdUser) => {
+  const answer = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
     if (!headers['content-type']?.startsWith('application/grpc')) return answerHttp(stream, headers[':path'], member);
     const name = methodsByPath.get(headers[':path'] ?? '');
     if (name === undefined) return refuse(stream, unknownMethod(headers[':path']));
@@ -81,7 +80,7 @@ export function createServer(
       const handler = handlers[name] as (request: never, call: Call) => Promise<object>;
       const handle = async (request: never, weigh: Weigh) => {
         while (member.state() === 'Paused' && !stream.destroyed) await clock.sleep(pausedCheckMs);
-        return handler(request, { user: userOfCall === undefined ? user : await userOfCall(), weigh });
+        return handler(request, { weigh });
       };
       return void answerUnary(stream, { requestName, responseName, handle }, room);
     }
@@ -99,11 +98,12 @@ export function createServer(
   });
   server.on('session', (session: ServerHttp2Session) => {
     const subject = (session.socket as TLSSocket).getPeerX509Certificate()?.subject ?? '';
-    const user = subject.split('\n').includes('O=system:masters') ? 'admin' : 'guest';
+    const isAdmitted = clients === 'all' || subject.split('\n').includes('O=system:masters');
     session.setLocalWindowSize(windowBytes);
     session.on('stream', (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) => {
       stream.on('error', ignore);
-      answer(stream, headers, user);
+      if (isAdmitted) answer(stream, headers);
+      else refuse(stream, new ConnectError('etcdserver: permission denied', Code.PermissionDenied));
     });
   });
   return (socket) => {

@@ -17,7 +17,6 @@ import type { LabSession } from '../connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import type { ClusterProcess } from '../../runtime/cluster-process.ts';
 import { recordFailedStop, showFailedStop, showRecordedFailedStop } from './failed-stop.ts';
-import { noteTrustGranted } from './folder-trust.ts';
 import { endJoinedLab, joinLab, type OpenLab } from './open-lab.ts';
 import { openWindowLab, type WindowPlaces } from './window-lab.ts';
 
@@ -196,12 +195,6 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
     if (isStopWanted()) own.add(every(lookMs, look));
   };
 
-  const trustListener = vscode.workspace.onDidGrantWorkspaceTrust(async () => {
-    if (phase.name === 'starting') await phase.session.catch(() => undefined); // start() reports this error
-    if (sessionOf(phase) === undefined) return; // the next start tells the lab about the trust
-    await noteTrustGranted(places().kubeconfigPath).catch((error: unknown) => log.error(messageOf(error)));
-  });
-
   return {
     get state() {
       return stateOf(phase);
@@ -247,7 +240,6 @@ export function createCluster(places: () => WindowPlaces, log: vscode.LogOutputC
       if (last.process?.stopProblem !== undefined) await recordFailedStop(places().dataDir);
     },
     dispose() {
-      trustListener.dispose();
       changes.dispose();
     },
   };

@@ -1,17 +1,12 @@
 import { createHash } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
-import { type Client, createClient } from '../../../../kubernetes/client/index.ts';
+import type { Client } from '../../../../kubernetes/client/index.ts';
 import { untrustedFoldersOf } from '../../../../kubernetes/health/index.ts';
-import { contextCluster, parseKubeconfig, readLabAuthority, saveLabEntries } from '../../../../tools/shared/index.ts';
 import type { TrustNotice } from '../../../protocol/index.ts';
 import { type Followed, followResources } from '../connection/follow-session.ts';
-import { createHttpsTransport } from '../connection/https-transport.ts';
-import { type ClusterCredentials, parseCredentials, readKubeconfigText } from '../connection/kubeconfig.ts';
-import type { LabSession } from '../connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { fileUri } from '../../ui/local-files.ts';
@@ -33,70 +28,6 @@ function windowFolder(): { readonly name: string; readonly path: string } {
     name: `${word.slice(0, 40)}-${identity}`.replace(/^-+/, ''),
     path: places[0]?.fsPath ?? '',
   };
-}
-
-/**
- * Returns the kubeconfig for this window. If the folder is trusted, it is the administrator's. Otherwise it is one that
- * names the folder, so that the lab lets its Node.js programs wait. It does not matter which window started the
- * cluster.
- */
-export async function windowKubeconfig(
-  admin: Pick<LabSession, 'client' | 'credentials' | 'kubeconfigPath'>,
-  credentialsOf: (folder: string) => Promise<string>,
-): Promise<string> {
-  const { name } = windowFolder();
-  await noteTrust(admin.client);
-  if (vscode.workspace.isTrusted) return admin.kubeconfigPath;
-  const file = windowKubeconfigPath(admin.kubeconfigPath);
-  if (await leadsTo(file, admin.credentials)) return file;
-  await mkdir(path.dirname(file), { recursive: true, mode: 0o700 });
-  await saveLabEntries(file, await credentialsOf(name));
-  return file;
-}
-
-/** Where windowKubeconfig keeps this window's kubeconfig. The file may not exist yet. */
-export function windowKubeconfigPath(adminPath: string): string {
-  if (vscode.workspace.isTrusted) return adminPath;
-  return path.join(path.dirname(adminPath), 'folders', `${windowFolder().name}.kubeconfig`);
-}
-
-/** True if this kubeconfig from an earlier start still leads to the cluster. */
-async function leadsTo(file: string, { server, certificateAuthority }: ClusterCredentials): Promise<boolean> {
-  try {
-    const text = await readKubeconfigText(file);
-    const known = parseCredentials(text, certificateAuthority);
-    return known.server === server && contextCluster(parseKubeconfig(text))?.server === server;
-  } catch {
-    return false; // the file does not exist yet
-  }
-}
-
-/** Tells the lab that the user has just trusted this window's folder. Only the administrator may do this. */
-export async function noteTrustGranted(adminKubeconfig: string): Promise<void> {
-  const authority = readLabAuthority(path.dirname(adminKubeconfig));
-  const transport = createHttpsTransport(parseCredentials(await readKubeconfigText(adminKubeconfig), authority));
-  try {
-    await noteTrust(createClient(transport));
-  } finally {
-    transport.dispose();
-  }
-}
-
-/** Tells the lab if the user trusts this window's folder. The lab need not know folders that were always trusted. */
-async function noteTrust(admin: Client): Promise<void> {
-  const resource = admin.resource(resourceRefs.Folder);
-  const { name, path: place } = windowFolder();
-  const trusted = vscode.workspace.isTrusted;
-  // From the API server's cache, so that a window can join a cluster that has no quorum.
-  const { items } = await resource.list({ fieldSelector: `metadata.name=${name}`, resourceVersion: '0' });
-  if (trusted === (items[0] === undefined || items[0].spec.trusted === true)) return;
-  const body = {
-    apiVersion: 'lab.drydock.dev/v1alpha1',
-    kind: 'Folder',
-    metadata: { name },
-    spec: { path: place, trusted },
-  };
-  await resource.patch({ name }, body, { type: 'application/apply-patch+yaml', fieldManager: 'drydock', force: true });
 }
 
 /** The folder that programs are waiting for. It may belong to another window. */

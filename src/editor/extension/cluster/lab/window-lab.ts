@@ -2,8 +2,6 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import { labNameVariable } from '../../../../base/index.ts';
-import { isAlive } from '../../../../platform/real/index.ts';
-import { type LabSession, connectSession } from '../connection/session.ts';
 import { readProxyVariables, readSettings } from '../../settings.ts';
 import { agrees } from '../../ui/ask.ts';
 import { removeTrialLeftovers } from './trial-leftovers.ts';
@@ -14,13 +12,9 @@ import {
   type DamagedLabError,
   NewerLabError,
 } from '../../runtime/cluster-process.ts';
-import { windowKubeconfig } from './folder-trust.ts';
 import { isLessonLab, isMachinesLab } from './lab-ids.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
-import { runtime } from '../../runtime/runtime.ts';
-
-const readyMsMax = 20_000;
 
 /** Where this user's lab is. */
 export interface WindowPlaces extends LabPlaces {
@@ -66,7 +60,7 @@ export function findPlaces(
 }
 
 /**
- * Opens the lab with this window's rights and settings. onStart gets our own cluster host before it is ready. Rejects
+ * Opens the lab with this window's settings. onStart gets our own cluster host before it is ready. Rejects
  * with the cluster host's error.
  */
 export async function openWindowLab(
@@ -81,29 +75,9 @@ export async function openWindowLab(
     onStart,
     askToSalvage,
   ).catch(translateNewer);
-  try {
-    const session = await withWindowRights(lab.session, places);
-    // The window may have closed during a trial. If this fails, the next milestone tries again.
-    if (lab.owned !== undefined) void removeTrialLeftovers(session.client).catch(() => undefined);
-    return { ...lab, session };
-  } catch (error) {
-    if (lab.owned !== undefined || isAlive(lab.pid)) throw error;
-    return openWindowLab(places, onStart); // the window that ran the cluster was closed meanwhile
-  }
-}
-
-/** Keeps the administrator's rights, or takes fewer if this window's folder is not trusted. */
-async function withWindowRights(admin: LabSession, places: WindowPlaces): Promise<LabSession> {
-  let isKept = false;
-  try {
-    const kubeconfig = await windowKubeconfig(admin, (folder) =>
-      runtime().readFolderKubeconfig(places.cliPath, places.dataDir, folder),
-    );
-    isKept = kubeconfig === admin.kubeconfigPath;
-    return isKept ? admin : await connectSession(kubeconfig, readyMsMax, places.onLog);
-  } finally {
-    if (!isKept) admin.dispose();
-  }
+  // The window may have closed during a trial. If this fails, the next milestone tries again.
+  if (lab.owned !== undefined) void removeTrialLeftovers(lab.session.client).catch(() => undefined);
+  return lab;
 }
 
 function translateNewer(error: unknown): never {

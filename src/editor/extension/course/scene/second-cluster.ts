@@ -1,9 +1,8 @@
 import path from 'node:path';
 import { rm } from '../../../../platform/real/systems/index.ts';
 import { saveLabEntries } from '../../../../tools/shared/index.ts';
-import { withName } from '../../cluster/connection/kubeconfig.ts';
+import { readKubeconfigText, withName } from '../../cluster/connection/kubeconfig.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
-import { runtime } from '../../runtime/runtime.ts';
 import { type OpenLab, openLab } from '../../cluster/lab/open-lab.ts';
 import { secondKubeconfigIn } from './lesson-files.ts';
 
@@ -40,12 +39,7 @@ export function createSecondCluster(name: string, { cliPath, folder, onLog }: Se
         { cliPath, dataDir, kubeconfigPath, nodes: 1, unknownImages: 'error', downloads: false, onLog },
         () => undefined,
       );
-      // With the rights of a folder that is never trusted, so that this cluster is no way around the folder's trust.
-      await saveLabEntries(
-        contextFile,
-        withName(await runtime().readFolderKubeconfig(cliPath, dataDir, name), name),
-        onLog,
-      );
+      await saveLabEntries(contextFile, withName(await readKubeconfigText(kubeconfigPath), name), onLog);
     },
     async stop() {
       lab?.session.dispose();

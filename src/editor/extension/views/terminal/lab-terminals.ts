@@ -6,7 +6,6 @@ import { realClock } from '../../../../platform/real/index.ts';
 import { lessonNameOf } from '../../../lessons/index.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import { childEnvironment } from '../../runtime/cluster-process.ts';
-import { windowKubeconfigPath } from '../../cluster/lab/folder-trust.ts';
 import { describeOtherLab } from '../../cluster/lab/lab-name.ts';
 import { findPlaces } from '../../cluster/lab/window-lab.ts';
 import { readNetworkVariables, readSettings } from '../../settings.ts';
@@ -47,9 +46,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
 
   /** The window may have changed its lab before the terminal has left its lesson. */
   const inCurrentLab = (kubeconfig: string | undefined): string => {
-    const current =
-      cluster.session?.kubeconfigPath ??
-      windowKubeconfigPath(findPlaces(context, log, cluster.exerciseId).kubeconfigPath);
+    const current = cluster.session?.kubeconfigPath ?? findPlaces(context, log, cluster.exerciseId).kubeconfigPath;
     return kubeconfig?.includes(findPlaces(context, log, cluster.exerciseId).dataDir) ? kubeconfig : current;
   };
   const toShellPlace = ({ lesson, closedLesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { type EtcdUser, etcdVariables } from '../../../../base/index.ts';
+import { etcdVariables } from '../../../../base/index.ts';
 
 /** How to start a Drydock terminal. VS Code decides everything that is missing here. */
 export interface TerminalShell {
@@ -33,8 +33,8 @@ export interface TerminalShellOptions {
   readonly helm?: string | undefined;
   /** The path of the user's own etcdctl. Undefined: the built-in one is used. */
   readonly etcdctl?: string | undefined;
-  /** The lab's folder, the addresses that its etcd has now, and who this window is there. */
-  readonly etcd: { readonly labFolder: string; readonly endpoints: string; readonly user: EtcdUser };
+  /** The lab's folder, and the addresses that its etcd has now. */
+  readonly etcd: { readonly labFolder: string; readonly endpoints: string };
   /** Stands before the prompt. Undefined in the user's own lab. */
   readonly labLabel?: string | undefined;
   /** `kubectl edit` finds the window through this socket. */
@@ -85,9 +85,8 @@ export function terminalShell(options: TerminalShellOptions): TerminalShell {
     DRYDOCK_ETCDCTL: options.etcdctl ?? '',
     DRYDOCK_LAB: etcd.labFolder,
     DRYDOCK_LAB_LABEL: options.labLabel ?? '',
-    DRYDOCK_ETCD_USER: etcd.user,
     // for an etcdctl that is started by its path
-    ...etcdVariables(etcd.labFolder, etcd.endpoints, etcd.user),
+    ...etcdVariables(etcd.labFolder, etcd.endpoints),
     DRYDOCK_EDITOR: options.editorSocket,
     DRYDOCK_READY: options.readyFile,
     // otherwise curl would use a proxy even for this machine

@@ -73,7 +73,6 @@ export function createUserTerminal(
         labFolder,
         // The terminal opens even if the endpoints of etcd can't be read.
         endpoints: (await readEtcdEndpoints(labFolder).catch(() => undefined)) ?? '',
-        user: vscode.workspace.isTrusted ? 'admin' : 'guest',
       },
       labLabel: otherLab?.labLabel,
       editorSocket: edits.socket,

@@ -54,7 +54,6 @@ export async function readReport(
     DRYDOCK_LANGUAGE: currentLanguage().language,
     DRYDOCK_HIDDEN_NAMESPACES: hiddenNamespacesOf(tools).join(),
     DRYDOCK_LESSON_TASK: tools.shownTask.json,
-    DRYDOCK_ETCD_USER: isTrusted ? 'admin' : 'guest',
     DRYDOCK_TUNNEL_KUBECONFIG: kubeconfigPath,
   });
 }

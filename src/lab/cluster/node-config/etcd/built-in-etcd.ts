@@ -25,7 +25,7 @@ export function attachBuiltInEtcd(cluster: ClusterAccess, node: ConfiguredNode, 
     }
     try {
       const place = { files: node.files, ip: node.ip, tls: cluster.world.tls };
-      port ??= openClientPort(cluster, node, network, readClientSettings(flags, place));
+      port ??= openClientPort(cluster, network, readClientSettings(flags, place));
     } catch (error) {
       // After a repair, the old container may still have the port. The next check tries again.
       if (!(error instanceof StartError)) throw error;

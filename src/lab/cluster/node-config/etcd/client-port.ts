@@ -2,21 +2,15 @@ import { type Disposable, DisposableStore, messageOf, toDisposable, lazyLoad } f
 import type { Member, Members } from '../../../../control-plane/etcd/index.ts';
 import { NetworkError, type PodConnection, type PodNetwork } from '../../../../linux/kernel/net/index.ts';
 import { toNodeDuplex } from '../../../../platform/real/index.ts';
-import type { ClusterAccess, ConfiguredNode } from '../types.ts';
+import type { ClusterAccess } from '../types.ts';
 import type { ClientSettings } from './client-settings.ts';
 import type { EtcdUrl } from './etcd-flags.ts';
-import { userOfNodeClient } from './folder-trust.ts';
 import { StartError } from './start-error.ts';
 
 type Duplex = ReturnType<typeof toNodeDuplex>;
 
 /** Serves the first member of the lab's etcd in the simulated network. Throws a StartError if a port is in use. */
-export function openClientPort(
-  cluster: ClusterAccess,
-  node: ConfiguredNode,
-  network: PodNetwork,
-  settings: ClientSettings,
-): Disposable {
+export function openClientPort(cluster: ClusterAccess, network: PodNetwork, settings: ClientSettings): Disposable {
   const parts = new DisposableStore();
   const sockets = new Map<Duplex, Member>();
   const servers = new WeakMap<Member, () => Promise<(socket: Duplex) => void>>();
@@ -34,7 +28,7 @@ export function openClientPort(
     if (member === undefined) return void socket.destroy();
     sockets.set(socket, member);
     try {
-      const load = servers.get(member) ?? lazyLoad(() => loadServer(cluster, node, member, settings));
+      const load = servers.get(member) ?? lazyLoad(() => loadServer(cluster, member, settings));
       servers.set(member, load);
       const accept = await load();
       if (!socket.destroyed) accept(socket);
@@ -69,7 +63,6 @@ function addressesByPort(urls: readonly EtcdUrl[]): ReadonlyMap<number, string> 
 
 async function loadServer(
   cluster: ClusterAccess,
-  node: ConfiguredNode,
   member: Member,
   { urls, tls }: ClientSettings,
 ): Promise<(socket: Duplex) => void> {
@@ -84,5 +77,5 @@ async function loadServer(
     random: world.random,
     room: new Room(clock, () => world.processes.ownMemory()),
   };
-  return createServer(served, tls, () => userOfNodeClient(cluster, node));
+  return createServer(served, tls, 'all');
 }

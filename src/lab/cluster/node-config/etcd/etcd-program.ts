@@ -41,7 +41,7 @@ export function etcdPrograms(cluster: ClusterAccess): (node: ConfiguredNode) => 
     loading = loadDataFolder(cluster, node, files, folder);
     const outcome = (await finishLoading(process)) ?? earlier ?? usedBefore;
     await log(process, 'info', outcome, { 'data-dir': folder });
-    serve(cluster, node, process, settings);
+    serve(cluster, process, settings);
     await log(process, 'info', 'ready to serve client requests');
     await untilReplaced(node, process, folder);
     await log(process, 'warn', 'stopping, because the data directory was replaced', { 'data-dir': folder });
@@ -66,10 +66,10 @@ const usedBefore = serverText(
   "etcd has used this directory before, so the lab goes on with the cluster's current keys",
 );
 
-function serve(cluster: ClusterAccess, node: ConfiguredNode, process: Process, settings: ClientSettings): void {
+function serve(cluster: ClusterAccess, process: Process, settings: ClientSettings): void {
   const parts = new DisposableStore();
   process.onExit(() => parts.dispose());
-  parts.add(openClientPort(cluster, node, process.system.network, settings));
+  parts.add(openClientPort(cluster, process.system.network, settings));
   const hold = cluster.planes.holds.hold('etcd', {
     clientUrls: settings.urls.map(({ text }) => text),
     certificatePem: settings.tls.cert,

@@ -14,7 +14,6 @@ import {
 import { type ExecStreams, type RuntimeAccess, runWithStreams } from '../../../../nodes/containers/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
 import type { ClusterAccess, ConfiguredNode } from '../types.ts';
-import { userOfNodeClient } from './folder-trust.ts';
 
 /** The node on which the built-in etcd is shown. */
 export interface ExecPlace {
@@ -40,7 +39,6 @@ export async function execInBuiltInEtcd(
   folders: readonly string[],
 ): Promise<number> {
   await cluster.disks.nodeSecrets.noteReaders(folders);
-  const areFilesTrusted = (await userOfNodeClient(cluster, node)) === 'admin';
   const failure = (reason: string) =>
     newStatusError(500, 'InternalError', `Internal error occurred: error executing command in container: ${reason}`);
   const { shells, shellsMax } = runtime.processes;
@@ -51,7 +49,7 @@ export async function execInBuiltInEtcd(
   try {
     const found = system.findExecutable(command, environment.get('PATH'), '/');
     if ('error' in found) throw failure(`exec: "${command[0]}": executable file not found in $PATH`);
-    const trust = { isGiven: () => areFilesTrusted && io.isTrusted?.() === true };
+    const trust = { isGiven: () => io.isTrusted?.() === true };
     return await runWithStreams(
       system,
       found.program,

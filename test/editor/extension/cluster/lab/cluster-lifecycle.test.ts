@@ -11,12 +11,9 @@ vi.mock('vscode', () => ({
   CancellationError: class extends Error {},
   commands: { executeCommand: async () => undefined },
   l10n: { t: (text: string) => text },
-  workspace: { getConfiguration: () => new Map(), onDidGrantWorkspaceTrust: () => ({ dispose: () => undefined }) },
+  workspace: { getConfiguration: () => new Map() },
 }));
 vi.mock('../../../../../src/editor/extension/cluster/lab/open-lab.ts', () => ({ openLab: vi.fn(), joinLab: vi.fn() }));
-vi.mock('../../../../../src/editor/extension/cluster/lab/folder-trust.ts', () => ({
-  windowKubeconfig: async () => '/kubeconfig',
-}));
 
 let folder: string;
 beforeEach(async () => {

@@ -81,7 +81,7 @@ beforeAll(async () => {
     kubeconfig: path.join(home, 'lab'),
     node: process.execPath,
     kubectl: undefined,
-    etcd: { labFolder: home, endpoints: 'https://127.0.0.1:1', user: 'admin' },
+    etcd: { labFolder: home, endpoints: 'https://127.0.0.1:1' },
     editorSocket: '',
     readyFile: path.join(home, 'ready'),
   };
