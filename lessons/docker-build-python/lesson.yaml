@@ -1,5 +1,4 @@
 id: docker-build-python
-needsTrust: true
 needs: [python]
 resources:
   - dockercontainers.lab.drydock.dev/hello-container

@@ -1,5 +1,4 @@
 id: docker-build
-needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/kubia-container
   - dockercontainers.lab.drydock.dev/typo

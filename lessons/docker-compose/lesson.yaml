@@ -2,7 +2,6 @@ id: docker-compose
 added: 2
 needsSuccess: true
 namespace: docker-compose
-needsTrust: true
 resources:
   - dockercontainers.lab.drydock.dev/store
   - dockercontainers.lab.drydock.dev/stranger

@@ -1,6 +1,5 @@
 id: docker-push
 namespace: docker-push
-needsTrust: true
 resources:
   - dockerimages.lab.drydock.dev -l name=postcard
 steps:

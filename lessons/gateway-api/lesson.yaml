@@ -2,7 +2,7 @@ id: gateway-api
 namespace: gateway-shop
 start: [start/platform.yaml, start/apps.yaml]
 resources: [namespaces/gateway-infra, namespaces/gateway-blog, gatewayclasses.gateway.networking.k8s.io/front]
-# Calls use the node port, which is open even if the listener's port is taken or the folder is not trusted.
+# Calls use the node port, which is open even if the listener's port is taken.
 # Each step looks it up again, because a recreated Gateway gets another one.
 steps:
   - id: guess

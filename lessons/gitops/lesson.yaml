@@ -1,6 +1,5 @@
 id: gitops
 namespace: gitops
-needsTrust: true
 needs: [git]
 repository: true
 resources:

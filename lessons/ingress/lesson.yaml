@@ -76,7 +76,6 @@ steps:
     about: door
     files: [files/door.yaml]
     commands:
-      # Without -v, which needs a trusted folder.
       - run: docker run --name cert -w /keys alpine/openssl req -x509 -nodes -keyout tls.key -out tls.crt -subj /CN=shop.localhost -addext subjectAltName=DNS:shop.localhost
         hasButton: true
       - docker cp cert:/keys .

@@ -1,6 +1,5 @@
 id: probes
 namespace: probes
-needsTrust: true
 start: [start/apps.yaml]
 steps:
   - id: guess

@@ -1,6 +1,5 @@
 id: requests
 namespace: requests
-needsTrust: true
 usesWholeCluster: true
 start: [start/sleepy.yaml]
 needsSuccess: true

@@ -1,6 +1,5 @@
 id: restless
 namespace: restless
-needsTrust: true
 broken: [start/report.yaml]
 steps:
   - id: report

@@ -1,6 +1,5 @@
 id: service-types
 namespace: service-types
-needsTrust: true
 start: [start/web.yaml]
 steps:
   - id: guess

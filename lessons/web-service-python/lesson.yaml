@@ -1,6 +1,5 @@
 id: web-service-python
 namespace: web-service-python
-needsTrust: true
 needs: [python, postgresql]
 resources:
   - dockerimages.lab.drydock.dev -l name=visits

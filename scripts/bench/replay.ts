@@ -23,13 +23,11 @@ export async function measureReplay(): Promise<Row[]> {
   const program = await buildProgram();
   const timings: Timing[] = [];
   await runSideBySide(lessons, labCount, async (lesson) => {
-    const elapsedMs = await replayInNewLab(lesson.id, { program, time: 'real', isTrusted: true }).catch(
-      (error: unknown) => {
-        console.error(`${lesson.id} has failed: ${messageOf(error)}`);
-        process.exitCode = 1;
-        return Number.POSITIVE_INFINITY;
-      },
-    );
+    const elapsedMs = await replayInNewLab(lesson.id, { program, time: 'real' }).catch((error: unknown) => {
+      console.error(`${lesson.id} has failed: ${messageOf(error)}`);
+      process.exitCode = 1;
+      return Number.POSITIVE_INFINITY;
+    });
     const timing = { lesson, seconds: elapsedMs / 1000 };
     timings.push(timing);
     console.log(`${timing.seconds.toFixed(1)} s: ${describeTiming(timing)}`);

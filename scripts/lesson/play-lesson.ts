@@ -300,7 +300,6 @@ export async function openDesk(
   const terminal = await openTerminal();
   const scene = createScene(cluster, lesson, source, {
     isOwnLab,
-    isTrusted: () => true,
     mayChange: async () => !isOfCourse, // a teacher's lesson may change the system's objects
     cliPath,
     folder,

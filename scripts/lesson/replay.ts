@@ -27,8 +27,6 @@ import { waitMsMax } from './until.ts';
 export interface WindowOptions extends Pick<LabOptions, 'program'> {
   /** Default: virtual, unless the lesson needs real time. */
   readonly time?: LabOptions['time'];
-  /** Default: the window's folder is trusted only if the lesson asks for that. */
-  readonly isTrusted?: boolean;
 }
 
 /** A lesson in a window. The learner's files outlive its labs. */
@@ -71,7 +69,7 @@ export async function withLessonWindow<T>(
   const lesson = await readLessonAt(source, 'en');
   const korean = await readLessonAt(source, 'ko');
   const scripts = parseLearnerScript(readLearnerScript(source), lesson);
-  const { program, isTrusted = lesson.needsTrust === true } = options;
+  const { program } = options;
   const time = options.time ?? ((await needsRealTime(source)) ? 'real' : 'virtual');
   await addRuntimesOfLesson(program, source);
 
@@ -79,7 +77,7 @@ export async function withLessonWindow<T>(
   const folder = path.join(parent, path.basename(source));
   try {
     await copyLessonFiles(source, folder, false, lesson.repository);
-    return await use({ source, folder, lesson, korean, scripts, program, time, isTrusted });
+    return await use({ source, folder, lesson, korean, scripts, program, time });
   } finally {
     await rm(parent, { recursive: true, force: true, maxRetries: 3 });
   }
@@ -92,7 +90,7 @@ export function withLessonLab<T>(window: LessonWindow, use: (lab: Lab) => Promis
 
 /** Replays in a new lab, as rebuild-lab.ts does. An error has the step and the output that were last reported. */
 export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRequest): Promise<LessonProgress> {
-  const { lesson, source, folder, program, isTrusted } = window;
+  const { lesson, source, folder, program } = window;
   const { target = { stepId: lesson.steps.at(-1)?.id ?? '', isShown: false }, signal = new AbortController().signal } =
     request;
   const { settings, ...shell } = await shellOptionsOf(lab, program);
@@ -101,7 +99,6 @@ export async function replayIn(lab: Lab, window: LessonWindow, request: ReplayRe
   const session = await connectSession(lab.session.kubeconfigPath, waitMsMax, () => undefined);
   const scene = createScene(session, lesson, source, {
     isOwnLab: true,
-    isTrusted: () => isTrusted,
     cliPath: program.cliPath,
     folder,
     onLog: () => undefined,

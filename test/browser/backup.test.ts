@@ -11,7 +11,7 @@ import { it } from '../support/window/fixture.ts';
 import { partsOf, startVsCode } from '../support/window/walk.ts';
 import { openTimeLine } from './time-line.ts';
 
-/** A learner who reads Korean backs up and restores, in a folder that is not trusted. */
+/** A learner who reads Korean backs up and restores. */
 it('a learner backs up and restores', async ({ walk }) => {
   const { scratch, step } = walk;
   const workspace = path.join(scratch, 'backups');
@@ -19,11 +19,7 @@ it('a learner backs up and restores', async ({ walk }) => {
     settings: {
       'drydock.language': 'ko',
       'drydock.lessonButtons': 'all',
-      'terminal.integrated.allowInUntrustedWorkspace': true,
-      'security.workspace.trust.enabled': true,
-      'security.workspace.trust.startupPrompt': 'always',
     },
-    asksForTrust: true,
   });
   const page = await code.open(workspace);
   const { picture } = partsOf(page);
@@ -35,7 +31,7 @@ it('a learner backs up and restores', async ({ walk }) => {
     await dialog.locator('.monaco-button', { hasText: '복구' }).click();
     await toast('클러스터를 복구했습니다').waitFor();
   };
-  await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
+  await webviewWith(page, 'button.start');
   await step('the lesson about backups can be taken', async () => {
     await pressNext(await takeLesson(page, code.lab, 'etcd-backup', 'ko')); // the summary brings the terminal back
   });

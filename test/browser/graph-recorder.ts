@@ -44,7 +44,7 @@ export interface GraphSnapshot {
 
 /** The feeds list their objects in this time. If one does not, the test misses the step's subject, and fails. */
 const listMs = 600;
-const viewOptions = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+const viewOptions = { allButtons: false, lessons: [], course: undefined, glossary: [] };
 
 /** Runs the product's feeds for a moment. The caller provides a stand-in for the module `vscode`. */
 export async function takeGraphSnapshot(

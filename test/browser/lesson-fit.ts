@@ -202,7 +202,6 @@ export async function viewsOfLessons(lessons: readonly Lesson[], language: 'en' 
     allButtons: false,
     canReplay: true,
     isInLessonLab: true,
-    terminalNotice: undefined,
   };
   const moments = lessons.flatMap(statesOf).flatMap((state) => momentsOf(state, toLessonView(state, options)));
   return {

@@ -9,22 +9,17 @@ import { untilSeries } from './until-series.ts';
 import { it } from '../support/window/fixture.ts';
 import { partsOf, startVsCode } from '../support/window/walk.ts';
 
-/** A learner who reads Korean takes the lesson on monitoring with the dashboard, in a folder that is not trusted. */
+/** A learner who reads Korean takes the lesson on monitoring with the dashboard. */
 it('a learner takes the lesson on monitoring', async ({ walk }) => {
   const { scratch, step } = walk;
   const code = await startVsCode(walk, 'monitoring', {
     settings: {
       'drydock.language': 'ko',
       'drydock.lessonButtons': 'all',
-      'terminal.integrated.allowInUntrustedWorkspace': true,
-      'security.workspace.trust.enabled': true,
-      'security.workspace.trust.startupPrompt': 'always',
     },
-    asksForTrust: true,
   });
   const page = await code.open(path.join(scratch, 'signals'));
   const { picture } = partsOf(page);
-  await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
   const graph = await webviewWith(page, '.summary');
   const lesson = await openLesson(page, '모니터링: Prometheus와 메트릭');
   const cluster = await connectToLab(lessonLabOf(code.lab, 'monitoring'));

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
-import { activeWebview, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { it } from '../support/window/fixture.ts';
-import { partsOf, screens, startVsCode } from '../support/window/walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { applyInExplorer, partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
 
 /** An app whose program stands in the manifest. */
 const own = `apiVersion: apps/v1
@@ -26,115 +26,148 @@ spec:
           command: [node, -e, "setInterval(() => console.log('tick'), 1000)"]
 `;
 
+/** The file of a pod that the user also makes by hand, so that a fix would apply it. */
+const typo = `apiVersion: v1
+kind: Pod
+metadata: { name: typo }
+spec:
+  containers: [{ name: typo, image: ngnix }]
+`;
+
 /** A folder that came from somewhere: the user, who reads Korean, does not trust it at first, and later does. */
-it('a folder works before and after it is trusted', async ({ walk }) => {
+it('nothing of a folder reaches the lab before it is trusted', async ({ walk }) => {
   const { scratch, step } = walk;
   const workspace = path.join(scratch, 'from-elsewhere');
-  cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
-  writeFileSync(path.join(workspace, 'own.yaml'), own);
+  cpSync(path.join(root, 'media', 'my-lesson'), path.join(workspace, '.drydock', 'lessons', 'my-lesson'), {
+    recursive: true,
+  });
+  mkdirSync(path.join(workspace, '.vscode'));
+  const files = {
+    'own.yaml': own,
+    'typo.yaml': typo,
+    'wrong.yaml': typo.replace('containers', 'contianers').replaceAll('typo', 'wrong'),
+    '.vscode/settings.json': '{ "drydock.nodes": 5 }',
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
   const code = await startVsCode(walk, 'restricted', {
     settings: {
       'drydock.language': 'ko',
+      'drydock.terminal': 'system',
+      'terminal.integrated.allowInUntrustedWorkspace': true,
       'security.workspace.trust.enabled': true,
       'security.workspace.trust.startupPrompt': 'always',
     },
     asksForTrust: true,
   });
   const page = await code.open(workspace);
-  const { picture } = partsOf(page);
-  const toast = page.locator('.notification-toast', {
-    hasText: t('Your own programs run once you trust this folder'),
-  });
-  const pane = page.locator('.pane-body', { hasText: t('Your own programs run once you trust this folder') });
-  const apply = async (window: Page, file: string, state: string) => {
-    await openFile(window, file);
-    await window
-      .locator('.codelens-decoration a', { hasText: t('Apply') })
-      .first()
-      .click();
-    await window.locator('.codelens-decoration', { hasText: state }).waitFor();
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { picture, lens, toast } = partsOf(page);
+  const terminal = terminalOf(page);
+  const refusal = toast(t('In Restricted Mode, Drydock applies and runs nothing from this folder.'));
+  const dialogButton = (text: string) => page.locator('.monaco-dialog-box .monaco-button', { hasText: text });
+  const isRefused = async (act: () => Promise<unknown>) => {
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await refusal.waitFor({ state: 'hidden' });
+    await act();
+    await refusal.locator('.monaco-button', { hasText: t('Trust this folder') }).waitFor();
   };
-  await step(
-    "in a folder that is not trusted an image's own program runs, and nobody is asked for anything",
-    async () => {
-      await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
-      await closeWelcome(page);
-      await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
-      await page.locator('.pane-body .monaco-list-row', { hasText: 'node-3' }).first().waitFor();
-      await apply(page, 'kubia-rc.yaml', t('{0}/{1} ready', 1, 1));
-      assert.equal(await toast.count(), 0);
-      await picture('30-restricted');
-    },
-  );
-  await step("a program of the folder's own waits, and says for what", async () => {
-    await apply(page, 'own.yaml', t('Trust this folder'));
-    await toast.locator('.monaco-button', { hasText: t('Trust this folder') }).waitFor();
-    await pane.first().waitFor();
-    await runCommand(page, 'Drydock: Open Graph');
-    const graph = activeWebview(page);
-    await graph.locator('.trust', { hasText: t('Your own programs run once you trust this folder') }).waitFor();
-    await openPod(page, 'own');
-    await graph.locator('.box', { hasText: t('Your own programs run once you trust this folder') }).waitFor();
-    await picture('31-restricted-pod');
-  });
-  await step('a log opens as a text, because a terminal would ask for trust', async () => {
-    await openPod(page, 'kubia');
-    await activeWebview(page).getByText(t('Open log'), { exact: true }).click();
-    await page.locator('.view-line', { hasText: /Kubia\sserver\sstarting/ }).waitFor();
-    assert.equal(await page.locator('.monaco-dialog-box').count(), 0);
-    await page.locator('.statusbar-item', { hasText: 'Drydock Log' }).waitFor();
-    await page.locator('.tab', { hasText: '.log' }).click({ button: 'middle' });
-    await runCommand(page, 'Drydock: Open Graph');
-  });
-  await step('in a trusted window beside it the same program runs, in the same lab', async () => {
-    const trusted = path.join(scratch, 'my-own');
-    mkdirSync(trusted);
-    writeFileSync(path.join(trusted, 'mine.yaml'), own.replaceAll('own', 'mine'));
-    const other = await code.open(trusted);
-    await other
-      .locator('.monaco-button', { hasText: /^Yes, / })
+  const run = (line: string) => terminal.runs({ run: line }, () => terminal.enter(line));
+
+  await step('the first app runs, and its manifest can be applied', async () => {
+    await page
+      .locator('.monaco-button', { hasText: /^No, / })
       .first()
-      .click();
-    await apply(other, 'mine.yaml', t('{0}/{1} ready', 1, 1));
-    await other.locator('.activitybar [aria-label^="Drydock"]').first().click();
-    await other
-      .locator('.pane-body', { hasText: t('Programs from {0} run once you trust that folder', workspace) })
-      .first()
-      .waitFor();
-    await other.screenshot({ path: path.join(screens, '31-trusted-beside.png') });
-    await other.close();
-    await pane.first().waitFor();
+      .click({ timeout: 3 * waitMsMax });
+    const welcome = await webviewWith(page, 'button.start');
+    await welcome.getByRole('button', { name: t('Start my first app') }).click();
+    await (await webviewWith(page, '.summary')).getByText(t('{0} of {1} pods ready', 2, 2)).waitFor();
+    await picture('30-restricted');
+    await welcome.getByText('hello-app.yaml').click();
+    await lens(t('Apply')).click();
+    await page.locator('.statusbar-item', { hasText: 'deployment.apps/hello' }).waitFor();
+    await runCommand(page, 'View: Close All Editors');
   });
-  await step('after the folder is trusted the program runs by itself, and the others run on', async () => {
-    const graph = activeWebview(page);
-    await graph.locator('.trust .action', { hasText: t('Trust this folder') }).click();
+  await step('YAML help and the preview work', async () => {
+    await openFile(page, 'wrong.yaml');
+    await page.locator('.squiggly-error').first().waitFor();
+    await openFile(page, 'own.yaml');
+    await runCommand(page, 'Drydock: Preview This File as a Picture');
+    await webviewWith(page, 'body:has-text("own")');
+    await runCommand(page, 'View: Close All Editors');
+  });
+  await step('Apply, Delete, a restore, an import and a new lesson get the same sentence and button', async () => {
+    await isRefused(() => applyInExplorer(page, 'own.yaml'));
+    await openFile(page, 'own.yaml');
+    await isRefused(() => lens(t('Apply')).click());
+    await picture('31-refused');
+    for (const title of [
+      'Delete Manifests from Cluster',
+      'Restore Cluster from a File',
+      'Import',
+      'Write a New Lesson',
+    ])
+      await isRefused(() => runCommand(page, `Drydock: ${title}`));
+    await runCommand(page, 'Notifications: Clear All Notifications');
+  });
+  await step('the terminal is the lab’s, without the folder and the computer’s programs', async () => {
+    await runCommand(page, 'Drydock: Open Drydock Terminal');
+    await terminal.prompt();
+    await terminal.shows(t('In Restricted Mode, this terminal does not show the open folder.'));
+    await run(`echo "[$(ls /workspaces)]"; cat ${workspace}/own.yaml; git --version`);
+    await terminal.shows(/\[\]\n.*No such file.*\ngit: .*신뢰/);
+    await run('echo $(kubectl get nodes,deployments -o name)');
+    await terminal.shows(/^node\/node-1 node\/node-2 node\/node-3 deployment.apps\/hello$/m);
+    await picture('31-restricted-terminal');
+  });
+  await step('a fix neither changes nor applies the folder’s file', async () => {
+    await run('kubectl run typo --image=ngnix');
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'Drydock: Open Graph');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.problems').click();
+    await isRefused(() => graph.locator('.action', { hasText: 'nginx' }).first().click());
+    assert.equal(readFileSync(path.join(workspace, 'typo.yaml'), 'utf8'), typo);
+    await runCommand(page, 'Notifications: Clear All Notifications');
+  });
+  await step('an exercise and an exam ask before they begin', async () => {
+    await runCommand(page, 'Drydock: Mock Exam…');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'CKAD' }).first().click();
+    await dialogButton(t('Open in an Empty Window')).waitFor();
+    await page.keyboard.press('Escape');
+  });
+  const openLesson = async (title: string) => {
+    await runCommand(page, 'Drydock: Open Lesson');
+    await page.locator('.quick-input-widget input').fill(title);
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first().click();
+  };
+  await step('a lesson can move to an empty window, where it opens by itself', async () => {
+    await openLesson('파드: 첫 번째 앱');
+    await dialogButton(t('Open in an Empty Window')).waitFor();
+    await picture('32-lesson-question');
+    const [empty] = await Promise.all([
+      page.context().waitForEvent('page'),
+      dialogButton(t('Open in an Empty Window')).click(),
+    ]);
+    await webviewWith(empty, '.facts:has-text("파드: 첫 번째 앱")', 3 * waitMsMax);
+    await terminalOf(empty).shows('first-app');
+    await partsOf(empty).picture('33-empty-window');
+    await empty.close();
+  });
+  await step('after the folder is trusted, the lesson opens here', async () => {
+    await openLesson('레이블');
+    await dialogButton(t('Trust this folder')).click();
     await page
       .locator('.workspace-trust-editor .monaco-button', { hasText: /^Trust$/ })
       .first()
       .click();
-    await graph.locator('.summary', { hasText: t('{0} of {1} pods ready', 3, 3) }).waitFor();
-    assert.equal(await graph.locator('.trust').isVisible(), false);
-    for (const name of ['own', 'kubia']) {
-      await openPod(page, name);
-      const box = graph.locator('.box', { hasText: `${name}-` });
-      await box.waitFor();
-      assert.ok(!(await box.innerText()).includes(t('Restarts')), 'it has not been restarted');
-    }
-    await picture('32-trusted');
+    await webviewWith(page, '.facts:has-text("레이블")');
+    await picture('34-trusted');
   });
-  await step('a lesson speaks Korean', async () => {
+  await step('and its manifests are applied', async () => {
     await runCommand(page, 'View: Close All Editors');
-    await page.locator('.pane-body .monaco-list-row', { hasText: '파드: 첫 번째 앱' }).first().dblclick();
-    const lesson = await webviewWith(page, '.bar');
-    await lesson.locator('.option').first().waitFor();
-    await lesson.locator('.type', { hasText: t('Predict') }).waitFor();
-    await page.locator('.statusbar-item', { hasText: `${t('Lesson lab')} · ` }).waitFor();
-    await picture('33-korean-lesson');
+    await page.locator('.statusbar-item', { hasText: t('My lab') }).waitFor();
+    await openFile(page, 'own.yaml');
+    await lens(t('Apply')).click();
+    await page.locator('.codelens-decoration', { hasText: t('{0}/{1} ready', 1, 1) }).waitFor();
   });
 });
-
-/** Opens the box of a controller's pod, if it is not open. */
-async function openPod(page: Page, name: string): Promise<void> {
-  const pod = activeWebview(page).locator(`.pod[title^="${name}-"]`).first();
-  if (!/\bopen\b/.test((await pod.getAttribute('class')) ?? '')) await pod.click();
-}

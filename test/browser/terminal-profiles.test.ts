@@ -58,6 +58,7 @@ it('the terminal follows the user’s choice of shell', async ({ walk }) => {
       return (await terminal.text()).includes('git version');
     };
     await until(() => 'git is still refused', runsGit, 500);
+    await terminal.shows(/later \$$/); // the folder is mounted now
   });
   await step('each kind of terminal has a profile', async () => {
     for (const [profile, prompt] of [

@@ -24,7 +24,7 @@ spec:
     - port: 80
 `;
 
-/** Fixes from Why? in a folder that is not trusted, while all files are closed. */
+/** Fixes from Why? while all files are closed. */
 it('Why? fixes closed files', async ({ walk }) => {
   const { scratch, step } = walk;
   const workspace = path.join(scratch, 'closed-files');
@@ -40,8 +40,7 @@ it('Why? fixes closed files', async ({ walk }) => {
   for (const [name, content] of Object.entries(files)) writeFileSync(path.join(workspace, name), content);
   const read = (name: string, encoding: BufferEncoding = 'utf8') => readFileSync(path.join(workspace, name), encoding);
   const code = await startVsCode(walk, 'why-files', {
-    settings: { 'drydock.language': 'ko', 'security.workspace.trust.startupPrompt': 'always' },
-    asksForTrust: true,
+    settings: { 'drydock.language': 'ko' },
   });
   const page = await code.open(workspace);
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -55,8 +54,7 @@ it('Why? fixes closed files', async ({ walk }) => {
     await graph.locator('.action', { hasText: 'app=shop' }).first().click();
     await graph.locator('.problems').waitFor({ state: 'hidden' });
   };
-  await step('a fix changes the only file of an object, also if it is closed and not trusted', async () => {
-    await page.locator('.monaco-button', { hasText: /^No, / }).first().click();
+  await step('a fix changes the only file of an object, also if it is closed', async () => {
     await closeWelcome(page);
     await applyInExplorer(page, 'pod.yaml');
     await page.locator('.statusbar-item', { hasText: 'pod/shop' }).waitFor();

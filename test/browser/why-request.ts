@@ -18,7 +18,7 @@ spec:
             backend: { service: { name: alone, port: { number: 80 } } }
 `;
 
-/** Follows requests in a folder that is not trusted at first. It needs site.yaml, and the pod shop behind the Service alone. */
+/** Follows requests. It needs site.yaml, and the pod shop behind the Service alone. */
 export async function requestSteps(page: Page, step: Step): Promise<void> {
   const { picture } = partsOf(page);
   const graph = await webviewWith(page, '.grid');
@@ -52,7 +52,6 @@ export async function requestSteps(page: Page, step: Step): Promise<void> {
   await step('a failed curl in a pod keeps its exit code, and gets a link to its path', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     const line = (hasText: string) => page.locator('.xterm-rows > div', { hasText });
-    await page.locator('.monaco-dialog-box .monaco-button', { hasText: /^Trust/ }).click();
     await line('closed-files $').waitFor();
     await page.locator('.xterm-screen').click();
     await page.keyboard.type('kubectl exec shop -- curl -s aloen; echo code=$?\n');

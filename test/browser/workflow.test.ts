@@ -48,7 +48,6 @@ it('a user runs a workflow', async ({ walk }) => {
       .first()
       .click();
     await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor({ state: 'detached' });
-    await page.keyboard.press('Escape');
   });
   await step('a workflow runs from the line above it, and each step has its log', async () => {
     await run('release.yml');

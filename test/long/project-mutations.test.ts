@@ -43,7 +43,7 @@ it.concurrent.for([7, 2, 8, 5, 4, 6, 3, 1])(
     withLab({ program, time: 'real', isOnDisk: true }, async ({ session, home: folder }) => {
       const source = path.join(lessonsFolder, milestoneId(milestone));
       const lesson = await readLessonAt(source, 'en');
-      const options = { cliPath: program.cliPath, folder, isTrusted: () => true, onLog: console.log };
+      const options = { cliPath: program.cliPath, folder, onLog: console.log };
       const lab = new MilestoneLab(session, lesson, () => createScene(session, lesson, source, options));
       const earlier = await readReference(lessonsFolder, milestone - 1);
       await lab.setScene();

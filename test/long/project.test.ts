@@ -52,7 +52,7 @@ async function startProject() {
   onTestFinished(async () => void (await cluster.stop()));
   const session = await connectSession(cluster.kubeconfig, 60_000, () => undefined);
   onTestFinished(() => session.dispose());
-  const options = { cliPath: program.cliPath, folder, isTrusted: () => true, onLog: console.log };
+  const options = { cliPath: program.cliPath, folder, onLog: console.log };
   const openMilestone = async (milestone: number) => {
     await copyProjectFiles(sourceOf(milestone), folder);
     const scene = createScene(session, await readLessonAt(sourceOf(milestone), 'en'), sourceOf(milestone), options);

@@ -1,8 +1,8 @@
 // @module-tag isolated
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { readReplayableLessons, replayInNewLab } from '../../scripts/lesson/replay.ts';
+import { readReplayableLessons } from '../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { root } from '../../scripts/root.ts';
 import { buildProgram } from '../support/program.ts';
@@ -12,7 +12,6 @@ import { seed } from './sample.ts';
 const program = await buildProgram();
 const lessons = await readReplayableLessons();
 
-// A lesson without needsTrust has an untrusted folder's credentials here.
 for (const name of [...lessons.map(({ id }) => id), path.join(root, 'media', 'my-lesson')]) {
   const plan = drawRetryPlan(await readLessonAt(name, 'en'), seed);
   it(`finishes ${path.basename(name)} after "${plan.button}" at ${plan.stepId} (SEED=${seed})`, () =>
@@ -37,9 +36,3 @@ for (const { id, steps } of lessons.filter(({ steps }) => steps.some(({ asks }) 
 
 it('goes on after Show me, when the replay has killed the cluster', () =>
   retryLesson('etcd-backup', { button: 'Show me', stepId: 'switch' }, { program }));
-
-for (const { id, steps } of lessons.filter(({ needsTrust }) => needsTrust))
-  it(`can't replay ${id}, which has needsTrust, for an untrusted folder`, () =>
-    expect(
-      replayInNewLab(id, { program, isTrusted: false, target: { stepId: steps.at(-1)?.id ?? '', isShown: true } }),
-    ).rejects.toThrow(/^replay of step \w/));

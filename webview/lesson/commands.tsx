@@ -14,10 +14,9 @@ type CommandRow = LessonStepView['commands'][number] & { count: number };
 
 /** The commands of a step, and the buttons that lead to a terminal. */
 export function Commands({ step, hasScratchFile }: CommandsProps): JSX.Element {
-  const { commands, needsTerminal, needsSecondTerminal, terminalNotice } = step;
+  const { commands, needsTerminal, needsSecondTerminal } = step;
   return (
     <div class="commands">
-      {terminalNotice !== undefined && <p class="asks-trust">{terminalNotice}</p>}
       {joinHidden(commands).map(({ run, hasButton, lacksValue, count }, index) => (
         <div class="command" key={index}>
           {run === '' ? (

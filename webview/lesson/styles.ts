@@ -83,7 +83,6 @@ input[type=text][aria-invalid=true] { border-color: var(--vscode-errorForeground
 .ask .error { margin: 0; font-size: 13px; }
 .ask .error:not(:empty) { margin: -6px 0 var(--gap); }
 textarea { height: 60px; resize: vertical; }
-.asks-trust { margin: 0 0 8px; padding-left: 10px; border-left: 3px solid var(--vscode-editorInfo-foreground); font-size: 13px; }
 .command { display: flex; align-items: center; gap: 8px; margin: 0 0 2px; padding: 1px 1px 1px 10px; min-height: 26px; border: 1px solid var(--line); border-radius: 3px; background: var(--vscode-textCodeBlock-background); }
 .commands { margin: 0 0 var(--gap); }
 :is(main, .warnings) .button { min-height: 26px; padding: 0 12px; font-size: 13px; }

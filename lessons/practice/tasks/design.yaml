@@ -15,8 +15,8 @@
   start: [{ make: "Deployment {{name}}" }]
   title: { en: Build and ship an image, ko: 이미지 빌드하고 배포하기 }
   text:
-    en: "Build the folder `files/site` as the image `crew/site-{{suffix}}:{{tag}}`, push it, and let the Deployment `{{name}}` run it. The lab's registry takes the user `crew` with any password. If a command says `trust this folder`, click Restricted Mode at the bottom left."
-    ko: "`files/site` 폴더를 이미지 `crew/site-{{suffix}}:{{tag}}`(으)로 빌드해 푸시하고, 디플로이먼트 `{{name}}`이(가) 그 이미지를 실행하게 하세요. 실습 환경의 레지스트리에는 사용자 `crew`와 아무 비밀번호로 로그인할 수 있습니다. 명령이 `trust this folder`라고 하면 창 왼쪽 아래의 제한 모드(`Restricted Mode`)를 눌러 폴더를 신뢰하세요."
+    en: "Build the folder `files/site` as the image `crew/site-{{suffix}}:{{tag}}`, push it, and let the Deployment `{{name}}` run it. The lab's registry takes the user `crew` with any password."
+    ko: "`files/site` 폴더를 이미지 `crew/site-{{suffix}}:{{tag}}`(으)로 빌드해 푸시하고, 디플로이먼트 `{{name}}`이(가) 그 이미지를 실행하게 하세요. 실습 환경의 레지스트리에는 사용자 `crew`와 아무 비밀번호로 로그인할 수 있습니다."
   checks:
     - &pushed
       id: pushed
@@ -59,8 +59,8 @@
       CMD ["sleep", "86400"]
   title: { en: Change a Dockerfile, ko: Dockerfile 고치기 }
   text:
-    en: "Change [the Dockerfile](files/site/Dockerfile) in `files/site`: the image itself sets `MODE={{mode}}` and runs as the user {{user}}. Push it as `crew/site-{{suffix}}:{{tag}}` (log in as `crew`, with any password). Then run it as a pod `trial` with the label `run=trial`, which sets neither a variable nor a user. If a command says `trust this folder`, click Restricted Mode at the bottom left."
-    ko: "`files/site`의 [Dockerfile](files/site/Dockerfile)을 고쳐, 이미지 자체가 환경 변수 `MODE={{mode}}`을(를) 갖고 사용자 {{user}}(으)로 실행되게 하세요. `crew`와 아무 비밀번호로 로그인해 `crew/site-{{suffix}}:{{tag}}`(으)로 푸시한 뒤, 레이블이 `run=trial`인 파드 `trial`로 실행하세요. 파드에서는 변수도 사용자도 지정하지 않습니다. 명령이 `trust this folder`라고 하면 창 왼쪽 아래의 제한 모드(`Restricted Mode`)를 눌러 폴더를 신뢰하세요."
+    en: "Change [the Dockerfile](files/site/Dockerfile) in `files/site`: the image itself sets `MODE={{mode}}` and runs as the user {{user}}. Push it as `crew/site-{{suffix}}:{{tag}}` (log in as `crew`, with any password). Then run it as a pod `trial` with the label `run=trial`, which sets neither a variable nor a user."
+    ko: "`files/site`의 [Dockerfile](files/site/Dockerfile)을 고쳐, 이미지 자체가 환경 변수 `MODE={{mode}}`을(를) 갖고 사용자 {{user}}(으)로 실행되게 하세요. `crew`와 아무 비밀번호로 로그인해 `crew/site-{{suffix}}:{{tag}}`(으)로 푸시한 뒤, 레이블이 `run=trial`인 파드 `trial`로 실행하세요. 파드에서는 변수도 사용자도 지정하지 않습니다."
   checks:
     - *pushed
     - id: plain

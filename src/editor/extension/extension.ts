@@ -13,6 +13,7 @@ import { isFailedKubectl, offeredKey } from './views/terminal/failed-kubectl.ts'
 import { panelTerminalKey } from './views/terminal/panel-key.ts';
 import type { TreeEntry } from './views/tree/tree-entry.ts';
 import { welcomedKey } from './course/welcome/welcomed-key.ts';
+import { handedOverKey } from './course/panel/handed-over-key.ts';
 
 /** Measured as early as possible in this module. */
 const moduleAtMs = performance.now();
@@ -128,6 +129,8 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     look(vscode.window.activeTextEditor);
     if (context.workspaceState.get(ownLayoutKey) !== undefined) load(); // it gives the layout back after the lesson
     if (context.workspaceState.get(panelTerminalKey) !== undefined) void load().terminal.restore();
+    if (context.globalState.get(handedOverKey) !== undefined && vscode.workspace.workspaceFolders === undefined)
+      load().openHandedOver();
     if (autoStart() === 'always') load().autoStart();
     if (context.globalState.get(welcomedKey) === true)
       void vscode.commands.executeCommand('setContext', welcomedKey, true);

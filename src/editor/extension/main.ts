@@ -34,6 +34,7 @@ import { reach, watchMilestones } from './cluster/lab/walkthrough.ts';
 import { createWorkflowLenses } from './commands/workflow-commands.ts';
 import { createImageNotes } from './views/real-cluster/image-notes.ts';
 import { runIfAvailable } from './ui/desktop-only.ts';
+import { openHandedOver } from './course/panel/trusted-window.ts';
 
 /** The API that activate() returns to tests and other extensions. */
 export interface DrydockApi {
@@ -67,6 +68,8 @@ export interface Main extends Parts {
   offerTerminal(): Promise<void>;
   /** Starts the cluster if it is not running. Shows errors to the user. */
   autoStart(): void;
+  /** Opens the lesson that a window in Restricted Mode has left to this one. */
+  openHandedOver(): void;
   run(id: CommandId, args: readonly unknown[]): Promise<unknown>;
 }
 
@@ -103,6 +106,7 @@ export function createMain(registered: Registered): Main {
     autoStart() {
       if (chosen.other === undefined && !parts.lessonPanel.isBeingRestored) void report(ready);
     },
+    openHandedOver: () => void report(() => openHandedOver(registered.context)),
     run: (id, args) => report(async () => runIfAvailable(id, () => commands[id](args))),
   };
 }

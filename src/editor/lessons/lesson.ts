@@ -27,8 +27,6 @@ export interface Lesson {
   readonly usesWholeCluster: boolean;
   /** It runs in a lab of its own, which a replay can rebuild. The editor sets it for the course's lessons. */
   readonly ownLab?: true;
-  /** Its solution runs programs that wait until the user trusts the folder. */
-  readonly needsTrust?: true;
   /** The programs that it runs, of those that not every Drydock has. Without one of them, it can only be read. */
   readonly needs?: readonly LessonNeed[];
   /** It runs in a lab of its own, whose cluster the learner builds with kubeadm. */

@@ -117,8 +117,6 @@ export interface LessonStepView {
   readonly commands: readonly { readonly run: string; readonly hasButton: boolean; readonly lacksValue?: boolean }[];
   /** The learner has something to type, perhaps without seeing a command. */
   readonly needsTerminal: boolean;
-  /** Stands above the commands if VS Code will ask something before it opens a terminal. */
-  readonly terminalNotice?: string | undefined;
   /** A command that the learner types keeps its terminal busy, so another one is needed. */
   readonly needsSecondTerminal: boolean;
   /** Files that the panel offers to open with a button, because the text has no link to them. */

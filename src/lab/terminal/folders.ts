@@ -16,12 +16,9 @@ export interface TerminalFolders {
 }
 
 /** Mounts the folders of a place, and the terminal's own. Creates its own if they are missing. */
-export function mountFolders(place: ShellPlace, ownFolder: string, isTrusted: () => boolean): TerminalFolders {
+export function mountFolders(place: ShellPlace, ownFolder: string): TerminalFolders {
   const direct = (mountPath: string, folder: string, additions?: ReadonlyMap<string, string>): [string, MountPoint] => {
-    const volume = new DirectVolume(openDirectFolder(folder, additions), learner.id, {
-      mountPath,
-      mayLeave: isTrusted,
-    });
+    const volume = new DirectVolume(openDirectFolder(folder, additions), learner.id, mountPath);
     return [mountPath, { node: volume.root, volume, readOnly: false, source: folder }];
   };
   const own = (name: string): string => {

@@ -298,7 +298,7 @@ export class LabTerminal implements TerminalContext {
   }
 
   private mount(place: ShellPlace): TerminalFolders {
-    const folders = mountFolders(place, this.ownFolder, () => this.isTrusted);
+    const folders = mountFolders(place, this.ownFolder);
     for (const at of this.folders?.mounts.keys() ?? []) this.mounts.delete(at);
     for (const [at, mount] of folders.mounts) this.mounts.set(at, mount);
     this.variables.set('KUBECONFIG', folders.kubeconfig);

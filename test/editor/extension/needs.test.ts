@@ -101,7 +101,7 @@ describe('a lesson that needs the desktop', async () => {
   const sentence = 'This lesson needs Git, so read it here, or take it with Drydock on the desktop.';
   const viewOf = (id: string) => {
     const state = stateWithoutCluster(lessons[ids.indexOf(id)] as never, noProgress);
-    return toLessonView(state, { course, lessons, glossary: [], allButtons: false, terminalNotice: undefined });
+    return toLessonView(state, { course, lessons, glossary: [], allButtons: false });
   };
 
   it('is marked on the map, and Continue passes it', () => {

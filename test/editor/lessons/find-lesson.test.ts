@@ -204,7 +204,7 @@ describe('the documents on the course map', () => {
 });
 
 it('no checklist is complete while its step has an unanswered question', () => {
-  const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
+  const options = { ...sources.en, allButtons: false };
   const openRows = lessons.flatMap((lesson) =>
     lesson.steps
       .filter(({ checks, questions, asks }) => checks.length > 0 && questions.length > 0 && asks.length === 0)
@@ -218,7 +218,7 @@ it('no checklist is complete while its step has an unanswered question', () => {
 });
 
 it('a wrong guess comes with the right answer', () => {
-  const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
+  const options = { ...sources.en, allButtons: false };
   const progress = { ...noProgress, doneSteps: ['guess', 'two-systems'], choices: { 'guess/': 'two' } };
   const [view] = lessons.slice(0, 1).map((lesson) => toLessonView(stateWithoutCluster(lesson, progress), options));
   expect(view?.step.guess?.rightAnswer).toMatch(/^One server, without virtual machines/);
@@ -239,7 +239,7 @@ it('the map counts a lesson whose tasks are done, and marks its recap as open', 
 });
 
 it('a lesson offers the next core lesson too, if that is another one', () => {
-  const options = { ...sources.en, allButtons: false, terminalNotice: undefined };
+  const options = { ...sources.en, allButtons: false };
   const offers = lessons
     .filter(({ id }) => ['pods', 'labels', 'project-1', 'debugging', 'requests', 'project-3'].includes(id))
     .map((lesson) => toLessonView(stateWithoutCluster(lesson, noProgress), options).nextCoreLesson?.id);
@@ -248,7 +248,7 @@ it('a lesson offers the next core lesson too, if that is another one', () => {
 
 it('the end of a lesson leads past skipped Docker lessons, and says where the core path ends', () => {
   const progressOf = (id: string) => ({ ...noProgress, isSkipped: sources.en.course.docker.includes(id) });
-  const options = { ...sources.en, allButtons: false, terminalNotice: undefined, progressOf };
+  const options = { ...sources.en, allButtons: false, progressOf };
   const [early, last] = lessons
     .filter(({ id }) => ['behind-the-scenes', 'project-3'].includes(id))
     .map((one) =>

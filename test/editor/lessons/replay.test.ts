@@ -103,7 +103,7 @@ it('starts no program of the computer for a teacher’s script, even in a truste
   writeFileSync(path.join(bin, 'stub'), `#!/bin/sh\n: > '${trace}'\n`, { mode: 0o755 });
   vi.stubEnv('PATH', bin);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const replay = replayInNewLab(teachersLesson(['stub']), { program, isTrusted: true });
+  const replay = replayInNewLab(teachersLesson(['stub']), { program });
   await expect(replay).rejects.toThrow('stub: 이 컴퓨터의 프로그램은 신뢰하는 폴더에서만');
   expect(existsSync(trace)).toBe(false);
 });
@@ -114,7 +114,7 @@ it('keeps a teacher’s script out of another lab, even with its kubeconfig', ()
     const folder = teachersLesson([`echo first\n${create} || true`, `${create} && false`]);
     mkdirSync(path.join(folder, 'files'));
     writeFileSync(path.join(folder, 'files', 'other'), readFileSync(other.kubeconfigPath));
-    const replay = replayInNewLab(folder, { program, time: 'real', isTrusted: true });
+    const replay = replayInNewLab(folder, { program, time: 'real' });
     await expect(replay).rejects.toThrow('레슨의 명령은 실습 환경에서만');
     const { items } = await other.client
       .resource(resourceRefs.ConfigMap)

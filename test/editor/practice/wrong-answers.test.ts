@@ -62,7 +62,6 @@ describe('an answer that passes all checks is refused, and its checklist stays o
           course: undefined,
           glossary: [],
           allButtons: false,
-          terminalNotice: undefined,
         });
         expect(step?.checks.map(({ isPassed }) => isPassed)).toEqual([...checks.map(() => true), false]);
       });

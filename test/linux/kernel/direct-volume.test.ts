@@ -25,9 +25,7 @@ function setUp(platform = process.platform, additions: Record<string, string> = 
   fs.mkdirSync(folder);
   fs.writeFileSync(path.join(outside, 'secret'), 'secret');
   const added = new Map(Object.entries(additions).map(([name, file]) => [name, path.join(outside, file)]));
-  const files = mounted(
-    new DirectVolume(openDirectFolder(folder, added, platform), 0, { mountPath: '/w', mayLeave: () => false }),
-  );
+  const files = mounted(new DirectVolume(openDirectFolder(folder, added, platform), 0, '/w'));
   return { outside, folder, files, real: (name: string) => path.join(folder, name) };
 }
 
@@ -122,20 +120,13 @@ describe('A folder of the computer as a volume', () => {
     },
   );
 
-  it.skipIf(process.platform === 'win32')(
-    'follows an absolute link that stays inside, and makes no link that leaves',
-    () => {
-      const { files, real } = setUp();
-      files.makeFolder('/w/folder');
-      files.writeFile('/w/file', encodeText('text'));
-      fs.symlinkSync(real('file'), real('folder/link'));
-      expect(decodeText(files.readFile('/w/folder/link'))).toBe('text');
-      const made = ['../file', '../../secret', '/etc/passwd', 'x/../..'].map((target, at) =>
-        outcome(() => files.makeLink(target, `/w/folder/${at}`)),
-      );
-      expect(made).toEqual(['done', 'EPERM', 'EPERM', 'EPERM']);
-    },
-  );
+  it.skipIf(process.platform === 'win32')('follows an absolute link that stays inside', () => {
+    const { files, real } = setUp();
+    files.makeFolder('/w/folder');
+    files.writeFile('/w/file', encodeText('text'));
+    fs.symlinkSync(real('file'), real('folder/link'));
+    expect(decodeText(files.readFile('/w/folder/link'))).toBe('text');
+  });
 
   it.each(['..\\secret', 'C:x', 'file:stream', 'NUL', 'con.txt', 'COM1', 'name.', 'name ', 'a*'])(
     'refuses the name "%s" on Windows',

@@ -14,6 +14,7 @@ import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { diffTexts } from '../views/argo-cd/application-diff.ts';
 import { showInformation } from '../ui/notifications.ts';
+import { requireTrust } from '../ui/require-trust.ts';
 
 /** The commands for Argo CD's Applications. They write what Argo CD's own page writes, so they work with it, too. */
 export function applicationCommands({ context, texts, withObject }: Parts) {
@@ -101,7 +102,7 @@ const patch = ({ client }: ClusterSession, { metadata }: Application, change: ob
 async function share(application: Application, ownFolder: string): Promise<void> {
   const folder = unsharedFolderOf(application);
   if (folder === undefined || !/^(?:[a-z]:\\|\/(?![\\/]))/i.test(folder)) return;
-  if (!vscode.workspace.isTrusted) return vscode.commands.executeCommand('drydock.trustFolder');
+  requireTrust();
   const words = ['config', '--local', sharedRepositorySetting, 'true'];
   const isAllowed = await agrees({
     message: t('May the lab read the repository {0}?', folder),

@@ -11,10 +11,11 @@ import { createNamespace } from '../cluster/apply/create-namespace.ts';
 import type { ClusterSession } from '../cluster/connection/session.ts';
 import { isOfLesson } from '../editing/documents/file-namespace.ts';
 import { fixAll } from '../editing/manifests/fix-all.ts';
-import type { Review } from '../editing/manifests/manifest-actions.ts';
+import { requireTrustFor, type Review } from '../editing/manifests/manifest-actions.ts';
 import type { ManifestInFile } from '../editing/manifests/manifest-in-file.ts';
 import { pickManifests, pickOneManifest } from '../editing/manifests/pick-manifests.ts';
 import { offerKustomization } from '../editing/tool-files/patches.ts';
+import { requireTrust } from '../ui/require-trust.ts';
 
 /** Apply, and the other commands for the manifests of a file. */
 export function manifestCommands(parts: Parts) {
@@ -23,6 +24,7 @@ export function manifestCommands(parts: Parts) {
   const apply = async (args: readonly unknown[], review?: typeof reviewForUser) => {
     graph.showNow();
     const picked = await pickManifests(language, args);
+    requireTrustFor(picked); // before any question
     if (offerKustomization(picked.map(({ uri }) => uri))) return undefined;
     if (!(await confirmLab(picked.map(({ uri }) => uri)))) return undefined;
     // A lesson's next command reads the file from the disk.
@@ -47,6 +49,7 @@ export function manifestCommands(parts: Parts) {
     },
     'drydock.createNamespace': async ([name]) => {
       if (typeof name !== 'string') return;
+      requireTrust();
       await withSession((session) => createNamespace(session, name));
       language.clusterChanged();
       tell(`namespace/${name} ${t('created')}`);

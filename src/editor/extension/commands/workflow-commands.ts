@@ -7,9 +7,9 @@ import { t } from '../ui/l10n.ts';
 import { readUserText, saveUnlessMisread } from '../ui/user-text.ts';
 import { runWorkflowProgram } from '../views/workflows/workflow-process.ts';
 import { createWorkflowView, type WorkflowView } from '../views/workflows/workflow-view.ts';
-import { showWarning } from '../ui/notifications.ts';
 import { localFilesLike } from '../ui/local-files.ts';
 import { canRun } from '../ui/desktop-only.ts';
+import { requireTrust } from '../ui/require-trust.ts';
 
 const pattern = '**/.github/workflows/*.{yml,yaml}';
 
@@ -34,7 +34,7 @@ export function createWorkflowLenses(): Disposable {
 export function workflowCommands({ context, keep, ready, report }: Parts): Pick<Commands, 'drydock.runWorkflow'> {
   let view: WorkflowView | undefined;
   const run = async (given: unknown): Promise<unknown> => {
-    if (!vscode.workspace.isTrusted) return askForTrust();
+    requireTrust();
     const uri = given instanceof vscode.Uri ? given : await pickWorkflow();
     if (uri === undefined) return;
     const document = openDocumentOf(uri);
@@ -47,13 +47,6 @@ export function workflowCommands({ context, keep, ready, report }: Parts): Pick<
     );
   };
   return { 'drydock.runWorkflow': ([given]) => run(given) };
-}
-
-function askForTrust(): void {
-  void showWarning(
-    t('A workflow runs programs and can commit to your repository. So it runs only in a folder that you trust.'),
-    t('Trust this folder'),
-  ).then((choice) => choice && vscode.commands.executeCommand('workbench.trust.manage'));
 }
 
 /** The workflow in the editor, or else one of the workspace. */

@@ -3,6 +3,7 @@ import { outageAfterMs } from './quorum-warning.ts';
 import { t } from './l10n.ts';
 import { sayReadError } from './user-text.ts';
 import { showError, showWarning } from './notifications.ts';
+import { NotTrusted } from './require-trust.ts';
 
 /** The user has asked for something of the lab while another cluster is chosen. */
 export class OnlyInLab extends Error {}
@@ -22,6 +23,10 @@ export function createReporter(log: vscode.LogOutputChannel, warnOfOutage: () =>
     if (error instanceof OnlyInLab)
       return void showWarning(error.message, t('Back to the Lab')).then(
         (choice) => choice && vscode.commands.executeCommand('drydock.chooseLab'),
+      );
+    if (error instanceof NotTrusted)
+      return void showWarning(error.message, t('Trust this folder')).then(
+        (choice) => choice && vscode.commands.executeCommand('drydock.trustFolder'),
       );
     log.error(error instanceof Error ? (error.stack ?? error.message) : String(error));
     const showLog = t('Show Log');

@@ -99,7 +99,6 @@ export function parseLesson(structureText: string, wordsText: string, files: Les
     nodes: structure.has('nodes') ? parseNodes(structure) : undefined,
     ...(structure.at('emptyMachines').flag() && parseEmptyMachines(structure)),
     ...(structure.at('ownLab').flag() && { ownLab: true }),
-    ...(structure.at('needsTrust').flag() && { needsTrust: true }),
     ...(structure.has('needs') && { needs: structure.at('needs').map(parseNeed) }),
     nodeLabels: structure.at('nodeLabels').texts(),
     secondCluster: structure.has('secondCluster')

@@ -31,8 +31,6 @@ const alwaysNeedConsole = /^(?:ssh|sftp|nano|pico|emacs|nvim|top|htop|btop|k9s|t
 const promptsWhenAlone = /^(?:python[\d.]*|py|node|irb|zsh|fish|pwsh|powershell|cmd|wsl)(?:\.exe)?$/;
 /** With these, git reads the working tree. */
 const gitReadingVerbs = ['add', 'commit', 'status', 'diff', 'stash'];
-/** What `drydock` may do in an untrusted folder. A workflow would start git. */
-const harmlessVerbs = ['files', 'doctor', 'help', '--help'];
 /** These describe the terminal's own files and commands, so they would mislead a program of the computer. */
 const ownVariables = /^(?:HOME|PATH|PWD|OLDPWD|SHELL|SHLVL|USER|TERM|EDITOR|VISUAL|_)$/;
 
@@ -82,17 +80,8 @@ export function drydockProgram(context: TerminalContext): Program {
         ),
         126,
       );
-    const isHarmless = harmlessVerbs.includes(args[0] ?? 'help') && !args.some((arg) => arg.startsWith('--data-dir'));
-    if (!context.isTrusted && !isHarmless)
-      return own.complain(
-        context.t(
-          '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
-          showInvisible(`drydock ${args[0]}`),
-        ),
-        126,
-      );
-    // An untrusted folder must not choose what Node.js or git load.
-    const { NODE_OPTIONS: _options, ...variables } = variablesFor(context, own, context.isTrusted);
+    if (!context.isTrusted) return refuseUntrusted(context, own, ['drydock', ...args.slice(0, 1)].join(' '));
+    const { NODE_OPTIONS: _options, ...variables } = variablesFor(context, own);
     return runOnPipes(own, {
       command: process.execPath,
       args: ['--', path.join(__dirname, 'cli.js'), ...args.map((arg) => computerArgument(own, arg))],
@@ -120,6 +109,16 @@ export function refuseAdministration({ t }: TerminalContext, process: Process): 
   );
 }
 
+function refuseUntrusted({ t }: TerminalContext, process: Process, name: string): Promise<number> {
+  return process.complain(
+    t(
+      '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
+      showInvisible(name),
+    ),
+    126,
+  );
+}
+
 const becomesRoot = (command: string): boolean => administrationKind(baseName(command)) === 'root';
 
 /** Offers the command of a process in the system's terminal. It has not run, so the exit code is not 0. */
@@ -127,14 +126,7 @@ function sendToConsole(context: TerminalContext, process: Process): Promise<numb
   const { window, t } = context;
   const [command = '', ...args] = process.args;
   const name = baseName(command);
-  if (!context.isTrusted)
-    return process.complain(
-      t(
-        '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
-        showInvisible(name),
-      ),
-      126,
-    );
+  if (!context.isTrusted) return refuseUntrusted(context, process, name);
   // Programs such as tmux and ssh run their arguments, and editors save them.
   if (args.some((arg) => isNodePath(arg) || arg.split(/[\s;&|]/).some(becomesRoot)))
     return refuseAdministration(context, process);
@@ -155,14 +147,7 @@ function sendToConsole(context: TerminalContext, process: Process): Promise<numb
 async function runFile(context: TerminalContext, process: Process, command: string | undefined): Promise<number> {
   const [name = '', ...args] = process.args;
   if (context.settings.lacksPrograms) return process.complain(desktopProgramHint(context.t, name), 126);
-  if (!context.isTrusted)
-    return process.complain(
-      context.t(
-        '{0}: this is a program of your computer. It runs only in a folder that you trust. In VS Code, run "Workspaces: Manage Workspace Trust".',
-        showInvisible(name),
-      ),
-      126,
-    );
+  if (!context.isTrusted) return refuseUntrusted(context, process, name);
   if (command === undefined) return process.complain(`${name}: command not found`, 127);
   const destination = findLabDestination(context.settings.labFolder, process);
   if (destination?.isDialled) return refuseDestination(context, process, destination);
@@ -184,7 +169,7 @@ async function runFile(context: TerminalContext, process: Process, command: stri
     command,
     args: args.map((arg) => computerArgument(process, arg)),
     folder,
-    variables: { ...variablesFor(context, process, true), ...withheld },
+    variables: { ...variablesFor(context, process), ...withheld },
   });
   if (exitCode === 0 || server === undefined) return exitCode;
   return process.complain(
@@ -251,11 +236,11 @@ function computerArgument({ system: { files } }: Process, arg: string): string {
   return own === undefined ? arg : before + own + (file.endsWith('/') ? path.sep : '');
 }
 
-/** The computer's variables with the lab's, and perhaps with those that the learner has exported. */
-function variablesFor(context: TerminalContext, own: Process, withExported: boolean): NodeJS.ProcessEnv {
+/** The computer's variables with the lab's, and with those that the learner has exported. */
+function variablesFor(context: TerminalContext, own: Process): NodeJS.ProcessEnv {
   const { ELECTRON_RUN_AS_NODE: _asNode, EDITOR: _editor, VISUAL: _visual, ...ofComputer } = process.env;
   const exported = [...own.environment].filter(
-    ([name, value]) => withExported && !ownVariables.test(name) && context.variables.get(name) !== value,
+    ([name, value]) => !ownVariables.test(name) && context.variables.get(name) !== value,
   );
   const kubeconfig = kubeconfigOf(own)
     .split(':')

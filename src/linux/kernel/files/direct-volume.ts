@@ -23,14 +23,6 @@ const growthBytesMax = 1024 ** 3;
 const wholeFileBytesMax = 256 * 1024 ** 2;
 const copyBytesMax = 1024 ** 2;
 
-/** How a volume treats symbolic links. */
-export interface LinkRules {
-  /** Where the volume is mounted. An absolute target below it is stored as the computer's path, and shown as this one. */
-  readonly mountPath: string;
-  /** False: a new link must point inside the volume, because other programs of the computer would follow it. */
-  mayLeave(): boolean;
-}
-
 /**
  * A folder of the computer as a volume. It keeps nothing: it reads on demand and writes through. A link is followed by
  * the FileSystem and never by the computer, so it can lead only to what is mounted.
@@ -39,14 +31,15 @@ export class DirectVolume extends Volume {
   readonly folder: DirectFolder;
   /** The user and the group that own all files. */
   readonly ownerId: number;
-  readonly links: LinkRules;
+  /** An absolute link below this path is stored as the computer's path, and shown as this one. */
+  readonly mountPath: string;
 
-  constructor(folder: DirectFolder, ownerId: number, links: LinkRules) {
+  constructor(folder: DirectFolder, ownerId: number, mountPath: string) {
     super(undefined, { bytesMax: growthBytesMax, namesLimits: true });
     this.folder = folder;
     this.ownerId = ownerId;
-    this.links = links;
-    const missing = { sizeBytes: 0, modifiedAtMs: 0, mode: 0, identity: links.mountPath, linkCount: 1, owner: '' };
+    this.mountPath = mountPath;
+    const missing = { sizeBytes: 0, modifiedAtMs: 0, mode: 0, identity: mountPath, linkCount: 1, owner: '' };
     const entry = unlessFileError(() => this.call(() => folder.stat('')));
     this.root = new DirectFolderNode(this, '', entry ?? { kind: 'folder', ...missing });
   }
@@ -224,7 +217,7 @@ class DirectFileNode extends DirectNode implements FileNode {
 
 class DirectLinkNode extends DirectNode implements LinkNode {
   readonly kind = 'link';
-  readonly target = this.owner.call((folder) => folder.linkTarget(this.path, this.owner.links.mountPath));
+  readonly target = this.owner.call((folder) => folder.linkTarget(this.path, this.owner.mountPath));
 }
 
 class DirectFolderNode extends DirectNode implements FolderNode, FolderEntries {
@@ -257,15 +250,12 @@ class DirectFolderNode extends DirectNode implements FolderNode, FolderEntries {
   /** Creates an empty file or folder like this one, a symbolic link, or a hard link to a file of the volume. */
   set(name: string, node: FileSystemNode): void {
     const path = pathIn(this, name);
-    const { links } = this.owner;
     this.owner.call((folder) => {
       if (node.kind === 'device') throw new FileError('EPERM');
       if (node instanceof DirectFileNode) folder.createHardLink(path, node.path);
       else if (node.kind === 'file') folder.createFile(path, node.mode);
       else if (node.kind === 'folder') folder.createFolder(path, node.mode);
-      else if (links.mayLeave() || staysInside(this.path, node.target))
-        folder.createLink(path, node.target, links.mountPath);
-      else throw new FileError('EPERM', 'In an untrusted folder, a link must be relative and point inside it');
+      else folder.createLink(path, node.target, this.owner.mountPath);
     });
   }
 
@@ -296,11 +286,3 @@ const pathOf = (node: FileNode | FolderNode): string => (node as FileNode & Dire
 
 const pathIn = (folder: FolderNode, name: string): string =>
   pathOf(folder) === '' ? name : `${pathOf(folder)}/${name}`;
-
-/** Other programs of the computer would follow a link that leaves the folder. `..` after a name could, through a link. */
-function staysInside(folder: string, target: string): boolean {
-  const names = target.split('/').filter((name) => name !== '.');
-  const upCount = names.lastIndexOf('..') + 1;
-  const depth = folder === '' ? 0 : folder.split('/').length;
-  return !/^\/|[\\:]/.test(target) && upCount <= depth && names.slice(0, upCount).every((name) => name === '..');
-}

@@ -68,6 +68,7 @@ vi.mock('vscode', () => {
       showWarningMessage: async () => undefined,
     },
     workspace: {
+      isTrusted: true,
       textDocuments: [],
       fs: { stat: async () => ({ type: 1 }) },
       getWorkspaceFolder: () => undefined,

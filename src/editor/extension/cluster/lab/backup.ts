@@ -8,6 +8,7 @@ import { t } from '../../ui/l10n.ts';
 import { withProgress } from '../../ui/short-notices.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { offerUndo } from './undo-restore.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 
 /** Runs `drydock …` with this window's rights. Resolves with its output, and rejects with its error. */
 export type RunDrydock = (args: readonly string[]) => Promise<string>;
@@ -39,6 +40,7 @@ export async function backUp(run: RunDrydock, given: vscode.Uri | undefined, lab
 
 /** Restores the cluster from a snapshot, if the user agrees. Without a file, the user chooses one. */
 export async function restoreFile(run: RunDrydock, given: vscode.Uri | undefined, labName: string): Promise<void> {
+  requireTrust();
   const options = { title: t('Restore the cluster from a file'), filters: snapshotFiles() };
   const file = given ?? (await chooseFileToRead(options));
   if (file === undefined) return;
@@ -86,9 +88,7 @@ function detailOf({ created, changed, deleted, keepsSecrets, fromAnotherLab }: S
     t('All pods of the cluster restart. The files in volumes stay as they are now. You can undo the restore.'),
     keepsSecrets && t('Secrets stay as they are now, because older history does not include them.'),
     fromAnotherLab &&
-      (vscode.workspace.isTrusted
-        ? t('This backup was not made in this cluster. Its programs will run on your computer: do you trust it?')
-        : t('This backup was not made in this cluster. Its Node.js programs wait until you trust this folder.')),
+      t('This backup was not made in this cluster. Its programs will run on your computer: do you trust it?'),
   ];
   return parts.filter((part) => part !== false).join('\n\n');
 }

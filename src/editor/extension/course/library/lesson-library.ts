@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
-import * as vscode from 'vscode';
+import type * as vscode from 'vscode';
 import {
   createMutex,
   type Disposable,
@@ -274,7 +274,6 @@ export function createLessonLibrary(context: vscode.ExtensionContext, log: vscod
       const scene = createScene(session, { ...lesson, id: storage.labelOf(lesson.id) }, sourceOf(lesson), {
         ...askingOwnership(lesson, progressOf(lesson.id)),
         isOwnLab,
-        isTrusted: () => vscode.workspace.isTrusted,
         cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
         folder: copyOf(lesson),
         onLog: (line) => log.info(line),

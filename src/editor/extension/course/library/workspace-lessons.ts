@@ -9,6 +9,7 @@ import { afterPause } from '../../ui/after-pause.ts';
 import { askText } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 
 /** Files that are saved together are read once. */
 const quietMs = 150;
@@ -47,8 +48,9 @@ export async function createWorkspaceLesson(
   taken: readonly string[],
   published: ReadonlyMap<string, string> = new Map(),
 ): Promise<string | undefined> {
+  requireTrust();
   const [parent] = workspaceLessonFolders();
-  if (parent === undefined) throw new Error(t('Open a folder and trust it first. Your lesson is kept there.'));
+  if (parent === undefined) throw new Error(t('Open a folder first. Your lesson is kept there.'));
   const id = await askText({
     title: t('Name of the new lesson'),
     value: templateName,

@@ -25,6 +25,7 @@ import { agrees, ask, askText } from '../../ui/ask.ts';
 import { chooseFileToRead } from '../../ui/choose-file.ts';
 import { editorColumn } from '../../ui/editor-column.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 import { showInformation, showWarning } from '../../ui/notifications.ts';
 import { openSavedFile } from '../../ui/open-saved-file.ts';
 import { tell } from '../../ui/short-notices.ts';
@@ -116,6 +117,7 @@ export async function exportProgress(
 
 /** Adds the progress and the files of an export that the user chooses. See mergeProgress and importFiles. */
 export async function importProgress(library: LessonLibrary, store: PracticeStore): Promise<void> {
+  requireTrust();
   const uri = await chooseFileToRead({ defaultUri: usualFolder(), filters: { JSON: ['json'] } });
   if (uri === undefined) return;
   const text = (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? '' : await readUserText(uri);

@@ -133,7 +133,6 @@ async function removeObstacle(open: OpenLesson): Promise<void> {
   }
 
   const { reason, subject } = scene instanceof SceneError ? scene : {};
-  if (reason === 'not trusted') return void vscode.commands.executeCommand('drydock.trustFolder');
   const other = reason === 'taken' ? (await tools.library.lessons()).find(({ id }) => id === subject) : undefined;
   if (other !== undefined && !(await mayCleanUp(tools, other))) return;
   if (other !== undefined) await makeRoom(tools, other);

@@ -23,7 +23,6 @@ import { hideErrorToasts, showWarning } from '../../ui/notifications.ts';
 import { connectPage, type Page, untilLoaded } from '../../ui/panel.ts';
 import { sayReadError } from '../../ui/user-text.ts';
 import type { CommandEvent } from '../../views/terminal/terminal-tab.ts';
-import { trustQuestionNotice } from '../../views/terminal/trust-question.ts';
 import { asExercise } from '../library/exercise-view.ts';
 import { hasExerciseFor } from '../library/practice-situation.ts';
 import type { LessonRun } from '../run/lesson-run.ts';
@@ -96,10 +95,7 @@ export class LessonHost {
         this.page.post({ type: 'cluster', state, trust: trust.notice, message }),
       ),
       trust.onDidChange(() => this.page.post({ type: 'cluster', state: cluster.state, trust: trust.notice })),
-      vscode.workspace.onDidGrantWorkspaceTrust(() => (this.lesson.milestone ? this.run.setSceneAgain() : this.show())),
       vscode.window.onDidChangeWindowState(({ focused }) => focused && this.run.windowFocused()),
-      vscode.window.onDidOpenTerminal(() => this.show()),
-      vscode.window.onDidCloseTerminal(() => this.show()),
       tools.practiceStore.onDidChange(() => this.show()),
       tools.terminal.onCommand((event) => this.noteCommand(event)),
     ])
@@ -197,11 +193,11 @@ export class LessonHost {
 
   /**
    * Moves an open lab terminal here, because the learner may type into it without asking for it. Opens one below the
-   * graph, unless VS Code would ask for trust first.
+   * graph.
    */
   private async bringTerminal(): Promise<void> {
     const { run, tools } = this;
-    const prepares = tools.layout.isArranged && (tools.terminal.canFollow || vscode.workspace.isTrusted);
+    const prepares = tools.layout.isArranged;
     // Without a session, a terminal would start a lab that the learner has stopped.
     if (run.live === undefined || (!tools.terminal.canFollow && !prepares)) return;
     // In a lesson's lab, a prompt in the user's folder would look like their own lab.
@@ -320,7 +316,6 @@ export class LessonHost {
       progressOf: (id) => library.progressOf(id),
       summary: this.summaries.get(lesson),
       hasExercise: this.opening.hasExercise,
-      terminalNotice: trustQuestionNotice(),
       unappliedFiles: live?.unappliedFiles.names,
       immutableChanges: live?.unappliedFiles.immutableChanges,
       files: live?.files,

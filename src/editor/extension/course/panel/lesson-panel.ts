@@ -20,6 +20,7 @@ import { createRunTools } from './window-run-tools.ts';
 import { pointNowhere } from '../scene/lesson-pointer.ts';
 import { deleteUnusedLabs } from '../workplace/next-lab.ts';
 import { canTake, sayMissingNeeds } from '../library/lesson-needs.ts';
+import { offerTrustedWindow, requireTrustedWindow } from './trusted-window.ts';
 
 /** The workspace remembers the open lesson, for the time after a reload. */
 const openLessonKey = 'drydock.openLesson';
@@ -41,6 +42,8 @@ export interface LessonPanel extends Disposable {
   close(): Promise<void>;
   /** The terminal of the lesson in sight, if that still has a namespace of its own and the lab is not stopped. */
   terminalPlace(): Promise<TerminalPlace | undefined>;
+  /** In Restricted Mode, offers a trusted window and cancels the caller. Call it before you prepare a lesson. */
+  requireTrustedWindow(lessonId?: string): void;
   /** Shows a document as text. It covers neither a lesson in sight nor its terminal. */
   showText(document: vscode.TextDocument): Promise<void>;
   /** Call this when the lessons have changed, or their language. */
@@ -92,6 +95,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
         t('Close'),
       );
     if (!canTake(lesson)) return readInstead(lesson);
+    requireTrustedWindow(context, lessonId);
     void context.workspaceState.update(openLessonKey, lessonReferenceOf(lessonId));
     terminal.leaveOtherLessons(lessonId);
     if (host === undefined) return createFor(lesson);
@@ -138,8 +142,10 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       // Another window may have cleaned the exercise up.
       const isGone = isExercise(lessonId) && !(await library.exercises.stored()).includes(lessonId);
       const lesson = isGone ? undefined : await find(lessonId);
-      if (lesson === undefined || host !== undefined) panel.dispose();
-      else adopt(restorePanel(tools, panel), lesson);
+      if (lesson === undefined || host !== undefined) return void panel.dispose();
+      if (vscode.workspace.isTrusted) return adopt(restorePanel(tools, panel), lesson);
+      panel.dispose();
+      void offerTrustedWindow(context, { lessonId });
     },
     terminalPlace: async () =>
       host?.panel.visible &&
@@ -148,6 +154,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       cluster.state !== 'stopped'
         ? terminalPlaceOf(tools, host.lesson)
         : undefined,
+    requireTrustedWindow: (lessonId) => requireTrustedWindow(context, lessonId),
     async showText(document) {
       if (!host?.panel.visible) return showDocument(document);
       const viewColumn = columnBeside(host.panel.viewColumn);

@@ -67,7 +67,6 @@ export interface LessonViewOptions {
   /** With the learner's own variants. Undefined until it is read. */
   readonly course: Course | undefined;
   readonly glossary: readonly Term[];
-  readonly terminalNotice: string | undefined;
   /** Shuffles each question's options. Undefined: they keep their written order. */
   readonly seed?: string | undefined;
   readonly progressOf?: (lessonId: string) => LessonProgress;
@@ -192,8 +191,6 @@ function obstacleOf(
   const button = t('Try again');
   if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
   const { reason, subject } = scene;
-  if (reason === 'not trusted')
-    return { text: t('Your own programs run once you trust this folder'), button: t('Trust this folder') };
   if (reason === 'not ready')
     return { text: t('This lesson needs {0}, which does not start. The graph shows why.', subject), button };
   if (reason === 'in use')
@@ -220,7 +217,7 @@ function obstacleOf(
 }
 
 function toStepView(state: LessonState, options: LessonViewOptions): LessonStepView {
-  const { allButtons, lessons, glossary, terminalNotice, seed, driftedFiles = [] } = options;
+  const { allButtons, lessons, glossary, seed, driftedFiles = [] } = options;
   const { lesson, step, progress } = state;
   const isDone = progress.doneSteps.includes(step.id);
   const checks = withNotice(checkViews(state, isDone), state.damage ? undefined : unappliedNotice(options));
@@ -270,7 +267,6 @@ function toStepView(state: LessonState, options: LessonViewOptions): LessonStepV
     }),
     commands: commands.some(({ run }) => run !== '') ? commands : [],
     needsTerminal: step.commands.some(isTyped),
-    terminalNotice,
     needsSecondTerminal: step.commands.some((command) => command.keepsRunning && isTyped(command)),
     files: fileButtonsOf(lesson, step),
     checks: looksComplete && remaining ? [...checks, { id: '', text: remaining, isPassed: false }] : checks,

@@ -100,6 +100,7 @@ export function createMockExam(tools: PracticeTools, cleaner: ExerciseCleaner): 
   return {
     start: (wanted, { skipsRules } = { skipsRules: false }) =>
       mutex(async () => {
+        lessonPanel.requireTrustedWindow();
         const { exam } = store.get();
         if (exam === undefined) {
           const planned = { ...sizeOf(wanted), taskIds: taskIdsOf(wanted), skipsRules };

@@ -62,6 +62,7 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
   const open = (recipe: Recipe, wish: Wish): Promise<void> =>
     mutex(async () => {
       const lessonId = lessonIdOf(recipe);
+      lessonPanel.requireTrustedWindow(lessonId);
       if (store.get().exam?.tasks.some((task) => task.lessonId === lessonId)) return exam.open(lessonId);
       if (await confirmExercise({ ...tools, cleaner }, lessonId, clock.nowMs())) await replaceLatest(recipe, wish);
     });

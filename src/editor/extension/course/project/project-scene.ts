@@ -11,14 +11,10 @@ import {
 } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand, createLessonScene, type SceneOwnership } from '../scene/lesson-scene.ts';
-import { SceneError } from '../scene/scene-error.ts';
 import type { SecondClusterPlaces } from '../scene/second-cluster.ts';
 import { removeTrialLeftovers } from '../../cluster/lab/trial-leftovers.ts';
 
-interface ProjectOptions extends SecondClusterPlaces, SceneOwnership {
-  /** The app's images and its Node.js program need a trusted window. */
-  isTrusted(): boolean;
-}
+type ProjectOptions = SecondClusterPlaces & SceneOwnership;
 
 /** The learner may open another milestone while one is being set up. */
 const mutexes = new WeakMap<LabSession, ReturnType<typeof createMutex>>();
@@ -60,7 +56,6 @@ export function createScene(
     ...scene,
     set: () =>
       mutex(async () => {
-        if (!options.isTrusted()) throw new SceneError('not trusted', 'This folder');
         const sceneId = await scene.set();
         await removeTrialLeftovers(cleaner);
         const { buildImages, supplyEarlierWork } = await import('./supply.ts');

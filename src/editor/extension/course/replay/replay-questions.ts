@@ -1,4 +1,3 @@
-import * as vscode from 'vscode';
 import type { Lesson, ReplayTarget } from '../../../lessons/index.ts';
 import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
 import { labIdOf } from '../../cluster/lab/lab-ids.ts';
@@ -36,13 +35,8 @@ export async function mayReplay(
   return session === undefined || mayRestoreNodesOf(session, lesson);
 }
 
-/** Resolves with false after it has asked for missing trust. Rejects if git is missing. */
-export async function hasRequirements({ needsTrust, repository }: Lesson): Promise<boolean> {
+/** Rejects if git is missing. */
+export async function requireGit({ repository }: Lesson): Promise<void> {
   if (repository && (await findProgram('git', process.env['PATH'] ?? '')) === undefined)
     throw new Error(t('This lesson needs git. Install it, restart VS Code, and try again. Nothing was changed.'));
-  if (vscode.workspace.isTrusted || !(needsTrust || repository)) return true;
-  const message = t('The steps of this lesson run programs. Trust this folder, and then try again.');
-  if (await agrees({ message, yes: t('Trust this folder') }))
-    await vscode.commands.executeCommand('drydock.trustFolder');
-  return false;
 }

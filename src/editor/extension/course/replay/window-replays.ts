@@ -6,7 +6,7 @@ import type { Replays } from '../run/run-tools.ts';
 import { backupFolder } from '../scene/lesson-files.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { isReplayRunning, readReplayMarker } from '../workplace/replay-marker.ts';
-import { hasRequirements, mayReplay } from './replay-questions.ts';
+import { mayReplay, requireGit } from './replay-questions.ts';
 
 /** Replays in VS Code, with its dialogs and the labs' marker files. The player is loaded for the first one. */
 export function createReplays(tools: LessonTools): Replays {
@@ -20,8 +20,10 @@ export function createReplays(tools: LessonTools): Replays {
     isRunning: (lesson) => isReplayRunning(dataDirOf(lesson)),
     findBackups: (lesson) =>
       existsSync(path.join(library.folderPathOf(lesson), backupFolder)) ? backupFolder : undefined,
-    confirm: async (lesson, target, { isRetry, hasOnlyPlayersWork }) =>
-      (await hasRequirements(lesson)) && (hasOnlyPlayersWork || mayReplay(tools, lesson, target, isRetry)),
+    async confirm(lesson, target, { isRetry, hasOnlyPlayersWork }) {
+      await requireGit(lesson);
+      return hasOnlyPlayersWork || mayReplay(tools, lesson, target, isRetry);
+    },
     rebuild: async (request) => (await import('./rebuild-lab.ts')).rebuildLab(tools, request),
   };
 }

@@ -9,7 +9,7 @@ export class SceneError extends Error {
    * taken: another lesson uses the whole cluster. in use: the user has a namespace of this name. not ours: the lesson
    * would change objects of the user's.
    */
-  readonly reason: 'taken' | 'in use' | 'not ours' | 'not ready' | 'not gone' | 'not trusted';
+  readonly reason: 'taken' | 'in use' | 'not ours' | 'not ready' | 'not gone';
   /** The id of that lesson, or the object. */
   readonly subject: string;
 

@@ -31,6 +31,7 @@ import {
 } from '../../cluster/apply/send-manifest.ts';
 import { whenApplied } from '../../cluster/apply/when-applied.ts';
 import { hideErrorToasts, showError } from '../../ui/notifications.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 
 /** A dialog has room for so many objects. */
 const listedMax = 20;
@@ -128,6 +129,7 @@ export function createManifestActions(
   };
   const actions: ManifestActions = {
     async apply(session, manifests, { review, ...options } = {}) {
+      requireTrustFor(manifests);
       keepLessonsInLab(session, manifests);
       const message =
         manifests.length === 1 ? t('Apply {0}?', titleOf(manifests[0])) : t('Apply {0} objects?', manifests.length);
@@ -173,6 +175,7 @@ export function createManifestActions(
       );
     },
     async remove(asking, manifests) {
+      requireTrustFor(manifests);
       keepLessonsInLab(asking, manifests);
       const message =
         manifests.length === 1 ? t('Delete {0}?', titleOf(manifests[0])) : t('Delete {0} objects?', manifests.length);
@@ -211,6 +214,12 @@ async function sendOrAsk(
     if (!(await agrees({ message, detail: conflictDetail(error, t), yes: t('Force') }))) throw error;
     return sendManifest(session, target, { ...options, force: true }, command);
   }
+}
+
+/** Throws in Restricted Mode, unless all are Drydock's own files, such as the first app's. */
+export function requireTrustFor(manifests: readonly ManifestInFile[]): void {
+  if (vscode.workspace.isTrusted) return;
+  if (manifests.some(({ uri }) => !isOfLesson(uri) || vscode.workspace.getWorkspaceFolder(uri))) requireTrust();
 }
 
 /** The files of lessons and of the welcome page are written for the lab. */

@@ -17,13 +17,14 @@ import { applyObjects, offerBrowser, provideImages } from './run-plan.ts';
 import { inRunTerminal } from './run-terminal.ts';
 import { closeSetupPage, showSetupPage } from './setup-page.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 
 /**
  * Runs the project around a file, a folder or an object of the lab on a local cluster that the user picks. Without an
  * argument it takes the active editor's file, or else the open folder. Nothing changes until the user has agreed.
  */
 export async function runOnRealCluster(tools: RealClusterTools, argument: unknown): Promise<void> {
-  if (!vscode.workspace.isTrusted) return askForTrust();
+  requireTrust();
   const subject = subjectOf(argument);
   const source = await findSource(tools, subject);
   if (source.project?.type === 'compose') return runCompose(tools, source.project);
@@ -43,16 +44,6 @@ function subjectOf(argument: unknown): Subject {
   const subject = refOfEntry(argument) ?? open?.uri.toString();
   if (subject === undefined) throw new Error(t('Open the manifest that you want to run first.'));
   return subject;
-}
-
-async function askForTrust(): Promise<void> {
-  const message = t('Trust this folder before you run its files on a real cluster.');
-  const detail = [
-    t('Real containers can reach your network and your files.'),
-    t('Once you trust it, choose “Run on a Real Cluster” again.'),
-  ].join(' ');
-  if (await agrees({ message, detail, yes: t('Trust this folder') }))
-    await vscode.commands.executeCommand('workbench.trust.manage');
 }
 
 async function pickCluster(clusters: readonly LocalCluster[]): Promise<LocalCluster | undefined> {

@@ -103,6 +103,8 @@ export class LabPseudoterminal implements vscode.Pseudoterminal {
     if (this.state !== 'new') return;
     if (size !== undefined) this.setDimensions(size);
     if (this.notice !== undefined) this.say(this.notice);
+    if (!vscode.workspace.isTrusted)
+      this.say(this.window.t('In Restricted Mode, this terminal does not show the open folder.'));
     this.startShell();
   }
 

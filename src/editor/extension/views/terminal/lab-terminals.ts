@@ -51,7 +51,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
   };
   const toShellPlace = ({ lesson, closedLesson, folder, kubeconfig }: TerminalPlace): ShellPlace => ({
     workspaceFolders: (vscode.workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
-      isLocalFile(uri) ? uri.fsPath : [],
+      vscode.workspace.isTrusted && isLocalFile(uri) ? uri.fsPath : [],
     ),
     ...(lesson === undefined ? {} : { lesson: { ...lesson, id: lessonNameOf(lesson.id) } }),
     ...(closedLesson === undefined ? {} : { closedLesson: { ...closedLesson, id: lessonNameOf(closedLesson.id) } }),
@@ -79,6 +79,7 @@ export function createLabTerminals(options: LabTerminalsOptions): LabTerminals {
     }),
     vscode.workspace.onDidGrantWorkspaceTrust(() => {
       for (const pty of places.keys()) pty.grantTrust();
+      refresh();
     }),
     onDidChangeUnsavedFiles(() => {
       for (const pty of places.keys()) pty.sendUnsavedFiles();

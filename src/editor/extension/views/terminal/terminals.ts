@@ -54,7 +54,7 @@ export class Terminals implements Disposable {
   private readonly profileOptions = new WeakSet<object>();
   /** The newest comes first. */
   private tabs: readonly TerminalTab[] = [];
-  /** The lab's terminal that goes along from lesson to lesson, because VS Code asks for trust for each new one. */
+  /** The lab's terminal that goes along from lesson to lesson. */
   private companion: TerminalTab | undefined;
 
   constructor(
@@ -373,7 +373,7 @@ function reportActiveTerminal(terminal: vscode.Terminal | undefined): void {
 
 /** The lab's terminal has only the built-in tools, so who has asked for their own gets the system's shell. */
 function chosenKind(): TerminalTab['kind'] {
-  if (!isAvailable('programs')) return 'lab';
+  if (!isAvailable('programs') || !vscode.workspace.isTrusted) return 'lab';
   const { terminal, kubectl, docker } = readSettings();
   if (terminal !== 'auto') return terminal;
   return kubectl === 'path' || docker === 'installed' ? 'system' : 'lab';

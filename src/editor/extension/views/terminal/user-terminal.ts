@@ -25,6 +25,7 @@ import { createTerminal } from './terminal-dock.ts';
 import { writeTerminalFiles } from './terminal-files.ts';
 import { terminalShell } from './terminal-shell.ts';
 import { type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
+import { requireTrust } from '../../ui/require-trust.ts';
 
 /** The user's own shell, in which kubectl is always available and uses the lab's cluster. */
 export interface UserTerminal extends Disposable {
@@ -48,6 +49,7 @@ export function createUserTerminal(
   if (offers !== undefined) disposables.add(offers.onDidChange(() => void markExam()));
 
   const start = async (place: TerminalPlace, plain: boolean) => {
+    requireTrust();
     const session = await cluster.start();
     await writeTerminalFiles(path.join(context.extensionPath, 'media', 'terminal'), bin);
     await markExam();
@@ -121,7 +123,6 @@ export function createUserTerminal(
             queue.onPrompt();
           });
       });
-      // VS Code may first ask whether the user trusts the folder.
       const isOurs = Promise.resolve(terminal.processId).then(() => appears(readyFile));
       void isOurs.then(() => queue.running === undefined && queue.onPrompt());
       return {

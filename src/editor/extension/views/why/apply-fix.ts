@@ -12,7 +12,7 @@ import { findManifest } from '../../editing/manifests/find-manifest.ts';
 import { missingNamespaceIn } from '../../../language/index.ts';
 import { createNamespace } from '../../cluster/apply/create-namespace.ts';
 import { installKind } from '../../cluster/apply/install-kind.ts';
-import { keepLessonsInLab, type ManifestActions } from '../../editing/manifests/manifest-actions.ts';
+import { keepLessonsInLab, type ManifestActions, requireTrustFor } from '../../editing/manifests/manifest-actions.ts';
 import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
 import { readManifests } from '../../editing/manifests/read-manifests.ts';
 import type { RefusedManifests } from '../../editing/manifests/refused-manifests.ts';
@@ -200,7 +200,10 @@ async function change(
 ): Promise<void> {
   const { language, manifests } = tools;
   const file = isWritten(changes) ? await findManifest(language, ref, session.credentials.namespace) : undefined;
-  if (file !== undefined) keepLessonsInLab(session, [file]); // before anything is deleted
+  // Before anything is changed or deleted.
+  const files = file === undefined ? [] : [file];
+  requireTrustFor(files);
+  keepLessonsInLab(session, files);
   const changed = file && (await changeFile(language, file, changes));
   if (changed === undefined) {
     await changeObject(session, tools, ref, changes);

@@ -42,7 +42,7 @@ it.each([
   expect(state.progress.doneSteps.filter((id) => !readings.includes(id))).toEqual(
     doneSteps.filter((id) => id !== stepId),
   );
-  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [] };
   expect(toLessonView(state, options).step.body.includes('open again')).toBe(stepId !== shownStep);
 });
 
@@ -58,7 +58,7 @@ it.each([
 it('tells of an unapplied file at the first unmet check', async () => {
   const { state } = await open('jobs', { shownStep: 'job' });
   const step = state.lesson.steps.find(({ checks }) => checks.length > 1) ?? expect.unreachable();
-  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [] };
   const view = toLessonView({ ...state, step, results: new Map() }, { ...options, unappliedFiles: ['job.yaml'] });
   expect(view.step.checks.slice(0, 2).map(({ missing }) => missing?.split(':')[0])).toEqual([
     'Some saved changes are not applied yet',
@@ -79,7 +79,7 @@ it.each([
 ])('tells the way on if a file changes an immutable field of %j', async (change, advice) => {
   const { state } = await open('jobs', { shownStep: 'job' });
   const step = state.lesson.steps.find(({ checks }) => checks.length > 1) ?? expect.unreachable();
-  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [] };
   const files = { unappliedFiles: ['a.yaml'], immutableChanges: [{ file: 'a.yaml', name: 'a', ...change }] };
   const view = toLessonView({ ...state, step, results: new Map() }, { ...options, ...files });
   expect(view.step.checks[0]?.missing).toBe(`a.yaml changes an immutable field of the ${advice}`);
@@ -87,7 +87,7 @@ it.each([
 
 it('warns of a file that differs from the cluster, also in a finished step', async () => {
   const { state } = await open('jobs', { shownStep: 'job' });
-  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [] };
   const driftedFiles = [{ file: 'web.yaml', object: 'Service web', field: 'spec.type' }];
   const progress = { ...state.progress, doneSteps: [state.step.id] };
   const { step } = toLessonView({ ...state, progress }, { ...options, driftedFiles });
@@ -97,7 +97,7 @@ it('warns of a file that differs from the cluster, also in a finished step', asy
 it('shows neither the success text nor a reassurance beside a failed trial', async () => {
   const { state } = await open('project-6', {});
   const step = state.lesson.steps.find(({ id }) => id === 'isolate') ?? expect.unreachable();
-  const options = { allButtons: false, lessons: [], course: undefined, glossary: [], terminalNotice: undefined };
+  const options = { allButtons: false, lessons: [], course: undefined, glossary: [] };
   const more = { text: 'It times out. If you want this, nothing is wrong.' };
   const cause = { object: { kind: 'NetworkPolicy', name: 'db' }, sentence: { text: 'It drops.' }, more, fixes: [] };
   const viewAfter = (report: object) => {

@@ -16,7 +16,6 @@ const options = {
   lessons: [],
   glossary: [],
   allButtons: false,
-  terminalNotice: undefined,
   canReplay: true,
 };
 const viewOf = (changes: Partial<LessonState>): LessonView => toLessonView({ ...stored, ...changes }, options);

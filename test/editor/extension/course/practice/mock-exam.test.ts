@@ -38,7 +38,7 @@ function startPractice() {
   const labs = temporaryFolder();
   const files = temporaryFolder();
   const folderOf = (id: string) => path.join(labs, id);
-  const user = { agrees: true, asked: [] as (string | undefined)[] };
+  const user = { agrees: true, trusts: true, asked: [] as (string | undefined)[] };
   answerQuestionsWith(({ detail, choices }) => {
     user.asked.push(detail);
     return user.agrees ? choices[0] : undefined;
@@ -62,7 +62,12 @@ function startPractice() {
           progress.delete(id) && rmSync(folderOf(id), { recursive: true, force: true }),
         onDidChangeProgress: () => ({ dispose() {} }),
       },
-      lessonPanel: { open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress) },
+      lessonPanel: {
+        open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress),
+        requireTrustedWindow() {
+          if (!user.trusts) throw new Error('Restricted Mode');
+        },
+      },
       cluster: { async start() {}, folderOf },
       chosen: { chooseLab() {} },
       log: { warn() {} },
@@ -97,6 +102,16 @@ const examsIn: typeof waysIn = {
   'an exam of a program': (practice) => practice.exam.start('short', { skipsRules: true }),
   'the code of an exam': (practice) => practice.openCode(examCode),
 };
+
+it.each(Object.entries({ ...waysIn, ...examsIn }))('changes nothing for %s in Restricted Mode', async (_, open) => {
+  const { practice, store, user, progress } = startPractice();
+  store.update({ includesAll: true });
+  await practice.openCode(taskCode);
+  const before = store.get();
+  user.trusts = false;
+  await expect(open(practice)).rejects.toThrow('Restricted Mode');
+  expect([store.get(), progress.size, user.asked]).toEqual([before, 1, []]);
+});
 
 it.each(Object.entries({ ...waysIn, ...examsIn }))('asks before %s deletes a begun task', async (_, open) => {
   const { practice, store, user, progress, work } = startPractice();

@@ -8,7 +8,7 @@ import { makeExercise } from '../../../../../src/editor/practice/index.ts';
 vi.mock('vscode', () => ({ l10n: { t: (text: string) => text } }));
 
 const { lesson } = makeExercise(await readPracticeCatalog(), { task: 106, seed: 1 }, 'en') ?? expect.unreachable();
-const options = { lessons: [], course: undefined, glossary: [], allButtons: false, terminalNotice: undefined };
+const options = { lessons: [], course: undefined, glossary: [], allButtons: false };
 const traced = {
   ...noProgress,
   doneSteps: ['solve'],

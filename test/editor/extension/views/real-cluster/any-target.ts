@@ -294,8 +294,8 @@ This is not the lab. It changes the cluster kind-study at https://127.0.0.1:PORT
       await apply(lab, deployment('foreign', {}, { annotations: { 'lab.drydock.dev/folders': 'f' } }));
       await expect(run(refOf('foreign'))).rejects.toThrow('untrusted folder /downloads');
       workspace.isTrusted = false;
-      await run(writeFile('a.yaml', deployment('a')));
-      expect([asked, screen.lists]).toEqual([[expect.stringMatching(/^Trust this folder before.*again/s)], []]);
+      await expect(run(writeFile('a.yaml', deployment('a')))).rejects.toThrow('In Restricted Mode');
+      expect([asked, screen.lists]).toEqual([[], []]);
     });
   });
 }

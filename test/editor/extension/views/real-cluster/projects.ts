@@ -488,8 +488,8 @@ data:
       await expect(runAt('../compose.yaml')).rejects.toThrow('Open the folder');
       await runAt('.');
       workspace.isTrusted = false;
-      await runAt('.');
-      expect(asked).toEqual([expect.stringContaining(': Deployment web\n'), expect.stringMatching(/^Trust/)]);
+      await expect(runAt('.')).rejects.toThrow('In Restricted Mode');
+      expect(asked).toEqual([expect.stringContaining(': Deployment web\n')]);
       expect(calls()).toEqual([]);
     });
   });

@@ -52,6 +52,7 @@ vi.mock('vscode', () => {
       onDidEndTerminalShellExecution: listen('end'),
     },
     workspace: {
+      isTrusted: true,
       getConfiguration: () => settings,
       onDidChangeWorkspaceFolders: listen('folders'),
       textDocuments: [],

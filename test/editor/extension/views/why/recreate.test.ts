@@ -17,6 +17,7 @@ import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';
 const warn = vi.hoisted(() => vi.fn());
 vi.mock('vscode', () => ({
   l10n: { t: (text: string) => text },
+  workspace: { isTrusted: true },
   window: { showWarningMessage: warn, setStatusBarMessage: vi.fn() },
 }));
 vi.mock('../../../../../src/editor/extension/editing/manifests/find-manifest.ts', () => ({
