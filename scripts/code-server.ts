@@ -69,7 +69,7 @@ async function installCodeServer(folder: string, log: (line: string) => void): P
 export interface RunningCodeServer {
   readonly url: string;
   readonly host: string;
-  readonly cookieName: string;
+  readonly port: number;
   stop(): Promise<void>;
 }
 
@@ -82,7 +82,7 @@ export interface CodeServerOptions {
   /** Lets it reach the extension gallery on the internet, which it does at each start. */
   readonly hasGallery?: boolean;
   readonly port?: number;
-  /** A browser must send it in the cookie `cookieName`. Without one, every user of this computer gets in. */
+  /** A browser must send it in the cookie `code-server-session`. Without one, every user of this computer gets in. */
   readonly secret?: string;
   readonly logFile: number | 'ignore';
   readonly extraArgs?: readonly string[];
@@ -113,7 +113,6 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     ...(options.hasGallery === true ? {} : { EXTENSIONS_GALLERY: '{}' }),
     // code-server compares its cookie with this variable, and hides it from terminals. Arguments would be public.
     HASHED_PASSWORD: options.secret,
-    CODE_SERVER_COOKIE_SUFFIX: String(port), // all ports of a host share their cookies
     ...options.environment,
   };
   const start = server.otherSystem?.spawn ?? spawn;
@@ -166,7 +165,7 @@ export async function startCodeServer(server: CodeServer, options: CodeServerOpt
     await stop();
     throw error;
   }
-  return { url: `http://${host}/`, host, cookieName: `code-server-session-${port}`, stop };
+  return { url: `http://${host}/`, host, port, stop };
 }
 
 function killGroup(pid: number | undefined, signal: NodeJS.Signals): void {

@@ -11,6 +11,7 @@ import { ended, spawnCommand, waitFor } from './command.ts';
 import { type DesktopCode, findDesktopCode } from './desktop-code.ts';
 import { runDesktopWindow } from './desktop-window.ts';
 import { packageVsix } from './package.ts';
+import { serveBelowPath } from './path-proxy.ts';
 import { profileFolder } from './profile-folder.ts';
 import { root } from './root.ts';
 import { trustFolder, trustingPage } from './trust.ts';
@@ -100,7 +101,7 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
     settings: defaultSettings,
     vsix: packed,
     logFile: openSync(path.join(root, '.vscode-test', 'start.log'), 'w'),
-    port: portOf() ?? (await usualPort()),
+    extraArgs: ['--disable-proxy'], // it would give a pod's page the editor's origin
   });
   let running: RunningCodeServer | undefined;
   const stop = async () => {
@@ -110,9 +111,10 @@ async function openInBrowser(packed: Promise<string>): Promise<void> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void stop());
   running = await waitFor('Starting VS Code', starting, console.log).catch(fail);
   await copyDist('server-extensions');
+  const url = await serveBelowPath(usualPath(), portOf() ?? (await usualPort()), running.port).catch(fail);
   writeFileSync(path.join(server.folder, 'drydock.html'), trustingPage(workspace));
   console.log(
-    `\nDrydock is ready. Open this in your browser:\n\n  ${running.url}_static/drydock.html#${running.cookieName}=${secret}\n\nKeep this link to yourself: it opens a shell as you. It works on this machine only, until the next start.\nCtrl-C ends it and everything it started.`,
+    `\nDrydock is ready. Open this in your browser:\n\n  ${url}_static/drydock.html#${secret}\n\nKeep this link to yourself: it opens a shell as you. It works on this machine only, until the next start.\nCtrl-C ends it and everything it started.`,
   );
 }
 
@@ -147,6 +149,13 @@ async function usualPort(name = 'port'): Promise<number> {
   await mkdir(profile, { recursive: true });
   await writeFile(file, String(port));
   return port;
+}
+
+/** The editor's random path. It stays the same, so that the browser's cache does too. */
+function usualPath(): string {
+  const file = path.join(profile, 'path');
+  if (!existsSync(file)) writeFileSync(file, randomBytes(16).toString('hex'), { mode: 0o600 });
+  return readFileSync(file, 'utf8');
 }
 
 async function startSite(): Promise<void> {

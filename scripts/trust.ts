@@ -35,7 +35,7 @@ export function trustFolder(databaseFolder: string, folder: string): void {
 /**
  * A page that opens a folder as a trusted one, for VS Code in the browser. There the browser stores the trusted folders
  * for the server's address, so only a page from this address can add one. Everybody can read the page, so the login
- * cookie comes in the link's fragment.
+ * cookie comes in the link's fragment. The page is in `_static/`, and the cookie is only for the editor's own path.
  */
 export function trustingPage(folder: string): string {
   const data = JSON.stringify({ key: key, path: uriPath(folder) }).replaceAll('<', '\\u003c');
@@ -44,9 +44,10 @@ export function trustingPage(folder: string): string {
 <title>Drydock</title>
 <script>
 const { key, path } = ${data};
-if (/^#code-server-session-\\d+=\\w+$/.test(location.hash))
-  document.cookie = location.hash.slice(1) + '; Path=/; SameSite=Strict';
-const go = () => location.replace('/?folder=' + encodeURIComponent(path));
+const editor = new URL('..', location).pathname;
+if (/^#\\w+$/.test(location.hash))
+  document.cookie = 'code-server-session=' + location.hash.slice(1) + '; Path=' + editor + '; SameSite=Strict';
+const go = () => location.replace(editor + '?folder=' + encodeURIComponent(path));
 const request = indexedDB.open('vscode-web-state-db-global-shared');
 request.onupgradeneeded = () => request.result.createObjectStore('ItemTable');
 request.onerror = go;

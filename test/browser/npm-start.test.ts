@@ -3,7 +3,9 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
+import { expect } from 'vitest';
 import { plainFiles, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { freePort } from '../../scripts/code-server.ts';
 import { root } from '../../scripts/root.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { it } from '../support/window/fixture.ts';
@@ -33,12 +35,11 @@ it('npm start leads through the README’s first steps', async ({ walk, onTestFi
     await webviewWith(page, 'h1');
   });
   await step('only the link’s secret gets in, and no file or command line has it', async () => {
-    const { origin, hash } = new URL(started?.url ?? '');
-    const [name, secret = ''] = hash.slice(1).split('=');
+    const secret = new URL(started?.url ?? '').hash.slice(1);
+    const file = new URL(`../vscode-remote-resource?path=${manifest}`, started?.url);
     assert.match(secret, /^[\da-f]{64}$/);
     const statusWith = async (value: string) =>
-      (await fetch(`${origin}/vscode-remote-resource?path=${manifest}`, { headers: { cookie: `${name}=${value}` } }))
-        .status;
+      (await fetch(file, { headers: { cookie: `code-server-session=${value}` } })).status;
     assert.deepEqual(await Promise.all(['', '0'.repeat(64), secret].map(statusWith)), [401, 401, 200]);
     assert.ok(!page.url().includes(secret));
     assert.ok(!(await (await fetch(started?.url ?? '')).text()).includes(secret));
@@ -113,6 +114,68 @@ it('npm start leads through the README’s first steps', async ({ walk, onTestFi
       trusted.flatMap((value) => [...value.matchAll(/"path":"([^"]*)"/g)].map((match) => match[1])),
       [path.join(home, 'workspace')],
     );
+  });
+});
+
+it('no page of a pod gets the editor’s cookie', async ({ walk, onTestFinished }) => {
+  const scratch = temporaryFolder('ds-');
+  const context = await walk.browser.newContext({ viewport: { width: 1440, height: 900 }, ...plainFiles });
+  context.setDefaultTimeout(waitMsMax);
+  const page = await context.newPage();
+  onTestFinished(stop);
+  started = await start(scratch);
+  const editor = new URL(started.url);
+  await page.goto(started.url);
+
+  await walk.step('Open my app leads to another origin, and tells it nothing of the editor', async () => {
+    const welcome = await webviewWith(page, 'button.start');
+    await welcome.locator('button.start').first().click();
+    const opened = context.waitForEvent('page');
+    await welcome.locator('button', { hasText: 'Open my app' }).click();
+    const site = await opened;
+    await site.locator('li.now').waitFor();
+    assert.notEqual(new URL(site.url()).origin, editor.origin);
+    assert.deepEqual(await site.evaluate('[document.cookie, document.referrer, window.opener]'), ['', '', null]);
+    const proxied = await page.evaluate(`fetch('absproxy/${new URL(site.url()).port}/').then(({ status }) => status)`);
+    assert.equal(proxied, 403);
+  });
+
+  const lab = path.join(scratch, 'server-data', 'User', 'globalStorage', 'drydock.drydock', 'lab');
+  const env = { ...process.env, HOME: scratch, DRYDOCK_LAB: lab, DRYDOCK_KUBECONFIG: path.join(lab, 'kubeconfig') };
+  const cli = ['--', path.join(root, 'dist', 'cli.js')];
+  const run = (...args: string[]): string =>
+    execFileSync(process.execPath, [...cli, ...args], { env, encoding: 'utf8', stdio: 'pipe' });
+  const echo = `echo 'server { listen 80; default_type text/html; return 200 "cookie=[$http_cookie]"; }' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
+  const expectNoCookie = async (port: number | string): Promise<void> => {
+    const site = await context.newPage();
+    for (const host of ['127.0.0.1', 'localhost', 'shop.localhost'])
+      for (const folder of ['/', '/vscode/', '/_static/']) {
+        await expect.poll(() => site.goto(`http://${host}:${port}${folder}`), { timeout: waitMsMax }).toBeTruthy();
+        assert.equal(await site.locator('body').innerText(), 'cookie=[]', `${host}${folder}`);
+      }
+    await site.close();
+  };
+  await walk.step('a node port', async () => {
+    run('kubectl', 'run', 'echo', '--image=nginx', '--port=80', '--command', '--', 'sh', '-c', echo);
+    run('kubectl', 'expose', 'pod', 'echo', '--type=NodePort');
+    run('kubectl', 'wait', '--for=condition=Ready', 'pod/echo');
+    await expectNoCookie(run('kubectl', 'get', 'service', 'echo', '-o', 'jsonpath={.spec.ports[0].nodePort}'));
+  });
+  await walk.step('a port-forward', async () => {
+    const port = await freePort();
+    const forward = spawn(process.execPath, [...cli, 'kubectl', 'port-forward', 'echo', `${port}:80`], { env });
+    onTestFinished(() => void forward.kill());
+    await expectNoCookie(port);
+  });
+  await walk.step('a published port of Docker', async () => {
+    const port = await freePort();
+    run('docker', 'run', '-d', '-p', `${port}:80`, 'nginx', 'sh', '-c', echo);
+    await expectNoCookie(port);
+  });
+  await walk.step('the editor’s own port does not tell where the cookie goes', async () => {
+    const answer = await fetch(editor.origin, { redirect: 'manual' });
+    assert.equal(answer.status, 404);
+    assert.equal(await answer.text(), 'Open the link that npm start has printed.\n');
   });
 });
 
