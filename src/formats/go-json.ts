@@ -33,6 +33,7 @@ function write(value: unknown, margin: string, keepsOrder: boolean): string {
 }
 
 function writeScalar(value: unknown): string {
+  if (typeof value === 'bigint') return String(value);
   return (JSON.stringify(value) ?? 'null').replace(
     /[<>&\u2028\u2029]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -13,6 +13,18 @@ export * from './image-reference.ts';
 export * from './ipv4.ts';
 export { type OwnImage, ownImageIn, withOwnImage } from './own-images.ts';
 export * from './lab-addresses.ts';
+export {
+  bigintOfDigits,
+  isLargeNumber,
+  keepDigits,
+  LargeNumberError,
+  largeNumberError,
+  type OnLargeNumber,
+  parseExactJson,
+  parseExactNumber,
+  refuseLargeNumbers,
+  stringifyExactJson,
+} from './large-numbers.ts';
 export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';

@@ -1,4 +1,5 @@
 import { describeJsonError } from '../base/index.ts';
+import { LargeNumberError, parseExactJson } from './large-numbers.ts';
 import { yamlDepthMax } from './yaml/depth-limit.ts';
 import type { ReadOptions } from './yaml/parser.ts';
 import { readYaml } from './yaml/read-yaml.ts';
@@ -19,7 +20,7 @@ interface ManifestOptions extends ReadOptions {
 export function* readManifestDocuments(text: string, options: ManifestOptions = {}): Generator<YamlValue> {
   if (!/^[ \t\r\n]*\{/.test(text)) return yield* readYamlDocuments(text, 0, options);
   let [end, count] = [0, 0];
-  for (const object of jsonObjects(text)) {
+  for (const object of jsonObjects(text, options)) {
     yield object.value;
     [end, count] = [object.end, count + 1];
   }
@@ -35,7 +36,8 @@ export function* readManifestDocuments(text: string, options: ManifestOptions = 
       yield value;
     }
   } catch (error) {
-    throw isYaml || !(error instanceof YamlError) ? error : new YamlError(notJson().message, error.mark);
+    if (isYaml || error instanceof LargeNumberError || !(error instanceof YamlError)) throw error;
+    throw new YamlError(notJson().message, error.mark);
   }
 }
 
@@ -68,12 +70,16 @@ function readPart(document: string, linesBefore: number, options: ReadOptions): 
       ...(onLeftover && { onLeftover: (mark) => onLeftover(moved(mark)) }),
     });
   } catch (error) {
+    if (error instanceof LargeNumberError) throw new LargeNumberError(error.message, moved(error.mark));
     throw error instanceof YamlError ? new YamlError(error.message, moved(error.mark)) : error;
   }
 }
 
 /** The JSON objects at the start of a text, each with the offset after it. */
-function* jsonObjects(text: string): Generator<{ readonly value: YamlValue; readonly end: number }> {
+function* jsonObjects(
+  text: string,
+  options: ReadOptions,
+): Generator<{ readonly value: YamlValue; readonly end: number }> {
   let [start, depth, isInString] = [0, 0, false];
   for (let at = 0; at < text.length; at++) {
     const next = text[at];
@@ -84,7 +90,7 @@ function* jsonObjects(text: string): Generator<{ readonly value: YamlValue; read
     else if (next === '{' || next === '[') {
       if (++depth > yamlDepthMax) throw new YamlError('json: exceeded max depth', { line: 0, column: 0 });
     } else if ((next === '}' || next === ']') && --depth === 0) {
-      const value = parseJson(text.slice(start, at + 1));
+      const value = parseJson(text.slice(start, at + 1), options);
       if (value === undefined) return;
       start = at + 1;
       yield { value, end: start };
@@ -92,10 +98,11 @@ function* jsonObjects(text: string): Generator<{ readonly value: YamlValue; read
   }
 }
 
-function parseJson(text: string): YamlValue | undefined {
+function parseJson(text: string, { onLargeNumber }: ReadOptions): YamlValue | undefined {
   try {
-    return JSON.parse(text) as YamlValue;
-  } catch {
+    return parseExactJson(text, onLargeNumber) as YamlValue;
+  } catch (error) {
+    if (error instanceof LargeNumberError) throw error;
     return undefined;
   }
 }

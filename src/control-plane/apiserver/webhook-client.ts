@@ -1,4 +1,5 @@
 import { decodeText, encodeText } from '../../base/index.ts';
+import { LargeNumberError, parseExactJson } from '../../formats/index.ts';
 import { isJsonObject, type WebhookClientConfig } from '../../kubernetes/api/index.ts';
 import { notAnObjectText } from './errors.ts';
 import { authoritiesIn, type ClusterAddress, type Outbound, type OutboundResult } from './outbound-types.ts';
@@ -106,15 +107,16 @@ function read({ code, headers, body }: Extract<OutboundResult, { done: true }>):
   if (body.length === 0)
     return failed(`0-length response with status code: ${code} and content type: ${contentType ?? 'application/json'}`);
   const object = parsed(text);
+  if (object instanceof LargeNumberError) return failed(object.message);
   return isJsonObject(object) ? { done: true, object } : failed(notAnObjectText(object));
 }
 
-/** Upstream reads text that is not JSON as YAML. In YAML, any text is a string. */
+/** Upstream reads text that is not JSON as YAML. In YAML, any text is a string. Returns a LargeNumberError. */
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text) as unknown;
-  } catch {
-    return text;
+    return parseExactJson(text);
+  } catch (error) {
+    return error instanceof LargeNumberError ? error : text;
   }
 }
 

@@ -104,6 +104,7 @@ export const insertion = (at: number, newText: string): TextEdit => ({ range: { 
 
 export type ProblemCode =
   | 'yaml-syntax'
+  | 'large-number'
   | 'pasted-character'
   | 'not-yaml'
   | 'not-a-manifest'

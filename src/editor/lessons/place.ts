@@ -1,4 +1,5 @@
 import { type Document, isNode, isScalar, LineCounter, parseDocument } from 'yaml';
+import { parseExactJson } from '../../formats/index.ts';
 import { messageOf } from '../../base/index.ts';
 import { fileHint } from '../../formats/index.ts';
 import { readLessonYaml } from './yaml-12.ts';
@@ -161,7 +162,7 @@ function parseSyntax(source: string): Syntax {
 
 function parseJsonObject(source: string): unknown {
   try {
-    return source.startsWith('{"') ? JSON.parse(source) : undefined;
+    return source.startsWith('{"') ? parseExactJson(source) : undefined;
   } catch {
     return undefined; // YAML in flow style
   }

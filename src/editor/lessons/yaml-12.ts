@@ -3,7 +3,7 @@
  * mean something else there, so that a lesson keeps its meaning.
  */
 import { type Document, isPair, isScalar, parseAllDocuments, type Scalar, visit } from 'yaml';
-import { readYaml, resolvePlain, YamlError, type YamlVersion } from '../../formats/index.ts';
+import { LargeNumberError, readYaml, resolvePlain, YamlError, type YamlVersion } from '../../formats/index.ts';
 
 /** The new spelling of a value without quotes, if it needs one. keys: those of the maps around it. */
 type Respell = (scalar: Scalar.Parsed, keys: readonly unknown[]) => string | undefined;
@@ -17,7 +17,8 @@ export function readLessonYaml(source: string, document: Document.Parsed): unkno
     const { value } = scalar;
     if (typeof value === 'string') return quoteIfMisread(scalar, 3);
     const isOctalInManifest = keys.includes('equals') && /^0\d+$/.test(scalar.source);
-    const isOther = value !== resolvePlain(scalar.source, 3);
+    const inGo = resolvePlain(scalar.source, 3);
+    const isOther = value !== (typeof inGo === 'bigint' ? Number(inGo) : inGo);
     return isOther && !isOctalInManifest ? String(value) : undefined;
   });
 }
@@ -33,7 +34,7 @@ export function readKeepingStrings(source: string): readonly unknown[] | undefin
   try {
     return documents.map((document) => readRespelt(source, document, 2, quote));
   } catch {
-    return undefined; // an alias without its anchor, or too many aliases
+    return undefined; // an alias without its anchor, too many aliases, or a large number
   }
 }
 
@@ -43,7 +44,7 @@ function readRespelt(source: string, document: Document.Parsed, version: YamlVer
     // Go takes these three characters for line breaks.
     if (!/[\x85\u2028\u2029]/.test(text)) return readYaml(text, { version });
   } catch (error) {
-    if (!(error instanceof YamlError)) throw error;
+    if (error instanceof LargeNumberError || !(error instanceof YamlError)) throw error;
   }
   // Go refuses some valid YAML 1.2, such as an anchor with a Korean name, or a tab after a dash.
   return document.toJS();

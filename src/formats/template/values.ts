@@ -1,4 +1,5 @@
 import { compareText } from '../../base/index.ts';
+import { bigintOfDigits } from '../index.ts';
 
 /** The values in templates: JSON values and other types of Go. A bigint is an int64, a number a float64. */
 export type GoValue =
@@ -216,7 +217,8 @@ export function parameterTypeName(type: ParameterType): string {
 
 /** Reads JSON like kubectl: whole numbers become int64, so that 1000000 is not printed as 1e+06. */
 export function fromJson(value: unknown): GoValue {
-  if (typeof value === 'number') return Number.isInteger(value) && Math.abs(value) < 2 ** 63 ? BigInt(value) : value;
+  if (typeof value === 'number')
+    return Number.isInteger(value) && Math.abs(value) < 2 ** 63 ? bigintOfDigits(value) : value;
   if (typeof value !== 'object' || value === null) return value as GoValue;
   const fields = value as Readonly<Record<string, unknown>>;
   let copy: Record<string, unknown> | undefined;

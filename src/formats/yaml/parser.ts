@@ -1,10 +1,12 @@
 import { yamlDepthMax } from './depth-limit.ts';
 import { shortText } from '../../base/index.ts';
+import { isLargeNumber, isSchemaBound, largeNumberError, type OnLargeNumber } from '../large-numbers.ts';
 import {
   float32Text,
   isWrittenWhole,
   resolvePlain,
   resolveTagged,
+  unsafeWholeOf,
   type YamlScalar,
   type YamlVersion,
 } from './scalars.ts';
@@ -22,6 +24,8 @@ export interface ReadOptions {
   readonly version?: YamlVersion;
   /** Gives all whole numbers as bigints, so that 1 and 1.0 differ. */
   readonly withBigints?: boolean;
+  /** Gives the value of a whole number that a float64 would round. Without it, such a number is refused. */
+  readonly onLargeNumber?: OnLargeNumber | undefined;
   /** A lower limit for the levels of lists and maps. */
   readonly depthMax?: number;
   /** Is told the number of values that an alias adds, before they are added. It may throw. */
@@ -57,6 +61,7 @@ const endsOf = {
 
 /** Makes values from the tokens of a text. Go: go-yaml's parser and decoder, and sigs.k8s.io/yaml for keys. */
 export class Parser {
+  private readonly text: string;
   private readonly tokens: Scanner;
   private readonly options: ReadOptions;
   private readonly version: YamlVersion;
@@ -72,11 +77,14 @@ export class Parser {
   /** The source of the last scalar, and its tag. */
   private source = '';
   private tag: string | undefined;
+  /** The last key of a map. */
+  private key: string | undefined;
   /** The first thing that is good YAML, but can't be JSON. Errors of syntax come before it. */
   private misfit: YamlError | undefined;
 
   /** The lines of the text must end with \n. */
   constructor(text: string, options: ReadOptions) {
+    this.text = text;
     this.options = options;
     this.version = options.version ?? 2;
     this.tokens = new Scanner(text, this.version);
@@ -171,7 +179,16 @@ export class Parser {
     if (typeof value === 'object') return this.refuse(value.problem, mark);
     if (typeof value === 'number' && !Number.isFinite(value))
       this.misfit ??= new YamlError(`json: unsupported value: ${goSyntax(value)}`, mark);
+    const whole = tag === '!!float' ? undefined : unsafeWholeOf(source, value);
+    if (whole !== undefined && isLargeNumber(whole)) return this.readLargeNumber(whole, mark);
     return this.options.withBigints && tag !== '!!float' && isWrittenWhole(source) ? BigInt(value) : Number(value);
+  }
+
+  private readLargeNumber(whole: bigint, mark: Mark): number | bigint {
+    const { onLargeNumber } = this.options;
+    if (onLargeNumber !== undefined) return onLargeNumber(whole);
+    if (!isSchemaBound(this.key, this.text)) this.misfit ??= largeNumberError(whole, mark);
+    return Number(whole);
   }
 
   private readPlain(source: string): YamlScalar {
@@ -239,6 +256,7 @@ export class Parser {
         start.kind !== '*' &&
         (this.tag ? this.tag === '!!merge' || this.tag === '!' : start.kind !== 'quoted');
       const name = typeof key === 'object' ? undefined : this.keyText(key);
+      this.key = name;
       const value = simple || (hasMark && tokens.take(':')) ? this.readUnless(ends, isBlock) : null;
       if (isMerge) {
         if (firstMerge !== undefined) this.options.onRepeatedMerge?.(start, firstMerge);

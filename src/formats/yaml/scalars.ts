@@ -42,6 +42,13 @@ export function isWrittenWhole(source: string): boolean {
   return readWhole(source.replaceAll('_', '')) !== undefined;
 }
 
+/** The exact value of a number that is written as a whole one beyond 2^53, even if it has more than 64 bits. */
+export function unsafeWholeOf(source: string, value: number | bigint): bigint | undefined {
+  if (typeof value === 'bigint') return value;
+  if (Math.abs(value) <= Number.MAX_SAFE_INTEGER || !/^[-+]?[\d_]+$/.test(source)) return undefined;
+  return BigInt(source.replaceAll('_', ''));
+}
+
 /** What a value with a tag such as `!!int` means. Returns Go's problem if it does not fit the tag. */
 export function resolveTagged(source: string, tag: string, version: YamlVersion): YamlScalar | { problem: string } {
   if (tag === '!!binary') {

@@ -52,6 +52,7 @@ export function toFloat(text: string, reason = 'value is not a valid float'): nu
 
 /** Adds two numbers. Redis computes with more bits, so rounding errors must not show. */
 export function addFloats(a: string, b: string): string {
+  if ([a, b].every((text) => /^-?\d{1,19}$/.test(text))) return `${BigInt(a) + BigInt(b)}`;
   const sum = toFloat(a) + toFloat(b);
   return Number.isFinite(sum) ? `${Number(sum.toPrecision(15))}` : refuse('increment would produce NaN or Infinity');
 }

@@ -1,3 +1,4 @@
+import { keepDigits, largeNumberError, parseExactJson } from '../../formats/index.ts';
 import { refuse } from './docker-error.ts';
 
 /** Checks a value of a request. For null and undefined it returns the empty value, as Go does. Throws DockerError. */
@@ -12,7 +13,8 @@ const like =
     typeof (value ?? empty) === typeof empty ? ((value ?? empty) as T) : wrong(field, `a ${typeof empty}`);
 
 export const text = like<string>('');
-export const count = like<number>(0);
+export const count: Shape<number> = (value, field) =>
+  typeof value === 'bigint' ? refuse(400, `${field}: ${largeNumberError(value).message}`) : like(0)(value, field);
 export const flag = like<boolean>(false);
 
 export const listOf =
@@ -52,7 +54,7 @@ export const struct =
 /** Reads JSON. The empty text is like null. */
 export function parseAs<T>(shape: Shape<T>, json: string, field: string): T {
   try {
-    return shape(json.trim() === '' ? null : JSON.parse(json), field);
+    return shape(json.trim() === '' ? null : parseExactJson(json, keepDigits), field);
   } catch (error) {
     if (error instanceof SyntaxError) return refuse(400, `invalid JSON in ${field}: ${error.message}`);
     throw error;

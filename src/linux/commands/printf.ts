@@ -9,6 +9,7 @@ import { defineCommand } from '../lib/command/index.ts';
 const widthMax = 10_000;
 /** The maximum length of one printf's output, in characters. */
 const textLengthMax = 16 * 1024 * 1024;
+const wholeNumber = /^\s*(?:[-+]?\d{1,100}|0x[\da-f]{1,100})$/i;
 const directive =
   /\\c|\\(?:x[0-9a-fA-F]{1,2}|0?[0-7]{1,3}|u[0-9a-fA-F]{1,4}|[^%])|%([-+ 0#]*)(\*|[1-9]\d*)?(?:\.(\*|\d+))?([a-zA-Z%])/sy;
 
@@ -34,6 +35,13 @@ export function* formatPrintf(
     }
     return value;
   };
+  const integer = (given: string | undefined): bigint | number =>
+    wholeNumber.test(given ?? '') ? BigInt(given ?? '') : Math.trunc(number(given));
+  /** C's long double has all digits of a whole number. */
+  const fixed = (given: string | undefined, decimals: number): string =>
+    wholeNumber.test(given ?? '')
+      ? `${integer(given)}${(0).toFixed(decimals).slice(1)}`
+      : number(given).toFixed(decimals);
   let stopped = false;
   /** Formats one directive or escape. */
   function* print(match: RegExpExecArray): Work<string> {
@@ -68,20 +76,20 @@ export function* formatPrintf(
       case 'd':
       case 'i':
       case 'u':
-        value = signed(Math.trunc(number(given)), flags);
+        value = signed(String(integer(given)), flags);
         break;
       case 'x':
-        value = Math.trunc(number(given)).toString(16);
+        value = integer(given).toString(16);
         break;
       case 'X':
-        value = Math.trunc(number(given)).toString(16).toUpperCase();
+        value = integer(given).toString(16).toUpperCase();
         break;
       case 'o':
-        value = Math.trunc(number(given)).toString(8);
+        value = integer(given).toString(8);
         break;
       case 'f':
       case 'F':
-        value = signed(number(given), flags, (absolute) => absolute.toFixed(Math.min(100, exact ?? 6)));
+        value = signed(fixed(given, Math.min(100, exact ?? 6)), flags);
         break;
       case 'e':
       case 'E':
@@ -129,9 +137,14 @@ function nextSpecial(text: string, from: number): number {
   return special.exec(text)?.index ?? text.length;
 }
 
-function signed(value: number, flags: string, format: (absolute: number) => string = String): string {
-  const digits = format(Math.abs(value));
-  return value < 0 ? `-${digits}` : flags.includes('+') ? `+${digits}` : flags.includes(' ') ? ` ${digits}` : digits;
+function signed(digits: string, flags: string): string {
+  return digits.startsWith('-')
+    ? digits
+    : flags.includes('+')
+      ? `+${digits}`
+      : flags.includes(' ')
+        ? ` ${digits}`
+        : digits;
 }
 
 export const printf = defineCommand({

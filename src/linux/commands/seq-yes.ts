@@ -21,22 +21,25 @@ export const seq = defineCommand({
     const numbers = operands.map(Number);
     if (numbers.length === 0 || numbers.length > 3 || numbers.some(Number.isNaN))
       return process.complain(numbers.length === 0 ? 'seq: missing operand' : `seq: invalid number`);
-    const first = numbers.length > 1 ? (numbers[0] as number) : 1;
-    const step = numbers.length === 3 ? (numbers[1] as number) : 1;
-    const last = numbers.at(-1) as number;
-    if (step === 0) return process.complain('seq: step is 0');
+    const first = operands.length > 1 ? (operands[0] as string) : '1';
+    const step = operands.length === 3 ? (operands[1] as string) : '1';
+    const last = operands.at(-1) as string;
+    if (Number(step) === 0) return process.complain('seq: step is 0');
     const decimals = Math.max(...operands.map((text) => (text.split('.')[1] ?? '').length));
-    const width = padsWithZeros ? Math.max(first.toFixed(decimals).length, last.toFixed(decimals).length) : 0;
+    const width = padsWithZeros ? Math.max(...[first, last].map((text) => Number(text).toFixed(decimals).length)) : 0;
+    const sequence =
+      decimals === 0 && [first, step].every(isWhole)
+        ? wholeSequence(BigInt(first), BigInt(step), isWhole(last) ? BigInt(last) : Number(last))
+        : fractionSequence(Number(first), Number(step), Number(last), decimals);
     let part = '';
-    for (let index = 0; ; index++) {
-      const value = first + step * index;
-      if (step > 0 ? value > last + 1e-9 : value < last - 1e-9) break;
+    let between = '';
+    for (const number of sequence) {
       if (part.length >= 4096) {
         await printText(process, part);
         part = '';
       }
-      const number = value.toFixed(decimals);
-      if (index > 0) part += separator;
+      part += between;
+      between = separator;
       part +=
         format === undefined
           ? number.padStart(width, '0')
@@ -46,6 +49,20 @@ export const seq = defineCommand({
     return 0;
   },
 });
+
+const isWhole = (text: string): boolean => /^ ?[-+]?\d{1,100}$/.test(text);
+
+function* wholeSequence(first: bigint, step: bigint, last: bigint | number): Iterable<string> {
+  for (let value = first; step > 0 ? value <= last : value >= last; value += step) yield String(value);
+}
+
+function* fractionSequence(first: number, step: number, last: number, decimals: number): Iterable<string> {
+  for (let index = 0; ; index++) {
+    const value = first + step * index;
+    if (step > 0 ? value > last + 1e-9 : value < last - 1e-9) return;
+    yield value.toFixed(decimals);
+  }
+}
 
 export const yes = defineCommand({
   summary: 'Print y, or the given words, again and again',

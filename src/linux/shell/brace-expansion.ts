@@ -60,19 +60,19 @@ function splitAt(text: string, marks: readonly number[]): readonly string[] {
 }
 
 function* rangeOf(inner: string): Work<readonly string[] | undefined> {
-  const match = /^(-?\d+|[a-zA-Z])\.\.(-?\d+|[a-zA-Z])(?:\.\.(-?\d+))?$/.exec(inner);
+  const match = /^(-?\d{1,19}|[a-zA-Z])\.\.(-?\d{1,19}|[a-zA-Z])(?:\.\.(-?\d{1,19}))?$/.exec(inner);
   if (match === null) return undefined;
   const [, first = '', last = '', step] = match;
   const isNumber = /\d/.test(first);
   if (isNumber !== /\d/.test(last)) return undefined;
-  const from = isNumber ? Number(first) : (first.codePointAt(0) ?? 0);
-  const to = isNumber ? Number(last) : (last.codePointAt(0) ?? 0);
-  const by = Math.max(1, Math.abs(Number(step ?? '1')));
-  if (Math.abs(to - from) / by > wordsMax) throw new ShellError('Argument list too long');
+  const from = BigInt(isNumber ? first : (first.codePointAt(0) ?? 0));
+  const to = BigInt(isNumber ? last : (last.codePointAt(0) ?? 0));
+  const by = BigInt(step?.replace('-', '') ?? 1) || 1n;
+  if (Math.abs(Number((to - from) / by)) > wordsMax) throw new ShellError('Argument list too long');
   const width = isNumber && /^-?0\d/.test(first) ? first.length : 0;
   const values: string[] = [];
   for (let value = from; from <= to ? value <= to : value >= to; value += from <= to ? by : -by) {
-    values.push(isNumber ? String(value).padStart(width, '0') : String.fromCodePoint(value));
+    values.push(isNumber ? String(value).padStart(width, '0') : String.fromCodePoint(Number(value)));
     if (values.length % 1000 === 0) yield;
   }
   return values;

@@ -1,5 +1,5 @@
 import { inEnglish, messageOf, parseBool, type Translate } from '../../base/index.ts';
-import { durationProblem, FlagError, parseDuration, readPflags } from '../../formats/index.ts';
+import { durationProblem, FlagError, parseDuration, parseExactNumber, readPflags } from '../../formats/index.ts';
 import { type Flag, type Flags, readersOf } from './flag.ts';
 
 /** The arguments of a command after parsing. */
@@ -68,7 +68,7 @@ function valueOf(flag: Flag, value: string, before: unknown): unknown {
     case 'integer': {
       if (!/^[+-]?\d+$/.test(value))
         throw new Error(`strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`);
-      return Number(value);
+      return parseExactNumber(value);
     }
     case 'duration': {
       const ms = parseDuration(value);

@@ -8,7 +8,15 @@ import {
   type StatusError,
   undecodableError,
 } from '../../../kubernetes/api/index.ts';
-import { decodeTextFile, type Mark, readYaml, YamlError, yamlDepthMax } from '../../../formats/index.ts';
+import {
+  decodeTextFile,
+  LargeNumberError,
+  type Mark,
+  parseExactJson,
+  readYaml,
+  yamlDepthMax,
+  YamlError,
+} from '../../../formats/index.ts';
 import type { PatchType } from '../../../kubernetes/client/index.ts';
 import { newBadRequest, notAnObjectText } from '../errors.ts';
 import { mediaType, mediaTypeOf } from './content-negotiation.ts';
@@ -62,6 +70,7 @@ export function decodePatch(
     if (isApply) return { patchType, ...(parseIfJson(bytes, text) ?? parseYaml(bytes)) };
     return { patchType, ...parseJson(bytes, text, patchType === 'application/json-patch+json' ? 'json patch ' : '') };
   } catch (error) {
+    if (error instanceof LargeNumberError) throw newBadRequest(error.message);
     const step = error instanceof YamlError ? 'error converting YAML to JSON: ' : '';
     throw newBadRequest(`error decoding ${isApply ? 'YAML' : 'patch'}: ${step}${messageOf(error)}`);
   }
@@ -71,7 +80,8 @@ export function decodePatch(
 function parseIfJson(bytes: Buffer, text: string): Decoded | undefined {
   try {
     return text.trimStart().startsWith('{') ? parseJson(bytes, text) : undefined;
-  } catch {
+  } catch (error) {
+    if (error instanceof LargeNumberError) throw error;
     return undefined;
   }
 }
@@ -99,6 +109,7 @@ function readText(bytes: Buffer, kind: string, parse: typeof parseJson): Decoded
   try {
     decoded = parse(bytes, bytes.toString('utf8'));
   } catch (error) {
+    if (error instanceof LargeNumberError) throw newBadRequest(error.message);
     const start = parse === parseJson ? "couldn't get version/kind; json parse error: " : '';
     throw unrecognized(kind, `${start}${messageOf(error)}`, bytes);
   }
@@ -116,9 +127,9 @@ function parseJson(bytes: Buffer, text: string, duplicatePrefix = ''): Decoded {
   checkDepth(bytes);
   let body: unknown;
   try {
-    body = JSON.parse(text);
-  } catch {
-    throw new Error(describeJsonError(text));
+    body = parseExactJson(text);
+  } catch (error) {
+    throw error instanceof LargeNumberError ? error : new Error(describeJsonError(text));
   }
   if (text.includes('__proto__') || /\\u00[5-7]/.test(text)) checkKeys(body);
   return { body, duplicates: () => duplicateJsonKeys(text, duplicatePrefix) };

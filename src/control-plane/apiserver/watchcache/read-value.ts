@@ -1,4 +1,5 @@
-import { deepFreeze, encodeText, messageOf, serverText, toByteString } from '../../../base/index.ts';
+import { decodeText, deepFreeze, encodeText, messageOf, serverText, toByteString } from '../../../base/index.ts';
+import { refuseLargeNumbers } from '../../../formats/index.ts';
 import {
   apiVersionOf,
   decodeStrict,
@@ -54,6 +55,7 @@ export function valueReader(definition: ResourceDefinition, cipher: ValueCipher)
           stored.object === undefined ? reviveStoredValue(cipher.decrypt(key, stored.bytes()), modRevision) : stored;
         if (isWrittenHere(value, modRevision)) return value.object as KubernetesObject;
         if (value.object === undefined) return new Unreadable(key, whyNoObject(value.bytes()));
+        refuseLargeNumbers(decodeText(value.bytes()));
         return deepFreeze(checked(definition, identified(value.object as KubernetesObject, keyValue, namespace, name)));
       } catch (error) {
         return new Unreadable(key, messageOf(error));

@@ -40,6 +40,7 @@ export function findSyntaxProblems(
   const { text, yaml } = document;
   const [first] = yaml.errors;
   if (first === undefined) return [];
+  if (first.code === 'TAG_RESOLVE_FAILED') return [largeNumberProblem(text, first.pos[0], translate)];
   if (first.code !== 'DUPLICATE_KEY') return [syntaxProblem(document, first, schema, countProblems, translate)];
   const repair =
     text.length > repairCharactersMax ? undefined : separateKeys(document, first, schema, countProblems, translate);
@@ -54,6 +55,22 @@ export function findSyntaxProblems(
       fix: fixDuplicateKey(document, start, translate),
     };
   });
+}
+
+/** A whole number that would lose digits. Only the user knows whether its field takes a string. */
+function largeNumberProblem(text: string, start: number, translate: Translate): Problem {
+  const number = /^[-+\w]*/.exec(text.slice(start))?.[0] ?? '';
+  const range = { start, end: start + number.length };
+  return {
+    range,
+    severity: 'error',
+    code: 'large-number',
+    message: translate(
+      'Drydock would round {0}, because it has too many digits. If the field takes a string, put it in quotes.',
+      number,
+    ),
+    fix: { title: translate('Put it in quotes'), edits: [{ range, newText: `"${number}"` }], isManual: true },
+  };
 }
 
 /** A key may be there twice because a dash is missing, or because a line is indented wrongly. */

@@ -43,8 +43,15 @@ function parseShape(text: string): Document.Parsed {
   });
 }
 
-function toParseError({ offset, message, isLeftover }: ReadError): YAMLParseError {
-  return new YAMLParseError([offset, offset], isLeftover ? 'MULTIPLE_DOCS' : 'UNEXPECTED_TOKEN', message);
+/** The package's code for each kind of error. */
+const errorCodes = {
+  syntax: 'UNEXPECTED_TOKEN',
+  leftover: 'MULTIPLE_DOCS',
+  largeNumber: 'TAG_RESOLVE_FAILED',
+} as const;
+
+function toParseError({ offset, message, kind }: ReadError): YAMLParseError {
+  return new YAMLParseError([offset, offset], errorCodes[kind], message);
 }
 
 /**

@@ -1,4 +1,11 @@
-import { type Mark, readManifestDocuments, YamlError, type YamlValue } from '../../../formats/index.ts';
+import {
+  LargeNumberError,
+  type Mark,
+  type OnLargeNumber,
+  readManifestDocuments,
+  YamlError,
+  type YamlValue,
+} from '../../../formats/index.ts';
 import { withoutSeparator } from './split.ts';
 
 /** Why a document has no value. */
@@ -6,32 +13,33 @@ export interface ReadError {
   readonly offset: number;
   /** Go's words, without the line number. */
   readonly message: string;
-  /** True if the document ends before its text does. kubectl drops the rest without a word. */
-  readonly isLeftover: boolean;
+  /** `leftover`: the document ends before its text does, and kubectl drops the rest without a word. */
+  readonly kind: 'syntax' | 'leftover' | 'largeNumber';
 }
 
 export type ReadResult = { readonly value: YamlValue } | { readonly error: ReadError };
 
 /** Reads one document with kubectl's reader. Nothing else decides what a text means, and whether it is valid. */
-export function readDocument(written: string): ReadResult {
+export function readDocument(written: string, onLargeNumber?: OnLargeNumber): ReadResult {
   const text = withoutSeparator(written);
   const start = text.startsWith('\ufeff') ? 1 : 0;
   let leftover: Mark | undefined;
   const onLeftover = (mark: Mark): void => {
     leftover = mark;
   };
-  const failure = (mark: Mark, message: string, isLeftover: boolean): ReadResult => ({
-    error: { offset: offsetOf(text, start, mark), message, isLeftover },
+  const failure = (mark: Mark, message: string, kind: ReadError['kind']): ReadResult => ({
+    error: { offset: offsetOf(text, start, mark), message, kind },
   });
   try {
-    const [value = null, second] = readManifestDocuments(text.slice(start), { onLeftover });
+    const [value = null, second] = readManifestDocuments(text.slice(start), { onLeftover, onLargeNumber });
     // Only a file that starts with JSON may have several objects in a row, and such a file is split already.
     if (second !== undefined) leftover ??= { line: 0, column: 0 };
     if (leftover === undefined || !hasContent(text.slice(offsetOf(text, start, leftover)))) return { value };
-    return failure(leftover, 'did not find expected <document start>', true);
+    return failure(leftover, 'did not find expected <document start>', 'leftover');
   } catch (error) {
+    if (error instanceof LargeNumberError) return failure(error.mark, error.message, 'largeNumber');
     if (!(error instanceof YamlError)) throw error;
-    return failure(error.mark, error.message.replace(/^yaml: (line \d+: )?/, ''), false);
+    return failure(error.mark, error.message.replace(/^yaml: (line \d+: )?/, ''), 'syntax');
   }
 }
 

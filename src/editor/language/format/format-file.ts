@@ -1,3 +1,4 @@
+import { keepDigits } from '../../../formats/index.ts';
 import { scanEntries } from '../documents/entries.ts';
 import { readDocument } from '../documents/read-document.ts';
 import { splitDocuments, startsWithJson } from '../documents/split.ts';
@@ -25,7 +26,7 @@ export function formatFile(text: string, isInChart: boolean): string {
 
 /** Undefined for a document with a syntax error. */
 function valueAsJson(text: string): string | undefined {
-  const read = readDocument(text);
+  const read = readDocument(text, keepDigits);
   if ('error' in read) return undefined;
   return JSON.stringify(read.value, (_, value: unknown) => (typeof value === 'bigint' ? `${value}n` : value));
 }

@@ -1,5 +1,5 @@
 /** The tools' own field tables, in one form. */
-import { readYamlStream } from '../../../formats/index.ts';
+import { keepDigits, readYamlStream } from '../../../formats/index.ts';
 import { type Form, writtenFileForm } from '../../../tools/docker/index.ts';
 import {
   kustomizationType,
@@ -45,7 +45,7 @@ export const dialects: Readonly<Record<FileTool, Dialect>> = {
     isExtension: (key) => key.startsWith('x-'),
     isReadable(text) {
       try {
-        Array.from(readYamlStream(text, { version: 3 }));
+        Array.from(readYamlStream(text, { version: 3, onLargeNumber: keepDigits }));
         return true;
       } catch {
         return false;

@@ -1,5 +1,5 @@
 import type { Translate } from '../../../base/index.ts';
-import { type Mark, readYamlStream, YamlError } from '../../../formats/index.ts';
+import { keepDigits, type Mark, readYamlStream, YamlError } from '../../../formats/index.ts';
 import { type Problem, problemsMax } from '../problem.ts';
 
 /** Warns of each second `<<` in a map of a Compose file. The built-in Compose takes it, but the real one does not. */
@@ -7,7 +7,9 @@ export function findRepeatedMerges(text: string, translate: Translate): readonly
   if (text.indexOf('<<') === text.lastIndexOf('<<')) return [];
   const marks: Mark[] = [];
   try {
-    Array.from(readYamlStream(text, { version: 3, onRepeatedMerge: (mark) => marks.push(mark) }));
+    Array.from(
+      readYamlStream(text, { version: 3, onLargeNumber: keepDigits, onRepeatedMerge: (mark) => marks.push(mark) }),
+    );
   } catch (error) {
     if (!(error instanceof YamlError)) throw error;
   }

@@ -1,5 +1,5 @@
 import { decodeText, encodeBase64, messageOf } from '../../../base/index.ts';
-import { formatDuration } from '../../../formats/index.ts';
+import { formatDuration, isLargeNumber, largeNumberError, parseExactJson } from '../../../formats/index.ts';
 import { setOwn } from '../json-object.ts';
 import { newStatusError } from '../meta.ts';
 import type { AnySchema, Field, MapSchema, ObjectSchema, Schema } from '../schema/schema.ts';
@@ -210,6 +210,8 @@ function decodeValue(wire: WireField, schema: Schema): unknown {
       return wire.varint !== 0;
     case 'int32':
     case 'int64':
+      if (wire.unsafeVarint !== undefined && isLargeNumber(wire.unsafeVarint))
+        throw largeNumberError(wire.unsafeVarint);
       return wire.varint;
     case 'number':
       return wire.bytes.length === 8
@@ -243,7 +245,7 @@ function decodeTime(bytes: Uint8Array, type: 'time' | 'micro-time'): string | un
 function decodeAny(bytes: Uint8Array, schema: AnySchema): unknown {
   if (schema.goType.startsWith('v1.JSONSchemaPropsOr')) return decodeSchemaOr(bytes, schema.goType);
   for (const part of fieldsOf(bytes))
-    if (part.number === 1 && part.bytes.length > 0) return JSON.parse(decodeText(part.bytes)) as unknown;
+    if (part.number === 1 && part.bytes.length > 0) return parseExactJson(decodeText(part.bytes));
   return undefined;
 }
 

@@ -15,6 +15,8 @@ export interface WireField {
   readonly type: number;
   /** The value of a varint, as a signed 64-bit integer; exact up to 2⁵³. 0 for other types. */
   readonly varint: number;
+  /** The exact value of a varint beyond 2⁵³. */
+  readonly unsafeVarint?: bigint | undefined;
   /** The content of a length-delimited field or of fixed bytes; empty for varints. */
   readonly bytes: Uint8Array;
 }
@@ -27,6 +29,8 @@ const loopLengthMax = 24;
 export class WireReader {
   private readonly bytes: Uint8Array;
   private position = 0;
+  /** The exact value of the last varint, if that is beyond 2⁵³. */
+  private unsafeVarint: bigint | undefined;
 
   constructor(bytes: Uint8Array) {
     this.bytes = bytes;
@@ -41,7 +45,7 @@ export class WireReader {
     if (number < 1) throw new WireError('proto: illegal tag');
     switch (type) {
       case 0:
-        return { number, type, varint: this.varint(), bytes: noBytes };
+        return { number, type, varint: this.varint(), bytes: noBytes, unsafeVarint: this.unsafeVarint };
       case 1:
         return { number, type, varint: 0, bytes: this.take(8) };
       case 2:
@@ -70,6 +74,7 @@ export class WireReader {
   /** Reads a number. Negative numbers have ten bytes (two's complement with 64 bits). */
   private varint(): number {
     const first = this.bytes[this.position];
+    this.unsafeVarint = undefined;
     if (first !== undefined && first < 0x80) {
       this.position++;
       return first;
@@ -85,7 +90,10 @@ export class WireReader {
         low += (part & 0x0f) * 2 ** 28;
         high += part >>> 4;
       } else high += part * 2 ** (shift - 32);
-      if (byte < 0x80) return (high | 0) * 0x1_0000_0000 + low;
+      if (byte >= 0x80) continue;
+      const value = (high | 0) * 0x1_0000_0000 + low;
+      if (!Number.isSafeInteger(value)) this.unsafeVarint = (BigInt(high | 0) << 32n) + BigInt(low);
+      return value;
     }
     throw new WireError('proto: integer overflow');
   }

@@ -1,4 +1,5 @@
 import { encodeText } from '../../../base/index.ts';
+import { bigintOfDigits } from '../../../formats/index.ts';
 
 const bytesMin = 1024;
 /** Longer texts are encoded with TextEncoder. For shorter ones, a loop is faster. */
@@ -24,10 +25,10 @@ export class WireWriter {
     return bytes;
   }
 
-  /** Writes a whole number up to 2⁵³. A negative number needs ten bytes (two's complement with 64 bits). */
+  /** Writes a whole number. A negative number needs ten bytes (two's complement with 64 bits). */
   varint(value: number): void {
     if (value < 0 || value > Number.MAX_SAFE_INTEGER) {
-      this.bigVarint(BigInt.asUintN(64, BigInt(Math.trunc(value))));
+      this.bigVarint(BigInt.asUintN(64, bigintOfDigits(Math.trunc(value))));
       return;
     }
     if (value < 0x80) {

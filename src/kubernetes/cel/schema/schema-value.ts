@@ -1,4 +1,4 @@
-import { parseDurationNanos } from '../../../formats/index.ts';
+import { bigintOfDigits, parseDurationNanos } from '../../../formats/index.ts';
 import { itemsOf, propertyOf, valuesOf } from '../../api/index.ts';
 import { decodeBase64, jsonEqual } from '../../../base/index.ts';
 import { celEquals } from '../values/equality.ts';
@@ -16,7 +16,7 @@ export function fromJsonWithSchema(json: unknown, schema: Schema): Value {
     return schema.nullable === true ? null : new CelError('invalid data, got null for schema with nullable=false');
   if (schema['x-kubernetes-int-or-string'] === true) {
     if (typeof json === 'string') return json;
-    if (typeof json === 'number' && Number.isInteger(json)) return BigInt(json);
+    if (typeof json === 'number' && Number.isInteger(json)) return bigintOfDigits(json);
     return new CelError('invalid data, expected XIntOrString value to be either a string or integer');
   }
   switch (schema.type) {
@@ -37,7 +37,7 @@ export function fromJsonWithSchema(json: unknown, schema: Schema): Value {
       return typeof json === 'number' ? json : new CelError(`invalid data, expected float, got ${goTypeOf(json)}`);
     case 'integer':
       return typeof json === 'number' && Number.isInteger(json)
-        ? BigInt(json)
+        ? bigintOfDigits(json)
         : new CelError(`invalid data, expected int, got ${goTypeOf(json)}`);
     case 'boolean':
       return typeof json === 'boolean' ? json : new CelError(`invalid data, expected bool, got ${goTypeOf(json)}`);

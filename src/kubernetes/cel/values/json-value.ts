@@ -1,3 +1,4 @@
+import { bigintOfDigits } from '../../../formats/index.ts';
 import { CelError, CelList, CelMap, type Value } from './value.ts';
 
 /** Turns JSON into a value, without copying. undefined becomes null. Whole numbers become int. */
@@ -8,7 +9,7 @@ export function fromJson(json: unknown): Value {
     case 'bigint':
       return json;
     case 'number':
-      return Number.isInteger(json) ? BigInt(json) : json;
+      return Number.isInteger(json) ? bigintOfDigits(json) : json;
     default:
       if (json === null || json === undefined) return null;
       if (Array.isArray(json)) return new JsonList(json);

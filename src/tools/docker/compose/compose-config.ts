@@ -1,4 +1,4 @@
-import { toJson, toYaml } from '../../../formats/index.ts';
+import { keepDigits, parseExactJson, stringifyExactJson, toJson, toYaml } from '../../../formats/index.ts';
 import { flag } from '../../shared/index.ts';
 import { type DockerCommand, dockerCommand } from '../docker-command.ts';
 import { canonicalForm, type ConfigFormat } from './canonical-form.ts';
@@ -101,9 +101,7 @@ function listNames(listing: (typeof listings)[number], model: ComposeModel, sele
 
 function serialize(value: unknown, format: ConfigFormat): string {
   if (format === 'yaml') return toYaml(value, 3, { keepsOrder: true, folds: true });
-  const plain: unknown = JSON.parse(
-    JSON.stringify(value, (_, inner) => (typeof inner === 'bigint' ? Number(inner) : inner)),
-  );
+  const plain = parseExactJson(stringifyExactJson(value), keepDigits);
   // Compose indents by two spaces, and ends without a line break.
   return toJson(plain, { keepsOrder: true })
     .replace(/^ +/gm, (margin) => margin.slice(margin.length / 2))

@@ -1,4 +1,4 @@
-import { durationProblem, parseDuration, writeFloat } from '../../../formats/index.ts';
+import { durationProblem, parseDuration, parseExactNumber, writeFloat } from '../../../formats/index.ts';
 import { ownValue } from '../../../base/index.ts';
 import { splitPair } from '../input/parse-flag-values.ts';
 import { fieldOfError, withField } from '../../shared/index.ts';
@@ -77,7 +77,7 @@ export class ComposeValue {
 
   count(): number | undefined {
     if (!/^\d+$/.test(this.text() ?? '0')) throw this.wrong('must be a integer');
-    return this.raw === undefined ? undefined : Number(this.raw);
+    return this.raw === undefined ? undefined : parseExactNumber(String(this.raw));
   }
 
   nanoseconds(): number | undefined {

@@ -1,5 +1,5 @@
 import { inEnglish, message, MessageError, messageOf } from '../../../base/index.ts';
-import { goTimeOf, type Mark, readYamlStream, type YamlScalar } from '../../../formats/index.ts';
+import { goTimeOf, keepDigits, type Mark, readYamlStream, type YamlScalar } from '../../../formats/index.ts';
 import { inField, type Machine } from '../../shared/index.ts';
 import type { Docker } from '../docker-command.ts';
 import { composeWarning } from './compose-reports.ts';
@@ -62,7 +62,14 @@ export class ProjectReader {
     if (++this.filesParsed > filesMax) throw tooLarge(`with ${path}, it reads more than ${filesMax} files`);
     let repeated: { readonly mark: Mark; readonly first: Mark } | undefined;
     const onRepeatedMerge = (mark: Mark, first: Mark) => (repeated ??= { mark, first });
-    const options = { version: 3, withBigints: true, onTag: markTag, onPlain, onRepeatedMerge } as const;
+    const options = {
+      version: 3,
+      withBigints: true,
+      onLargeNumber: keepDigits,
+      onTag: markTag,
+      onPlain,
+      onRepeatedMerge,
+    } as const;
     const documents = Array.from(readYamlStream(await this.readText(path), options), (document) => {
       if (!isMapping(document)) throw new Error('top-level object must be a mapping');
       return this.count(document);
@@ -85,7 +92,14 @@ export class ProjectReader {
   /** The same documents with each number, boolean and date as it is written. Call `readDocuments` first. */
   documentsAsWritten(path: string): readonly unknown[] {
     const asWritten = (source: string, value: YamlScalar): YamlScalar => (value === null ? value : source);
-    return [...readYamlStream(this.texts.get(path) ?? '', { version: 3, onTag: markTag, onPlain: asWritten })];
+    return [
+      ...readYamlStream(this.texts.get(path) ?? '', {
+        version: 3,
+        onLargeNumber: keepDigits,
+        onTag: markTag,
+        onPlain: asWritten,
+      }),
+    ];
   }
 
   /** Adds the variables of env files, or else of the folder's .env. Those of the scope take precedence. */

@@ -1,4 +1,5 @@
 import { ownValue } from '../../../base/index.ts';
+import { parseExactJson } from '../../../formats/index.ts';
 import { type GoValue, typeName } from '../../../formats/template/index.ts';
 import type { Spend } from './work-limit.ts';
 import type { Values } from './chart.ts';
@@ -108,7 +109,7 @@ class Parser {
       break;
     }
     this.at += end + 1;
-    return JSON.parse(rest.slice(0, end).trim() || 'null');
+    return parseExactJson(rest.slice(0, end).trim() || 'null') as GoValue;
   }
 
   /** Reads up to one of the stops, and past it. A backslash makes the next character an ordinary one. */

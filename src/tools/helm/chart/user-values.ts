@@ -1,9 +1,10 @@
 import { messageOf } from '../../../base/index.ts';
+import { LargeNumberError, parseExactJson } from '../../../formats/index.ts';
 import { createMeter, type Spend } from './work-limit.ts';
 import type { Values } from './chart.ts';
 import { decode, shapes } from './decode.ts';
 import { ChartError, explained } from './chart-error.ts';
-import { readChartYaml } from './read-chart-yaml.ts';
+import { readValuesYaml } from './read-chart-yaml.ts';
 import { setValues } from './set-values.ts';
 import { mergeValues } from './tables.ts';
 
@@ -27,7 +28,7 @@ export function parseValues(text: string, spend: Spend = createMeter()): Values 
   for (const document of text.split(/^---[ \t]*(?:#.*)?(?:\r?\n|$)/m)) {
     try {
       spend(linesBefore * 4); // a merge copies what came before
-      values = mergeValues(values, (decode(readChartYaml(document, spend), shapes.table) ?? {}) as Values);
+      values = mergeValues(values, (decode(readValuesYaml(document, spend), shapes.table) ?? {}) as Values);
     } catch (error) {
       const [place] = error instanceof ChartError ? error.places : [];
       const moved = place === undefined ? [] : [{ ...place, line: linesBefore + (place.line ?? 1) }];
@@ -49,9 +50,10 @@ export function userValues(flags: ValueFlags): Values {
   for (const text of flags.setJson ?? []) {
     const isObject = text.trim().startsWith('{');
     try {
-      if (isObject) values = mergeValues(values, JSON.parse(text));
+      if (isObject) values = mergeValues(values, parseExactJson(text) as Values);
       else setValues(values, text, 'json', spend);
-    } catch {
+    } catch (error) {
+      if (error instanceof LargeNumberError) throw new ChartError(`failed parsing --set-json data: ${error.message}`);
       // Helm does not say what is wrong either.
       throw new ChartError(`failed parsing --set-json data ${isObject ? 'JSON: ' : ''}${text}`);
     }

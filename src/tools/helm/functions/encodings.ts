@@ -1,8 +1,9 @@
 import { parse as parseToml } from 'smol-toml';
 import { describeJsonError, jsonKind, messageOf } from '../../../base/index.ts';
+import { LargeNumberError, parseExactJson } from '../../../formats/index.ts';
 import { type GoValue, goFunction } from '../../../formats/template/index.ts';
 import { decode, shapes } from '../chart/decode.ts';
-import { readChartYaml } from '../chart/read-chart-yaml.ts';
+import { readValuesYaml } from '../chart/read-chart-yaml.ts';
 import { isTable } from '../chart/tables.ts';
 import { decodeBase, encodeBase } from './base-n.ts';
 import { type Functions, nilList } from './go-types.ts';
@@ -37,8 +38,8 @@ export function encodingFunctions(spend: Spend): Functions {
     toRawJson: writer((value) => jsonText(value, { isRaw: true })),
     toToml: writer(tomlText, String),
     mustToToml: writer(tomlText),
-    fromYaml: reader((text) => decode(readChartYaml(text, spend), shapes.table) ?? {}, inMap),
-    fromYamlArray: reader((text) => decode(readChartYaml(text, spend), shapes.list) ?? [], inList),
+    fromYaml: reader((text) => decode(readValuesYaml(text, spend), shapes.table) ?? {}, inMap),
+    fromYamlArray: reader((text) => decode(readValuesYaml(text, spend), shapes.list) ?? [], inList),
     fromJson: reader((text) => readJson(text, shapes.table.name, isTable) ?? {}, inMap),
     fromJsonArray: reader((text) => readJson(text, shapes.list.name, Array.isArray) ?? nilList(), inList),
     mustFromJson: reader((text) => readJson(text, '', () => true)),
@@ -54,7 +55,9 @@ function attempt<T>(run: () => T, onError: ((message: string) => T) | undefined)
   try {
     return run();
   } catch (error) {
-    if (onError === undefined) throw error;
+    // Helm reads such a text, so no chart looks for this error in the result.
+    const hasLargeNumber = [error, (error as Error).cause].some((each) => each instanceof LargeNumberError);
+    if (onError === undefined || hasLargeNumber) throw error;
     return onError(messageOf(error));
   }
 }
@@ -62,9 +65,9 @@ function attempt<T>(run: () => T, onError: ((message: string) => T) | undefined)
 function readJson(text: string, type: string, isOfType: (value: GoValue) => boolean): GoValue {
   let value: GoValue;
   try {
-    value = JSON.parse(text);
-  } catch {
-    throw new Error(describeJsonError(text));
+    value = parseExactJson(text) as GoValue;
+  } catch (error) {
+    throw error instanceof LargeNumberError ? error : new Error(describeJsonError(text));
   }
   if (value === null || isOfType(value)) return value;
   throw new Error(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${type}`);

@@ -1,6 +1,7 @@
 /** A chart, its values and its output inside a release. */
 import type { JsonObject } from '../../../kubernetes/api/index.ts';
 import { encodeBase64 } from '../../../base/index.ts';
+import { keepDigits, parseExactJson } from '../../../formats/index.ts';
 import type { Chart, ChartFile, Values } from '../chart/chart.ts';
 import { coalesceValues } from '../chart/coalesce.ts';
 import { type Hook, manifestText } from '../chart/manifests.ts';
@@ -22,8 +23,8 @@ export function storedChart({ metadata, lock, templates, values, schema, files }
   } as unknown as StoredChart;
 }
 
-/** Values after a trip through Go's JSON: with sorted keys, and only one kind of number. */
-const storedValues = (values: Values) => JSON.parse(jsonText(values)) as JsonObject;
+/** Values after a trip through Go's JSON: with sorted keys, and bigints only where digits would be lost. */
+const storedValues = (values: Values) => parseExactJson(jsonText(values), keepDigits) as JsonObject;
 
 /** The user's values together with those of the chart. */
 export function computedValues({ chart, config }: Release): JsonObject {

@@ -1,7 +1,7 @@
 /** The objects of a manifest, and who owns them. Helm: pkg/kube, Build; pkg/action/validate.go. */
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { message, messageOf, unknownKindAdvice } from '../../../base/index.ts';
-import { isYamlMap, readManifestDocuments } from '../../../formats/index.ts';
+import { isYamlMap, readManifestDocuments, type ReadOptions } from '../../../formats/index.ts';
 import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
@@ -14,9 +14,9 @@ export interface Item extends Place {
 }
 
 /** Reads a manifest. Rejects if the server does not know one of its kinds. */
-export async function itemsOf(cluster: Cluster, manifest = ''): Promise<readonly Item[]> {
+export async function itemsOf(cluster: Cluster, manifest = '', options: ReadOptions = {}): Promise<readonly Item[]> {
   const items: Item[] = [];
-  for (const document of readManifestDocuments(manifest)) {
+  for (const document of readManifestDocuments(manifest, options)) {
     if (!isYamlMap(document)) continue;
     for (const object of (isList(document) ? document['items'] : [document]) as unknown as readonly KubernetesObject[])
       items.push(await itemOf(cluster, object));
@@ -35,7 +35,7 @@ export function storedItemsOf(cluster: Cluster, manifest?: string): Promise<read
   const { mapper } = cluster;
   const ofKind = (apiVersion: string, kind: string) =>
     mapper.ofKind(apiVersion === 'v1' ? (formerCoreKinds.get(kind) ?? apiVersion) : apiVersion, kind);
-  return itemsOf({ ...cluster, mapper: { ...mapper, ofKind } }, manifest);
+  return itemsOf({ ...cluster, mapper: { ...mapper, ofKind } }, manifest, { onLargeNumber: Number });
 }
 
 async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesObject): Promise<Item> {

@@ -1,6 +1,7 @@
 /** Releases in Secrets, one for each revision. Helm: pkg/storage. */
 import { hasReason, type KubernetesList, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { decodeBase64, decodeText, encodeBase64, encodeText } from '../../../base/index.ts';
+import { keepDigits, parseExactJson, stringifyExactJson } from '../../../formats/index.ts';
 import { fail, failWith } from '../errors.ts';
 import { gunzip, gzip } from '../node/gzip.ts';
 import { type Cluster, nameProblem, type Release, type Status } from './release.ts';
@@ -80,7 +81,7 @@ async function find({ api }: Cluster, namespace: string, labelSelector: string):
 
 function toSecret({ machine }: Cluster, release: Release, timeLabel: string): object {
   const { labels, ...stored } = release;
-  const inner = encodeBase64(gzip(encodeText(JSON.stringify(stored))));
+  const inner = encodeBase64(gzip(encodeText(stringifyExactJson(stored))));
   return {
     apiVersion: 'v1',
     kind: 'Secret',
@@ -105,7 +106,7 @@ function fromSecret({ data, metadata }: Secret): Release | undefined {
   const decode = (text: string) => decodeBase64(text) ?? new Uint8Array();
   try {
     const bytes = decode(decodeText(decode(data?.release ?? '')));
-    const release = JSON.parse(decodeText(bytes[0] === 0x1f ? gunzip(bytes) : bytes)) as Release;
+    const release = parseExactJson(decodeText(bytes[0] === 0x1f ? gunzip(bytes) : bytes), keepDigits) as Release;
     const isWhole = typeof release.info.status === 'string' && typeof release.chart.metadata.name === 'string';
     if (!isWhole || metadata.name !== secretName(release)) return undefined;
     return { ...release, namespace: metadata.namespace ?? '', labels: metadata.labels ?? {} };

@@ -69,7 +69,7 @@ function readDocument(text: string): YamlValue {
     // YAML can begin with a brace too
   }
   try {
-    return readYaml(text);
+    return readYaml(text, { onLargeNumber: Number }); // one chart's entry must not spoil the index
   } catch (error) {
     return fail(`error converting YAML to JSON: ${messageOf(error)}`);
   }

@@ -1,3 +1,4 @@
+import { LargeNumberError, parseExactJson } from '../../../formats/index.ts';
 import {
   applyJsonPatch,
   applyMergePatch,
@@ -23,9 +24,9 @@ function override(
   if (overrides === '') return object;
   const patch = () => {
     try {
-      return JSON.parse(overrides) as unknown;
-    } catch {
-      throw new Error('Invalid JSON Patch');
+      return parseExactJson(overrides);
+    } catch (error) {
+      throw error instanceof LargeNumberError ? error : new Error('Invalid JSON Patch');
     }
   };
   if (type === 'merge') return applyMergePatch(object, patch());

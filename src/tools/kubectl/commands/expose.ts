@@ -110,7 +110,7 @@ function serviceFor(
       name: protocols.length > 1 ? `port-${index + 1}-${protocol.toLowerCase()}` : name,
       protocol,
       port,
-      targetPort: target === '' ? port : /^\d+$/.test(target) ? Number(target) : target,
+      targetPort: target === '' ? port : /^\d+$/.test(target) ? parseInteger(target, 'int') : target,
     }));
   });
   const optional = (field: string, value: unknown) => (value === '' ? {} : { [field]: value });

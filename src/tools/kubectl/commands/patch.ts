@@ -15,7 +15,7 @@ import { dryRunFlag, printFlags } from '../command-line/print-flags.ts';
 import { recordFlag } from '../command-line/record-flag.ts';
 import { fail } from '../errors.ts';
 import { applyJsonSteps } from '../resources/json-steps.ts';
-import { readYaml, toCompactJson } from '../../../formats/index.ts';
+import { LargeNumberError, parseExactJson, readYaml, toCompactJson } from '../../../formats/index.ts';
 import { patchSchemaOf } from '../resources/patch-schema.ts';
 import { patchObject, patchTypes } from '../server/write-objects.ts';
 
@@ -122,9 +122,9 @@ function toJsonText(written: string, flag: string): string {
 
 function parsePatch(body: string): unknown {
   try {
-    return JSON.parse(body);
-  } catch {
-    return fail(describeJsonError(body));
+    return parseExactJson(body);
+  } catch (error) {
+    return fail(error instanceof LargeNumberError ? error.message : describeJsonError(body));
   }
 }
 

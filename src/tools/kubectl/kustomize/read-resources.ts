@@ -1,6 +1,6 @@
 import { isJsonObject, type JsonObject, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
-import { goTimeOf, readManifestDocuments, readYaml, type YamlScalar } from '../../../formats/index.ts';
+import { goTimeOf, keepDigits, readManifestDocuments, readYaml, type YamlScalar } from '../../../formats/index.ts';
 import { nullPaths } from './blank-fields.ts';
 import { expectKind } from './check-form.ts';
 import { type Resource, toResource } from './resource.ts';
@@ -22,7 +22,7 @@ export function readPatches(text: string, name: string): readonly (JsonObject | 
     const [first = [], ...others] = documentsOf(text, withTimes).filter((document) => document !== null);
     if (!Array.isArray(first) || others.length > 0)
       return readResources(text).map(({ object }) => object) as unknown as JsonObject[];
-    return [(readYaml(text) ?? []) as readonly unknown[]]; // only here, `yes` is true
+    return [(readYaml(text, { onLargeNumber: keepDigits }) ?? []) as readonly unknown[]]; // only here, `yes` is true
   } catch (error) {
     throw new Error(`unable to parse SM or JSON patch from [${name}]: ${messageOf(error)}`);
   }
@@ -42,7 +42,7 @@ export function checkChangedObject(object: unknown): KubernetesObject {
 const withTimes = (source: string, value: YamlScalar): YamlScalar => goTimeOf(source) ?? value;
 
 function documentsOf(text: string, onPlain: typeof withTimes): readonly unknown[] {
-  return [...readManifestDocuments(text, { version: 3, onPlain, keepsEnd: true })];
+  return [...readManifestDocuments(text, { version: 3, onPlain, onLargeNumber: keepDigits, keepsEnd: true })];
 }
 
 /** written: the same document with the source of each scalar. */

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../formats/index.ts';
+import { formatDuration, parseExactJson } from '../../../formats/index.ts';
 import {
   type KubernetesList,
   type KubernetesObject,
@@ -149,7 +149,7 @@ export function createApi(
     return all;
   };
   const request = async <T>(method: string, path: string, options?: RequestOptions): Promise<T> =>
-    JSON.parse(await text(method, path, options)) as T;
+    parseExactJson(await text(method, path, options)) as T;
 
   return {
     config,
@@ -197,7 +197,7 @@ async function* watchLines({ body }: HttpAnswer): AsyncIterable<WatchLine> {
   for await (const chunk of body) {
     const lines = (partial + decoder.decode(chunk, { stream: true })).split('\n');
     partial = lines.pop() ?? '';
-    for (const line of lines) if (line !== '') yield JSON.parse(line) as WatchLine;
+    for (const line of lines) if (line !== '') yield parseExactJson(line) as WatchLine;
   }
 }
 

@@ -1,5 +1,6 @@
 import { isMap, isNode, isPair, isScalar, isSeq, LineCounter, parseDocument, visit } from 'yaml';
 import { fieldsOf, type JsonObject, messageOf } from '../../../base/index.ts';
+import { isLargeNumber, largeNumberError } from '../../../formats/index.ts';
 import { availableNames } from './available-names.ts';
 import { checkForms } from './check-forms.ts';
 import { expressionProblem } from './expressions.ts';
@@ -32,6 +33,9 @@ export function readWorkflow(
   const problems: Problem[] = [];
   visit(document, {
     Scalar(role, node, parents) {
+      const whole = typeof node.value === 'number' && /^[-+]?\d+$/.test(node.source ?? '') && BigInt(node.source ?? '');
+      if (whole && isLargeNumber(whole))
+        problems.push({ line: lineAt(node), message: largeNumberError(whole).message });
       if (role === 'key' || typeof node.value !== 'string') return;
       const keys = parents.flatMap((parent) => (isPair(parent) ? [String(parent.key)] : []));
       const message = expressionProblem(node.value, keys.at(-1) === 'if', availableNames(keys));

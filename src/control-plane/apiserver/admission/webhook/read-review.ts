@@ -1,4 +1,5 @@
 import { decodeBase64, decodeText, jsonKind, messageOf } from '../../../../base/index.ts';
+import { parseExactJson } from '../../../../formats/index.ts';
 import { isJsonObject, kindText, type Status } from '../../../../kubernetes/api/index.ts';
 import { unknownKindText } from '../../errors.ts';
 
@@ -83,7 +84,7 @@ interface AdmissionResponse {
 /** The operations, or what is wrong with them. The text is known to be base64. */
 function decodePatch(text: string): readonly unknown[] | string {
   try {
-    const patch: unknown = JSON.parse(decodeText(decodeBase64(text) ?? new Uint8Array()));
+    const patch = parseExactJson(decodeText(decodeBase64(text) ?? new Uint8Array()));
     return Array.isArray(patch) ? patch : unmarshalText(patch, 'jsonpatch.Patch');
   } catch (error) {
     return messageOf(error);

@@ -1,5 +1,6 @@
 import { type KubernetesObject, newStatusError, StatusError } from '../../../../kubernetes/api/index.ts';
 import { createDeferred, type Deferred, type Disposable, messageOf, toDisposable } from '../../../../base/index.ts';
+import { LargeNumberError, parseExactJson } from '../../../../formats/index.ts';
 import {
   type ApiRequest,
   methodOf,
@@ -76,12 +77,16 @@ export function transportOver(client: HttpClient): HttpsTransport {
     if (answer.status >= 300) throw toStatusError(answer.status, parseOrText(await textOf(answer)));
     return answer;
   };
-  const exchange = async (request: HttpRequest, onWarning?: ApiRequest['onWarning']): Promise<unknown> => {
+  const exchange = async (
+    request: HttpRequest,
+    onWarning?: ApiRequest['onWarning'],
+    parse: (text: string) => unknown = JSON.parse,
+  ): Promise<unknown> => {
     try {
       const answer = await send({ ...request, timeoutMs: requestTimeoutMs });
       for (const warning of parseWarnings(answer.headers['warning'])) onWarning?.(warning);
       const text = await textOf(answer);
-      return answer.headers['content-type']?.includes('json') && text !== '' ? JSON.parse(text) : text;
+      return answer.headers['content-type']?.includes('json') && text !== '' ? parse(text) : text;
     } catch (error) {
       throw asStatusError(error);
     }
@@ -106,7 +111,9 @@ export function transportOver(client: HttpClient): HttpsTransport {
 
   return {
     nowMs: () => Date.now() + aheadMs,
-    request: async (request, accept = json) => exchange(toHttpRequest(request, accept), request.onWarning),
+    // One object may be shown as YAML, and saved again. A list only fills the views, so one number must not spoil it.
+    request: async (request, accept = json) =>
+      exchange(toHttpRequest(request, accept), request.onWarning, request.verb === 'get' ? parseExactJson : undefined),
     get: (path, accept = json) => exchange({ method: 'GET', path, headers: { accept } }),
     post: (path, body) => exchange({ method: 'POST', path, headers: {}, body: JSON.stringify(body) }),
     watch(request, sink, accept = json) {
@@ -197,6 +204,7 @@ function withoutManagedFields(object: KubernetesObject): KubernetesObject {
 
 function asStatusError(error: unknown): StatusError {
   if (error instanceof UpgradeRefused) return toStatusError(error.status, parseOrText(error.body));
+  if (error instanceof LargeNumberError) return newStatusError(400, 'BadRequest', error.message);
   return error instanceof StatusError ? error : unavailable(messageOf(error));
 }
 

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { readYaml, YamlError } from '../../../../formats/index.ts';
+import { keepDigits, readYaml, YamlError } from '../../../../formats/index.ts';
 import { type FileTool, toolOfFile } from '../../../language/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
@@ -71,7 +71,7 @@ export const isInLesson = (place: string): boolean => isOfLesson(fileUri(path.jo
 /** Undefined for broken YAML, which the file's own tool reports. */
 export function parseProjectFile({ text }: ProjectFile): unknown {
   try {
-    return readYaml(text);
+    return readYaml(text, { onLargeNumber: keepDigits });
   } catch (error) {
     if (error instanceof YamlError) return undefined;
     throw error;

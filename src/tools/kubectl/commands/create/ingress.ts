@@ -1,3 +1,4 @@
+import { parseExactNumber } from '../../../../formats/index.ts';
 import { text, texts } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { generator } from './generator.ts';
@@ -70,7 +71,7 @@ export const ingress = generator({
 
 function backendOf(target: string) {
   const [name = '', port = ''] = target.split(':');
-  return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };
+  return { service: { name, port: /^\d+$/.test(port) ? { number: parseExactNumber(port) } : { name: port } } };
 }
 
 /** The TLS entries: one for each secret, with all its hosts. */

@@ -1,3 +1,4 @@
+import { parseExactNumber } from '../../../../formats/index.ts';
 import { text } from '../../../shared/index.ts';
 import { readLabelSelector } from '../../command-line/label-selector.ts';
 import { fail } from '../../errors.ts';
@@ -24,7 +25,7 @@ export const poddisruptionbudget = generator({
     if (least !== '' && most !== '') fail('min-available and max-unavailable cannot be both specified');
     if (!/^\d+%?$/.test(least + most))
       fail(`invalid format specified for ${least === '' ? 'max-unavailable' : 'min-available'}`);
-    const amount = /%$/.test(least + most) ? least + most : Number(least + most);
+    const amount = /%$/.test(least + most) ? least + most : parseExactNumber(least + most);
     return {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
