@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { copyReport } from '../support/window/copy-report.ts';
+import { copyReport, revealInReport } from '../support/window/copy-report.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
@@ -22,6 +22,7 @@ spec:
       containers:
         - name: web
           image: guestbook-web
+          env: [{ name: COLOUR, value: turquoise }, { name: LICENCE, value: Mango01tree }]
 `,
   'ingress.yaml': `apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -112,7 +113,15 @@ it('a learner’s mistakes get hints', async ({ walk }) => {
     await button.waitFor();
     await picture('help-why');
     await button.press('Enter');
-    assert.match(await copyReport(page, 'help-report'), /image: guestbook-web:1/);
+    const report = await copyReport(page, 'help-report');
+    assert.match(report, /image: guestbook-web:1/);
+    assert.doesNotMatch(report, /turquoise|Mango/);
+  });
+  await step('the report reveals the value that the user checks, and no other', async () => {
+    await revealInReport(page, 'turquoise', 'help-reveal');
+    const report = await copyReport(page, 'help-revealed');
+    assert.match(report, /turquoise/);
+    assert.doesNotMatch(report, /Mango/);
     await runCommand(page, 'View: Close All Editors');
   });
   await step('after the last hint, the report has the step and its unmet checks, but no hint', async () => {

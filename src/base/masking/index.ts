@@ -5,9 +5,10 @@
 //
 // Create one masker for a report. Mask each whole text before you cut, indent or fence it.
 export { base64FormsOf, decodePercents } from './encoded-forms.ts';
-export { createMasker, createValueMasker, findSecrets, findSecretsOfManifest, type MaskerOptions } from './masker.ts';
+export { createMasker, createValueMasker, findSecrets } from './masker.ts';
 export { maskCommand, maskInstruction } from './mask-command.ts';
 export { maskPersonalNames } from './personal-names.ts';
 export { isPublicName, isSecretName, isUsualVariable } from './secret-names.ts';
 export { secretValuesOf } from './secret-values.ts';
-export { secretMask } from './spans.ts';
+export { type Span, secretMask } from './spans.ts';
+export { type OutlineNode, readOutline } from './yaml-outline.ts';

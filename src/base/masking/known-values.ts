@@ -21,8 +21,8 @@ export class KnownValues {
   private readonly backwards: SortedPieces;
   private readonly isPublic: (word: string) => boolean;
 
-  /** A value that `isPublic` is found only in base64. */
-  constructor(values: readonly string[], isPublic: (word: string) => boolean) {
+  /** A value that `isPublic` is found only in base64. `fragments` are found only as they are. */
+  constructor(values: readonly string[], isPublic: (word: string) => boolean, fragments: readonly string[] = []) {
     this.isPublic = isPublic;
     for (const value of new Set(values)) {
       if (value.length < valueLengthMin) continue;
@@ -33,6 +33,7 @@ export class KnownValues {
       ]);
       for (const form of new Set([...encoded, ...(isPublic(value) ? [] : escapedFormsOf(value))])) this.add(form);
     }
+    for (const fragment of fragments) if (!isPublic(fragment)) this.add(fragment);
     this.forwards = new SortedPieces([...this.pieces]);
     this.backwards = new SortedPieces(Array.from(this.pieces, reverse));
   }

@@ -22,13 +22,15 @@ interface OpenNode extends OutlineNode {
   bracket: OpenNode | undefined;
 }
 
-/** A key with its colon. The group is its name. */
-export const yamlKey: RegExp = /["']?([\w./-]{1,253})["']?[ \t]{0,40}:(?:[ \t]+|(?=[\r\n"'{[]|$))/y;
+/** A key with its colon. The group is its name. `"Host: a"` is a scalar. */
+const yamlKey = /(?=["'][\w./-]{1,253}["']|[^"'])["']?([\w./-]{1,253})["']?[ \t]{0,40}:(?:[ \t]+|(?=[\r\n"'{[]|$))/y;
 /** A mistyped key: `user:me`, `user=me`, `data` alone, or `value x`. The `=` at the end of base64 is none. */
 const mistypedKey =
   /([\w.-]{1,253})[:=](?=[^=\s])|((?:string|meta)?data|spec)(?=[ \t]*$)|(name|value) {1,40}(?=\S+$)/imy;
 /** There `a:b` is the value of the key above. */
 const belowEmptyKey = /(?<=[:|>-][ \t]{0,40}\n[ \t]{0,200})(?<!data:\s{1,240})/iy;
+/** There `a=b` and `8080:80` are the scalars of a list. */
+const afterDash = /(?<=-[ \t]{1,40})(?!(?:name|value)[: ])/y;
 const plainInBraces = /(?:\$\{\w+\}|[^,}\r\n ]| (?!#)|\}(?![\s,}\]]|$))*/y;
 const plainInList = /(?:[^,\]\r\n ]| (?!#))*/y;
 const blanks = /[^\S\n]*/y;
@@ -104,7 +106,8 @@ class OutlineReader {
 
   private matchKey(at: number, isFirst: boolean): RegExpExecArray | undefined {
     const key = matchAt(yamlKey, this.text, at);
-    return key || !isFirst || matchAt(belowEmptyKey, this.text, at) ? key : matchAt(mistypedKey, this.text, at);
+    const isScalar = [belowEmptyKey, afterDash].some((place) => matchAt(place, this.text, at));
+    return key || !isFirst || isScalar ? key : matchAt(mistypedKey, this.text, at);
   }
 
   /** Reads a scalar as a program would get it, and stops before its comment. */

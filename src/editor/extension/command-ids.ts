@@ -38,6 +38,7 @@ export const commandIds = [
   'drydock.why',
   'drydock.askForHelp',
   'drydock.copyReport',
+  'drydock.revealReportValues',
   'drydock.openYaml',
   'drydock.describe',
   'drydock.logs',

@@ -57,6 +57,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.why': [],
   'drydock.askForHelp': [],
   'drydock.copyReport': [],
+  'drydock.revealReportValues': [],
   'drydock.openYaml': [],
   'drydock.describe': [],
   'drydock.logs': [],

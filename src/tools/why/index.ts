@@ -4,3 +4,7 @@ export * from './hidden-paths.ts';
 export * from './known-requests.ts';
 export { requestSummary } from './findings.ts';
 export { runWhy } from './run-why.ts';
+export type { Report } from './report/part.ts';
+
+/** Loads what turns a `Report` into Markdown. */
+export const loadReportMarkdown = (): Promise<typeof import('./report/markdown.ts')> => import('./report/markdown.ts');

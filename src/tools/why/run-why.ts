@@ -36,7 +36,7 @@ import {
   type Kubectl,
   pathOf,
 } from '../kubectl/index.ts';
-import { boolean, type FlagValues, type Machine, parseFlags, readBy, text } from '../shared/index.ts';
+import { boolean, type FlagValues, list, type Machine, parseFlags, readBy, text } from '../shared/index.ts';
 import { coverageOf } from './coverage.ts';
 import { createTrace, followUrl, looksLikeUrl } from './follow-url.ts';
 import { type Findings, formatFindings } from './findings.ts';
@@ -44,6 +44,7 @@ import { hiddenNamespacesIn, isExam } from './hidden-paths.ts';
 import { noCauseMessages } from './no-cause.ts';
 import { findReasonsAbout, withCauses } from './object-reasons.ts';
 import { findOwnRefusals } from './own-refusals.ts';
+import type { Report } from './report/part.ts';
 import { createSnapshot, type Snapshot } from './snapshot.ts';
 
 /** The flags of `drydock why`. */
@@ -55,6 +56,7 @@ export const flags = {
   'all-namespaces': boolean('Look at all namespaces', { short: 'A' }),
   from: text('The pod or workload that sends the request'),
   report: boolean('Print the facts as Markdown, to ask somebody for help'),
+  reveal: list('Show the hidden values with these numbers in the report'),
   language: text('en or ko'),
   help: boolean('Show this help', { short: 'h' }),
   ...readBy({ parseQuestion, parseTarget, connect, findInScope }),
@@ -63,7 +65,7 @@ type Values = FlagValues<typeof flags>;
 
 const usage = `drydock why [KIND/NAME] [-n NAMESPACE | -A]
 drydock why URL [--from KIND/NAME] [-n NAMESPACE]
-drydock why --report [KIND/NAME | URL]
+drydock why --report [KIND/NAME | URL] [--reveal NUMBER,…]
 
 Says why objects are not as they should be, as the editor does. It only reads.
 In the lab, it also looks at Docker's containers, such as dockercontainer/web. With -n, they get only notes.
@@ -73,6 +75,7 @@ With a URL, it sends a GET inside the lab, and shows each hop up to the first th
   URL                     such as shop.localhost/api, or tcp://db:5432 to only connect
   --from KIND/NAME        the pod or workload that sends it (default: your computer)
   --report                the findings, objects, logs and last commands as Markdown, to ask somebody for help
+  --reveal NUMBER,…       shows these of the values that the report hides, such as 3 for "*** (value 3, 9 bytes)"
   -n, --namespace NAME    default: the namespace of the context
   -A, --all-namespaces    all namespaces
   --kubeconfig FILE       another cluster than the lab
@@ -97,7 +100,7 @@ export async function runWhy(machine: Machine, args: readonly string[]): Promise
 
 /** Runs the parsed command line. Resolves with the exit code. */
 export async function explain(
-  { help, report, language: chosenLanguage, parseQuestion, connect, findInScope }: Values,
+  { help, report, reveal, language: chosenLanguage, parseQuestion, connect, findInScope }: Values,
   machine: Machine,
   words: readonly string[],
 ): Promise<number> {
@@ -108,6 +111,7 @@ export async function explain(
   const ask = async (): Promise<number> => {
     if (isExam(hiddenNamespacesIn(machine.environment)))
       throw new MessageError(message('drydock why is off during an exam.'));
+    if (reveal.length > 0 && !report) throw new MessageError(message('{0} needs {1}', '--reveal', '--report'));
     const question = parseQuestion(words);
     const { kubectl, snapshot } = await connect(machine);
     const look = async (asked: Question) =>
@@ -121,7 +125,8 @@ export async function explain(
           t,
         );
       }
-      await machine.output.write(await reportOn(kubectl, snapshot, question, look, t));
+      const { printReport } = await import('./report/print-report.ts');
+      await printReport(machine, await reportOn(kubectl, snapshot, question, look, t), reveal, (each) => say(each, t));
       return 0;
     } finally {
       snapshot.dispose();
@@ -145,7 +150,7 @@ async function reportOn(
   { url, target }: Question,
   look: (question: Question) => Promise<Findings>,
   t: Translate,
-): Promise<string> {
+): Promise<Report> {
   let failure = '';
   const findings = await look({ ...(url !== undefined && { url }), target }).catch((error: unknown) => {
     failure = error instanceof MessageError ? sayError(error, t) : describeError(error).text;

@@ -6,9 +6,11 @@ import { runDrydock } from '../../../src/editor/extension/runtime/cluster-proces
 import { runToolInThread } from '../../../src/editor/web/run-tool.ts';
 import type { LessonTask } from '../../../src/formats/messages/index.ts';
 import { examSign } from '../../../src/tools/why/index.ts';
+import { toMarkdown } from '../../../src/tools/why/report/markdown.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+import { sayInEnglish } from '../../tools/why/show-parts.ts';
 
 const program = await buildProgram();
 const folder = temporaryFolder();
@@ -26,6 +28,8 @@ it.each([
 ])('on %s, the extension gets a report with the lesson’s task', async (_, runTool) => {
   const place = { cliPath: program.cliPath, dataDir, kubeconfigPath: lab.kubeconfig, workingFolder: workspace };
   expect(await runTool(place, ['why', '--report'], { DRYDOCK_LESSON_TASK: json })).toMatch(/kubia is ready.*node-1/s);
+  const asJson = await runTool(place, ['why', '--report'], { DRYDOCK_REPORT_FORMAT: 'json' });
+  expect(toMarkdown(JSON.parse(asJson), sayInEnglish)).toMatch(/^# Drydock report.*node-1/s);
 });
 
 it('the lab’s terminal tells its folder, puts the task into a report, and gives none in an exam', async ({

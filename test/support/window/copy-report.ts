@@ -18,3 +18,16 @@ export async function copyReport(page: Page, pictureName: string): Promise<strin
     .waitFor();
   return page.evaluate<string>('navigator.clipboard.readText()');
 }
+
+/** Reveals a hidden value of the open report with the keyboard, and takes a picture of the list. */
+export async function revealInReport(page: Page, value: string, pictureName: string): Promise<void> {
+  const { lens, picture } = partsOf(page);
+  await lens(t('Reveal values…')).click();
+  await page.locator('.quick-input-list .monaco-list-row', { hasText: value }).waitFor();
+  await picture(pictureName);
+  await page.keyboard.type(value);
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Space');
+  await page.keyboard.press('Enter');
+  await page.locator('.statusbar-item', { hasText: t('Values that the report reveals: {0}', 1) }).waitFor();
+}

@@ -1,20 +1,12 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { maskParts } from '../../../src/tools/why/report/mask-parts.ts';
-import { HiddenValue, type Part } from '../../../src/tools/why/report/part.ts';
-import { inEnglish, say } from '../../../src/base/index.ts';
+import { HiddenValue } from '../../../src/tools/why/report/part.ts';
+import { dataPlace } from '../../../src/tools/why/report/values/places.ts';
+import { showParts, withoutNotes } from './show-parts.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
-const secrecy = { values: [], unshown: [], manifests: [], homeFolders: [], publicWords: [] };
-
-function mask(...bodies: readonly (string | Partial<Part>)[]): string[] {
-  const parts = bodies.map((body): Part => {
-    return { section: 'commands', rank: 0, bytesMax: 0, body: '', ...(typeof body === 'string' ? { body } : body) };
-  });
-  return maskParts(parts, secrecy, (text) => say(text, inEnglish)).map(({ text }) => text);
-}
-const maskFile = (body: string): string => mask({ body, isManifest: true }).join();
-const withoutFacts = (text: string): string => text.replace(/(?<=\*{3}) \(.*?\)/g, '');
+const mask = (...contents: Parameters<typeof showParts>[0]): string[] => showParts(contents);
+const maskFile = (body: string): string => mask({ body, reading: 'manifest' }).join();
 
 /** Each word has a Q, which no other text of these tests has. */
 const words = fc.array(fc.stringMatching(/^[a-zA-Z\d]{0,4}Q[a-zA-Z\d]{0,6}$/), { minLength: 2, maxLength: 4 });
@@ -108,11 +100,11 @@ it.each([
   ['a --from-literal=word=$(cat file) -n b', 'a --from-literal=word=$(cat file) -n b'],
 ])('hides the words that a space has cut from the literal in %j', (typed, shown) => {
   const command = 'kubectl create secret generic ';
-  expect(withoutFacts(mask(command + typed).join())).toBe(command + shown);
+  expect(withoutNotes(mask(command + typed).join())).toBe(command + shown);
 });
 
 it('keeps a long name of a database user', () => {
-  expect(withoutFacts(mask('postgres://shop_application_2:zebra1@db').join())).toBe(
+  expect(withoutNotes(mask('postgres://shop_application_2:zebra1@db').join())).toBe(
     'postgres://shop_application_2:***@db',
   );
 });
@@ -137,9 +129,11 @@ it.each([
   '- name: PG_PASSWORD\n  # value: §\n  value: §',
   '# - name: PG_PASSWORD\n#   value: §',
   '- {name: PG_PASSWORD, valueFrom: null, value: §}',
-])('hides the value of the variable %j, and not those of its neighbours', (variable) => {
-  const text = `kind: Pod\nspec:\n env:\n${`- name: A\n  value: first\n${variable}\n- value: last\n  name: B`.replace(/^/gm, '  ')}\n`;
-  expect(withoutFacts(maskFile(text.replaceAll('§', 'zebra1')))).toBe(text.replaceAll('§', '***'));
+])('hides even a number in the variable %j, and not that of its neighbour', (variable) => {
+  const text = `kind: Pod\nspec:\n env:\n${`- name: A\n  value: "80"\n${variable}\n- value: "443"\n  name: B`.replace(/^/gm, '  ')}\n`;
+  const masked = maskFile(text.replaceAll('§', '4711'));
+  expect(masked).not.toMatch('4711');
+  expect(masked).toMatch('value: "80"');
 });
 
 it('keeps the name of a variable that has a default', () => {
@@ -147,18 +141,21 @@ it('keeps the name of a variable that has a default', () => {
 });
 
 it('gives equal values one number in commands, Compose files, logs and objects', () => {
-  const object = { body: { env: { A_PASSWORD: 'zebra##$' }, word: new HiddenValue(Buffer.from('zebra##$$\n')) } };
+  const object = {
+    body: { env: { A_PASSWORD: 'zebra##$' }, word: new HiddenValue(Buffer.from('zebra##$$\n')) },
+    reading: dataPlace,
+  };
   expect(mask("run -e 'PGPASSWORD=zebra##$$' a", 'A_PASSWORD: "zebra##$$"', 'tried zebra##$', object)).toEqual([
-    "run -e 'PGPASSWORD=*** (value 1, 9 bytes, has a $)' a",
-    'A_PASSWORD: "*** (value 1, 9 bytes, has a $)"',
-    'tried *** (value 2, 8 bytes, has a $)',
-    "env:\n  A_PASSWORD: '*** (value 2, 8 bytes, has a $)'\nword: '*** (value 1, 10 bytes, ends with a newline, has a $)'\n",
+    "run -e 'PGPASSWORD=*** (value 2, 9 bytes, has a $)' a",
+    'A_PASSWORD: "*** (value 2, 9 bytes, has a $)"',
+    'tried *** (value 1, 8 bytes, has a $)',
+    "env:\n  A_PASSWORD: '*** (value 1, 8 bytes, has a $)'\nword: '*** (value 2, 10 bytes, ends with a newline, has a $)'\n",
   ]);
 });
 
 const head = 'apiVersion: v1\nkind: Secret\nmetadata:\n  name: login\n';
 const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: shop\nspec:\n  type: NodePort\n';
-const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mode\ndata:\n  mode: fast\n';
+const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: mode\ndata:\n  mode: debug\n';
 const secrets = [
   ...[
     'stringData:\n  word: §',
@@ -214,7 +211,7 @@ it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret
     service,
     `---\n${service}---\n`,
     configMap,
-    `---\n${configMap.replace('fast', 'slow')}---\n`,
+    `---\n${configMap.replace('debug', 'trace')}---\n`,
   );
   const law = fc.property(passwords, neighbours, neighbours, ({ password }, before, after) => {
     const masked = maskFile(before + secret.replaceAll('§', () => password) + after);
@@ -228,17 +225,17 @@ it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret
 it.each([
   `${head}  namespace: shop\n  labels: {app: shop}\n  annotations:\n    helm.sh/hook: pre-install\n  word: §\ntype: Opaque\n`,
   'apiVersion:v1\n kind: Secret\nmetadata\nname: login\ndata:\n  word: §\n',
-  `# kind: Secret\n# metadata:\n#   name: login\n# stringData:\n#   word: §\n---\n# the shop\n${service}`,
-  'kind: List\nitems:\n- spec: {word: §}\n  kind: Secret\n- spec:\n    image: &a nginx:1\n    ports: [80]\n  kind: Pod\n',
+  `# kind: §\n# stringData:\n#   word: §\n---\n# §\n${service}`,
+  'kind: List\nitems:\n- spec: {word: §}\n  kind: Secret\n- spec:\n    image: nginx:1\n    ports: [80]\n  kind: Pod\n',
   '{"kind":"Secret","metadata":{"name":"login"},"spec":{"word":"§"},"type":"Opaque"}',
   'kind: Gateway\nspec:\n  port: 443\n  certificateRefs:\n  - kind: Secret\n    group: core\n',
 ])('hides nothing but the values in %j', (text) =>
-  expect(withoutFacts(maskFile(text.replaceAll('§', 'zebra1')))).toBe(text.replaceAll('§', '***')),
+  expect(withoutNotes(maskFile(text.replaceAll('§', 'zebra1')))).toBe(text.replaceAll('§', '***')),
 );
 
 it('describes the values of a file as its Secret would have them, and hides them in errors too', () => {
   const values = `data:\n  a: ${base64('zebra1\n')}\nstringData:\n  b: zebra1 #2\n  c: |\n    x\n    y\n  d: \${D}\n`;
-  expect(mask({ body: head + values + service, isManifest: true }, 'invalid: zebra1')).toEqual([
+  expect(mask({ body: head + values + service, reading: 'manifest' }, 'invalid: zebra1')).toEqual([
     `${head}data:
   a: *** (value 1, 7 bytes, ends with a newline)
 stringData:

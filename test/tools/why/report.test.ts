@@ -211,8 +211,40 @@ it('hides the password of a Compose file in UTF-16, and its tail in a report tha
   const reports = [await why('--report dockercontainer/job'), await why('--report pod/shop')];
   commands.length = 0;
   rmSync(file);
-  expect(reports[0]).toMatch('DB_PASSWORD=*** (value 1, 14 bytes, has a $)');
-  for (const report of reports) expect(report).toMatch('The "*** (a part of value 1)" variable');
+  expect(reports[0]).toMatch(/DB_PASSWORD=\*{3} \(value \d, 14 bytes, has a \$\)/);
+  for (const report of reports) expect(report).toMatch(/The "\*{3} \(a part of value \d\)" variable/);
+});
+
+it('hides the value of an earlier revision in the output of a command', async () => {
+  await run('kubectl', 'create', 'namespace', 'rolled');
+  const inRolled = (...args: string[]) => run('kubectl', '-n', 'rolled', ...args);
+  await inRolled('create', 'deployment', 'till', '--image=nginx', '--replicas=0');
+  for (const value of ['soursop-4720', 'jujube-4721']) {
+    await inRolled('set', 'env', 'deploy/till', `LICENCE=${value}`);
+    await vi.waitFor(async () => expect(await inRolled('get', 'rs', '-o', 'yaml')).toMatch(value), { timeout: 30_000 });
+  }
+  const output = await inRolled('rollout', 'history', 'deploy/till', '--revision=2');
+  commands.splice(0, Infinity, { command: 'kubectl rollout history deploy/till', exitCode: 0, output, endedAtMs: 0 });
+  const report = await why('--report -n rolled');
+  commands.length = 0;
+  expect(report).toMatch(/LICENCE:\s+\*\*\* \(value \d+, 12 bytes\)/);
+  expect(report).not.toMatch(/soursop|jujube/);
+});
+
+it('reveals the values whose numbers are given, wherever they stand, and no other', async () => {
+  const [, number] = /API_TOKEN: '\*\*\* \(value (\d+)/.exec(await why('--report dockercontainer/job')) ?? [];
+  const report = await why(`--report dockercontainer/job --reveal ${number}`);
+  expect(report).toMatch(`API_TOKEN: '${planted.docker}'`);
+  expect(report).toMatch(`got ${planted.docker}`);
+  expect(report).toMatch(
+    new RegExp(`Revealed value ${number} \\(dockercontainer/job: .*\\): ${planted.docker}\n\\[exit 0`),
+  );
+  expect(Object.values(planted).filter((value) => report.includes(value))).toEqual([planted.docker]);
+
+  expect(await why('--report pod/shop --reveal 999')).toBe(
+    'error: the report has no value "999". --reveal takes the number of a mask, such as 3\n[exit 2]',
+  );
+  expect(await why('--reveal 1')).toBe('error: --reveal needs --report\n[exit 2]');
 });
 
 it('shows the last failed build', async () => {
@@ -235,8 +267,8 @@ it('stays within its size, keeps the task, and names what it has left out', asyn
     endedAtMs: 0,
   }));
   commands.splice(0, Infinity, ...long);
-  for (const name of ['a', 'b', 'c'])
-    await run('kubectl', 'create', 'configmap', name, `--from-literal=text=${output}`);
+  const entries = Array.from({ length: 300 }, (_, index) => `--from-literal=port-${index}=${index}`);
+  for (const name of ['a', 'b', 'c']) await run('kubectl', 'create', 'configmap', name, ...entries);
   const task = JSON.stringify({ lesson: 'Pods', step: 'Run it', text: output, unmet: ['shop is not ready'] });
   const report = await why('--report --language ko', { DRYDOCK_LESSON_TASK: task });
   commands.length = 0;

@@ -15,25 +15,26 @@ import { sayNoHelpInExam } from '../views/why/why-sources.ts';
 const loadDocument = () => import('../views/why/report-document.ts');
 const loadTool = () => import('../views/why/report-tool.ts');
 
-/** *Ask for help…*, and the button of its report. */
+/** *Ask for help…*, and the buttons of its report. */
 export function helpCommands(parts: Parts) {
   const { keep, texts, withLab, practiceStore, lessonPanel } = parts;
-  const registerCopyButtonOnce = lazyLoad(async () => keep((await loadDocument()).registerCopyButton()));
+  const registerButtonsOnce = lazyLoad(async () => keep((await loadDocument()).registerReportButtons()));
   return {
     async 'drydock.askForHelp'([argument]) {
       if (practiceStore.isInExam()) return void showWarning(sayNoHelpInExam());
       const subject = parseHelpSubject(argument);
       const { readReport } = await import('../views/why/read-report.ts');
-      const text = await withLab((session) =>
+      const json = await withLab((session) =>
         withProgress(t('Collecting the facts'), () => readReport(withTerminal(parts), session, subject, 'user')),
       );
 
       const { openReport, sayReadFirst } = await loadDocument();
-      await registerCopyButtonOnce();
-      await lessonPanel.showText(await openReport(texts, text));
+      await registerButtonsOnce();
+      await lessonPanel.showText(await openReport(texts, json));
       tell(sayReadFirst()); // a screen reader skips the line above the text
     },
     'drydock.copyReport': async ([uri]) => (await loadDocument()).copyReport(uri),
+    'drydock.revealReportValues': async ([uri]) => (await loadDocument()).revealValues(texts, uri),
   } satisfies Partial<Commands>;
 }
 

@@ -185,10 +185,15 @@ export function runDrydock(
   const env = { ...childEnvironment(), ...variables, DRYDOCK_LAB: dataDir, DRYDOCK_KUBECONFIG: kubeconfigPath };
   const cwd = workingFolder === undefined || existsSync(workingFolder) ? workingFolder : homedir();
   return new Promise((resolve, reject) => {
-    execFile(process.execPath, [cliPath, ...args], { env, cwd, windowsHide: true }, (error, output, errors) => {
-      if (error === null) resolve(output);
-      else reject(new Error(errors.trim().split('\n').at(-1) || error.message));
-    });
+    execFile(
+      process.execPath,
+      [cliPath, ...args],
+      { env, cwd, windowsHide: true, maxBuffer: Infinity },
+      (error, output, errors) => {
+        if (error === null) resolve(output);
+        else reject(new Error(errors.trim().split('\n').at(-1) || error.message));
+      },
+    );
   });
 }
 

@@ -19,8 +19,8 @@ export const isLabText = ({ scheme, fragment }: vscode.Uri): boolean =>
 
 /** Read-only documents. Their text is fixed, or made again each time it is read. */
 export interface Texts extends vscode.TextDocumentContentProvider {
-  /** Makes a document with a fixed text. about: the session whose object it shows. */
-  show(name: string, text: string, about?: Subject): vscode.Uri;
+  /** Makes a document of its own, whose text changes only by `refresh`. about: the session whose object it shows. */
+  show(name: string, text: string | (() => string), about?: Subject): vscode.Uri;
   /** Makes a document whose text is made when it is opened or refreshed. */
   showLive(name: string, make: () => Promise<string>, about?: Subject): vscode.Uri;
   refresh(uri: vscode.Uri): void;
@@ -44,7 +44,9 @@ export function createTexts(changed: vscode.EventEmitter<vscode.Uri>): Texts {
   return {
     provideTextDocumentContent: async (uri) => (await makers.get(uri.toString())?.()) ?? '',
     show: (name, text, about) =>
-      keep(vscode.Uri.from({ ...partsOf(name, about), query: String(++count) }), async () => text),
+      keep(vscode.Uri.from({ ...partsOf(name, about), query: String(++count) }), async () =>
+        typeof text === 'string' ? text : text(),
+      ),
     showLive(name, make, about) {
       const uri = keep(vscode.Uri.from(partsOf(name, about)), make);
       changed.fire(uri);

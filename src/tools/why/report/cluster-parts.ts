@@ -6,6 +6,8 @@ import { appliedForm } from './applied-form.ts';
 import type { ChosenItem } from './choose-items.ts';
 import { indexBy, listAll, nameOfItem } from './inventory.ts';
 import type { Part } from './part.ts';
+import { objectPlace, statusPlace } from './values/places.ts';
+import { vocabulary } from './values/vocabulary.ts';
 
 const logsMax = 12;
 const logBytesMax = 65_536;
@@ -36,16 +38,25 @@ export async function clusterParts(
     const samples = samplePods(item.pods);
     const logs = samples.flatMap(logsOf).slice(0, logsLeft);
     logsLeft -= logs.length;
-    const base = { section: 'objects', name, rank } as const;
+    const base = { section: 'objects', name, rank, reading: 'output' } as const;
     const warnings = warningsOf(item, records.warnings);
     return [
-      { ...base, body: appliedForm(item.kind, item.object), bytesMax: 2200 },
+      { ...base, body: appliedForm(item.kind, item.object), reading: objectPlace([item.kind]), bytesMax: 2200 },
+      { ...base, label: message('state'), body: customStatusOf(item), reading: statusPlace, bytesMax: 1200 },
       { ...base, label: message('state'), body: stateLines(item, samples, records).join('\n'), bytesMax: 1200 },
       { ...base, label: message('warning events'), body: warnings, bytesMax: 800, rank: rank + 1 },
       ...(await Promise.all(logs.map((log) => readLogPart(snapshot, log, rank + 2)))),
     ];
   });
   return (await Promise.all(parts)).flat();
+}
+
+const isCustom = (kind: string): boolean => !vocabulary().kinds.has(kind.toLowerCase());
+
+/** The status of a custom resource may hold any text. Its conditions are among the state's lines. */
+function customStatusOf({ kind, object }: ChosenItem): object | string {
+  const json = isCustom(kind) ? briefJson({ ...fieldsOf(object, 'status'), conditions: undefined }) : '{}';
+  return json === '{}' ? '' : fieldsOf(JSON.parse(json));
 }
 
 async function readRecords(snapshot: Snapshot, showsRecords: (namespace?: string) => boolean) {
@@ -113,7 +124,7 @@ function stateLines(
     pods.flatMap((pod) => index.get(keyOf(pod)) ?? []).slice(-4);
   return [
     kind === 'Pod' || health === 'none' ? '' : text,
-    isPlain || ['{}', '{"loadBalancer":{}}'].includes(briefJson(status)) ? '' : briefJson(status),
+    isPlain || isCustom(kind) || ['{}', '{"loadBalancer":{}}'].includes(briefJson(status)) ? '' : briefJson(status),
     ...(isPlain ? [] : objectsOf(conditions).map(conditionLine)),
     kind === 'Service' ? `endpoints (${endpoints.length}): [${endpoints.slice(0, listMax).join(', ')}]` : '',
     ...samples.flatMap(podLines),
@@ -194,6 +205,7 @@ async function readLogPart(snapshot: Snapshot, { pod, container, isPrevious }: W
     name: `pod/${pod.metadata.name} -c ${container}`,
     label: isPrevious ? message('end of the previous run’s log') : message('end of the log'),
     body: mayBeCut ? withoutLastLine(log) : log,
+    reading: 'output',
     isLog: true,
     rank,
     bytesMax: 1100,

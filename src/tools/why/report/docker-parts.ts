@@ -15,7 +15,8 @@ import type { HttpClient, Machine } from '../../shared/index.ts';
 import type { ChosenItem } from './choose-items.ts';
 import { accessLine, briefJson, logLinesMax, withoutLastLine } from './cluster-parts.ts';
 import { nameOfItem } from './inventory.ts';
-import type { Part } from './part.ts';
+import type { Content, Part } from './part.ts';
+import { containerPlace } from './values/places.ts';
 
 const containersMax = 8;
 const imagesMax = 4;
@@ -28,8 +29,8 @@ const inspectedMax = 50;
 /** What Docker's engine knows. */
 export interface DockerFacts {
   readonly parts: readonly Part[];
-  /** The variables of containers, also of those that are not shown. The masker learns their passwords. */
-  readonly variables: readonly unknown[];
+  /** The variables and commands of containers, also of those that are not shown. The masker learns their values. */
+  readonly settings: readonly Content[];
 }
 
 /**
@@ -62,7 +63,7 @@ export async function readDockerFacts(
     for (const item of containers)
       parts.push(...(await containerParts(engine, item, inspected.get(item.object.metadata.name) ?? {}, showsRecords)));
     for (const [image, rank] of builtImagesOf(chosen, built)) parts.push(await historyPart(engine, image, rank));
-    return { parts, variables: [...inspected.values()].map((each) => variablesOf(fieldsOf(each, 'Config')['Env'])) };
+    return { parts, settings: [...inspected.values()].map(settingsOf) };
   } finally {
     for (const client of clients) client.dispose();
   }
@@ -70,6 +71,14 @@ export async function readDockerFacts(
 
 const readObject = (engine: EngineClient, path: string): Promise<JsonObject> =>
   engine.get<JsonObject>(path).catch(() => ({}));
+
+function settingsOf(container: JsonObject): Content {
+  const { Env, Cmd, Entrypoint, Labels, Healthcheck } = fieldsOf(container, 'Config');
+  const labels = Object.entries(fieldsOf(Labels)).filter(([key]) => !/^com\.docker\.|drydock/.test(key));
+  const env = { ...Object.fromEntries(labels), ...variablesOf(Env) };
+  const body = { env, command: [...listOf(Entrypoint), ...listOf(Cmd)], healthcheck: fieldsOf(Healthcheck)['Test'] };
+  return { body, reading: containerPlace };
+}
 
 function variablesOf(lines: unknown): JsonObject {
   const split = (line: string) => [line.split('=', 1)[0], line.includes('=') ? line.slice(line.indexOf('=') + 1) : ''];
@@ -134,11 +143,16 @@ async function containerParts(
     recorded?.access ? accessLine(recorded.access) : '',
   ];
 
-  const base = { section: 'objects', name: nameOfItem(item), rank: item.rank } as const;
+  const base = { section: 'objects', name: nameOfItem(item), rank: item.rank, reading: 'output' } as const;
   const path = `/containers/${metadata.name}`;
   const log = await readLog(engine, path, config['Tty'] === true);
   const parts: Part[] = [
-    { ...base, body: Object.fromEntries(Object.entries(settings).filter(([, value]) => isSet(value))), bytesMax: 1500 },
+    {
+      ...base,
+      body: Object.fromEntries(Object.entries(settings).filter(([, value]) => isSet(value))),
+      reading: containerPlace,
+      bytesMax: 1500,
+    },
     { ...base, label: message('state'), body: lines.join('\n'), bytesMax: 1000 },
     { ...base, label: message('end of the log'), body: log, isLog: true, rank: item.rank + 1, bytesMax: 1300 },
   ];
@@ -211,6 +225,7 @@ async function historyPart(engine: EngineClient, image: string, rank: number): P
     name: image,
     label: message('instructions of this image, as it was built'),
     body: [...from, ...own.toReversed().map((line) => line.replace(/ # buildkit$/, ''))].join('\n'),
+    reading: 'dockerfile',
     rank: rank + 2,
     bytesMax: 900,
   };

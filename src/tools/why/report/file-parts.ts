@@ -60,7 +60,7 @@ export function fileParts(all: readonly AppliedFile[], chosen: readonly ChosenIt
 
 function partsOf(file: AppliedFile, rank: number, commands: readonly RecentCommand[]): readonly Part[] {
   const { name, text, objects, error, isSolution } = file;
-  const base = { section: 'files', name, rank } as const;
+  const base = { section: 'files', name, rank, reading: 'output' } as const;
   const isInCommands = commands.slice(-3).some(({ output }) => output?.includes(error));
   const sent = isSolution
     ? message('objects that the apply has read from it. Its text is left out, because it is a lesson’s solution')
@@ -68,7 +68,7 @@ function partsOf(file: AppliedFile, rank: number, commands: readonly RecentComma
       ? message('objects that the apply has read from it. Its text is left out, because it is too long or is not text')
       : message('objects that the apply has read from it');
   return [
-    { ...base, body: text ?? '', isManifest: true, bytesMax: 2500 },
+    { ...base, body: text ?? '', reading: 'manifest', bytesMax: 2500 },
     { ...base, label: sent, body: listOfObjects(objects), bytesMax: 400 },
     { ...base, label: message('why applying it has failed'), body: isInCommands ? '' : error, bytesMax: 700 },
   ];

@@ -1,12 +1,14 @@
 import { decodeText, message } from '../../../base/index.ts';
 import { decodeTextFile } from '../../../formats/index.ts';
 import type { Files, Machine } from '../../shared/index.ts';
-import { type Part, ranks } from './part.ts';
+import { type Content, type Part, ranks } from './part.ts';
+import { configuresNginx, readingOfFile } from './values/read-files.ts';
 
 const shownFiles = /^(?:(?:Docker|Container)file(?:\.[\w-]+)?|(?:docker-)?compose[\w.-]*\.ya?ml|\.dockerignore)$/;
-/** Shown only if they configure nginx. Example: `location /api {` */
+/** Shown only if they configure nginx. */
 const configFiles = /\.conf(?:\.template)?$/;
-const nginxBlock = /^[ \t]*(?:server|location|upstream)\b[^{\n]{0,200}\{/m;
+/** Never shown. The output of helm may quote them. */
+const valueFiles = /^values[\w.-]*\.ya?ml$/;
 const variableFiles = /^\.env(?:\.|$)|\.env$/;
 const skippedFolders = /^(?:\..*|node_modules|venv|__pycache__)$/;
 /** Example: export DB_PASSWORD=x */
@@ -19,11 +21,12 @@ const fileBytesMax = 65_536;
 
 /**
  * A list of the working folder, with its Dockerfiles, Compose files and nginx configurations. It follows no link. Of a .env file it shows
- * only the names; `texts` has all that was read, for the masker.
+ * only the names. For the masker, `texts` has all that was read, and `paths` all that was listed.
  */
 export async function readFolder({ files, workingFolder, homeFolder }: Machine) {
   const parts: Part[] = [];
-  const texts: string[] = [];
+  const texts: Content[] = [];
+  const paths: string[] = [];
   const lines: string[] = [];
   // The home folder and those above it are no project.
   const isProject = !`${homeFolder}/`.replaceAll('\\', '/').startsWith(`${workingFolder}/`.replace(/[\\/]+/g, '/'));
@@ -31,7 +34,8 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
   for (const folder of folders) {
     if (lines.length >= entriesMax) break;
     const names = await files.list(files.join(workingFolder, folder)).catch(() => []);
-    const isWanted = (name: string) => [shownFiles, configFiles, variableFiles].some((each) => each.test(name));
+    const isWanted = (name: string) =>
+      [shownFiles, configFiles, variableFiles, valueFiles].some((each) => each.test(name));
     const sorted = [...names.filter(isWanted), ...names.filter((name) => !isWanted(name))];
     for (const name of sorted.slice(0, entriesPerFolderMax)) {
       const path = `${folder}${name}`;
@@ -40,17 +44,19 @@ export async function readFolder({ files, workingFolder, homeFolder }: Machine) 
       if (isFolder && !skippedFolders.test(name) && path.split('/').length < depthMax) folders.push(`${path}/`);
 
       const defined = variableFiles.test(name) ? [...text.matchAll(variableLine)] : [];
-      texts.push(text);
+      const content = { body: text, reading: readingOfFile(name, text) };
+      texts.push(content);
+      paths.push(path);
       const facts = [...defined.map(([, key]) => key), ...(hasCrlf ? ['CRLF'] : [])];
       lines.push(`${path}${isFolder ? '/' : ''}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}`);
-      const isHelpful = shownFiles.test(name) || (configFiles.test(name) && nginxBlock.test(text));
+      const isHelpful = shownFiles.test(name) || (configFiles.test(name) && configuresNginx(text));
       const isShown = isHelpful && !variableFiles.test(name) && parts.length < shownMax;
-      if (isShown) parts.push({ section: 'folder', name: path, body: text, rank: ranks.context - 5, bytesMax: 1400 });
+      if (isShown) parts.push({ section: 'folder', name: path, ...content, rank: ranks.context - 5, bytesMax: 1400 });
     }
     if (names.length > entriesPerFolderMax) lines.push(`${folder}…`);
   }
   const list = { label: message('Files'), body: lines.join('\n'), rank: ranks.context - 5, bytesMax: 800 };
-  return { parts: [{ section: 'folder', ...list } satisfies Part, ...parts], texts };
+  return { parts: [{ section: 'folder', reading: 'output', ...list } satisfies Part, ...parts], texts, paths };
 }
 
 /** Undefined for a link, and for what can't be read. */

@@ -1,7 +1,6 @@
 import { decodeText, encodeText, type Message, message, utf8Length } from '../../../base/index.ts';
 import type { Say } from '../findings.ts';
-import type { MaskedPart } from './mask-parts.ts';
-import { type Part, sections } from './part.ts';
+import { type MaskedPart, type Part, type Report, sections } from './part.ts';
 
 /** The size of a report. */
 const reportBytesMax = 16_000;
@@ -9,6 +8,7 @@ const leftOutBytesMax = 600;
 /** A shorter piece of a text is of no use. */
 const cutBytesMin = 300;
 const nameBytesMax = 120;
+const placeLengthMax = 40;
 
 const headings: Readonly<Record<Part['section'], Message>> = {
   task: message('The lesson’s task'),
@@ -21,12 +21,45 @@ const headings: Readonly<Record<Part['section'], Message>> = {
   others: message('The rest of the cluster'),
 };
 
-/** The whole report. `head` and `omissions` are our own words, and must have no values of the user. */
+/** A value that the user can reveal. */
+export interface RevealableValue {
+  readonly number: number;
+  readonly text: string;
+  /** The part and the line in which it first stands, up to its mask. */
+  readonly place: string;
+}
+
+interface ShownPart extends MaskedPart {
+  readonly text: string;
+}
+
+/** The values whose masks have found room in the report, by their numbers. */
+export function listHiddenValues(report: Report, say: Say): readonly RevealableValue[] {
+  const markdown = toMarkdown(report, say);
+  const values = new Map<number, RevealableValue>();
+  const checked = new Set<string>();
+  // The whole of a value stands in an object or a file, and its parts in the findings and logs.
+  for (const { pieces, name, section } of report.parts.toSorted((a, b) => Number(b.isYaml) - Number(a.isYaml)))
+    for (const [at, piece] of pieces.entries()) {
+      if (typeof piece === 'string' || values.has(piece.number) || checked.has(piece.note)) continue;
+      checked.add(piece.note);
+      if (!markdown.includes(piece.note)) continue;
+      const before = String(pieces[at - 1]).slice(-placeLengthMax);
+      const place = `${name ?? say(headings[section])}: ${before.replace(/\s+/g, ' ').trimStart()}***`;
+      values.set(piece.number, {
+        number: piece.number,
+        text: withVisibleControls(piece.text),
+        place: withVisibleControls(place),
+      });
+    }
+  return [...values.values()].toSorted((a, b) => a.number - b.number);
+}
+
+/** The whole report, with the values of these numbers in place of their masks. */
 export function toMarkdown(
-  head: readonly Message[],
-  masked: readonly MaskedPart[],
-  omissions: readonly Message[],
+  { head, parts: masked, omissions }: Report,
   say: Say,
+  revealed: ReadonlySet<number> = new Set(),
 ): string {
   const bullets = (lines: readonly Message[]) => lines.map((line) => `- ${say(line)}\n`).join('');
   const start = `# ${say(message('Drydock report'))}\n\n${bullets(head)}`;
@@ -35,6 +68,7 @@ export function toMarkdown(
   const room = reportBytesMax - leftOutBytesMax - utf8Length(start + end + sections.map(headingOf).join(''));
 
   const parts = masked
+    .map((part) => ({ ...part, text: joinPieces(part, revealed) }))
     .map((part) => ({ ...part, text: withVisibleControls(part.isLog ? withoutRepeats(part.text) : part.text) }))
     .filter(({ text }) => text !== '');
   const blocks = [4, 2].map((scale) => allot(parts, room, scale, say)).find(({ isFull }) => !isFull);
@@ -51,8 +85,24 @@ export function toMarkdown(
   return start + body.join('') + end + tail;
 }
 
+function joinPieces({ pieces, isYaml }: MaskedPart, revealed: ReadonlySet<number>): string {
+  const texts = pieces.map((piece, at) => {
+    if (typeof piece === 'string') return piece;
+    if (!revealed.has(piece.number)) return piece.note;
+    const margin = isYaml
+      ? /^ */.exec(
+          String(pieces[at - 1])
+            .split('\n')
+            .at(-1) ?? '',
+        )?.[0]
+      : undefined;
+    return margin === undefined ? piece.text : piece.text.replaceAll('\n', `\n${margin}  `);
+  });
+  return texts.join('');
+}
+
 /** Gives each part its room, by rank. */
-function allot(parts: readonly MaskedPart[], room: number, scale: number, say: Say) {
+function allot(parts: readonly ShownPart[], room: number, scale: number, say: Say) {
   const shown = new Map<MaskedPart, string>();
   let left = room;
   let isFull = false;

@@ -5,6 +5,7 @@ import { briefJson } from './cluster-parts.ts';
 import { type Item, nameOfItem } from './inventory.ts';
 import { isWorkload, podLabelsOf, templateOf } from './links.ts';
 import { type Part, ranks } from './part.ts';
+import { vocabulary } from './values/vocabulary.ts';
 
 const linesMax = 80;
 /** Every node has these. */
@@ -22,6 +23,7 @@ export function overviewParts(
     body: [...lines.slice(0, linesMax), ...(lines.length > linesMax ? [`… +${lines.length - linesMax}`] : [])].join(
       '\n',
     ),
+    reading: 'output',
     rank: ranks.context,
     bytesMax,
   });
@@ -59,6 +61,8 @@ function factsOf(item: Item): JsonObject {
     return { podLabels: podLabelsOf(item), images: containers.map(({ image }) => image) };
   }
   if (kind === 'DockerContainer') return { ...fieldsOf(object, 'status'), command: undefined };
+  // The same fields of a custom resource may hold any text.
+  if (!vocabulary().kinds.has(kind.toLowerCase())) return {};
   const { type, selector, capacity, accessModes, storageClassName, ports, rules } = spec;
   const { provisioner, volumeBindingMode, data } = fieldsOf(object);
   const isDefault = Object.entries(object.metadata.annotations ?? {}).some(

@@ -1,10 +1,18 @@
 import { fieldsOf, listOf, type Message, message, textOf } from '../../../base/index.ts';
 import type { RecentCommand } from '../../../formats/messages/index.ts';
-import { type FailedBuild, resourceRefs } from '../../../kubernetes/api/index.ts';
+import {
+  type AccessReport,
+  type DockerContainer,
+  type DockerImage,
+  type FailedBuild,
+  type Node,
+  resourceRefs,
+} from '../../../kubernetes/api/index.ts';
 import { failedBuildMsMax } from '../../../kubernetes/health/index.ts';
 import type { Kubectl } from '../../kubectl/index.ts';
 import { readLastFailedBuild } from '../failed-build.ts';
 import { type Findings, formatFindings, type Say } from '../findings.ts';
+import { withScheme } from '../follow-url.ts';
 import { hiddenNamespacesIn, isHiddenNamespace } from '../hidden-paths.ts';
 import { readRecentCommands } from '../recent-commands.ts';
 import type { Snapshot } from '../snapshot.ts';
@@ -14,12 +22,12 @@ import { readDockerFacts } from './docker-parts.ts';
 import { fileParts, readAppliedFiles, recentFilesOf } from './file-parts.ts';
 import { readFolder } from './folder-parts.ts';
 import { headOf } from './head.ts';
-import { listAll, looksUnhealthy, readInventory, toItem } from './inventory.ts';
-import { toMarkdown } from './markdown.ts';
+import { type Item, listAll, looksUnhealthy, readInventory, toItem } from './inventory.ts';
 import { maskParts } from './mask-parts.ts';
 import { overviewParts } from './overview-parts.ts';
-import { type Part, ranks } from './part.ts';
+import { type Content, type Part, type Report, ranks } from './part.ts';
 import { secrecyOf } from './secrecy.ts';
+import { buildPlace } from './values/places.ts';
 
 /** What `drydock why` was asked, and what it has answered. */
 export interface ReportRequest {
@@ -35,8 +43,8 @@ export interface ReportRequest {
 
 const commandsMax = 15;
 
-/** The Markdown of `drydock why --report`. What can't be read is left out, and the report says so. */
-export async function writeReport(request: ReportRequest): Promise<string> {
+/** Collects and masks the facts of `drydock why --report`. What can't be read is left out, and the report says so. */
+export async function writeReport(request: ReportRequest): Promise<Report> {
   const { kubectl, snapshot, url, say } = request;
   const isLab = !snapshot.isOtherCluster;
   const { isApiDown = false, isEtcdDown = false } = request.findings ?? { isApiDown: hasFailedList(snapshot) };
@@ -44,11 +52,12 @@ export async function writeReport(request: ReportRequest): Promise<string> {
   const isPuzzle = hidesFindings(request);
   const findings = isPuzzle ? undefined : request.findings;
 
-  const [items, nodes, images, calls, commands, applied, lastBuild, named] = await Promise.all([
+  const [items, nodes, images, calls, accesses, commands, applied, lastBuild, named] = await Promise.all([
     isDown ? listOnlyDocker(request) : readInventory(kubectl, snapshot),
     isDown ? [] : listAll(snapshot, resourceRefs.Node),
     isDown || !isLab ? [] : listAll(snapshot, resourceRefs.DockerImage),
     isDown || !isLab ? [] : listAll(snapshot, resourceRefs.FailedCall),
+    isDown || !isLab ? [] : listAll(snapshot, resourceRefs.AccessReport),
     isLab ? readRecentCommands(kubectl) : [],
     isLab ? readAppliedFiles(kubectl) : [],
     isLab ? readLastFailedBuild(kubectl).catch(() => undefined) : undefined,
@@ -87,7 +96,7 @@ export async function writeReport(request: ReportRequest): Promise<string> {
   const needsImages = isAboutDocker || inCluster.some((item) => item.pods.length > 0 && looksUnhealthy(item));
   const parts: readonly Part[] = [
     ...taskParts(kubectl.machine.environment['DRYDOCK_LESSON_TASK']),
-    { section: 'findings', body: answer, rank: ranks.findings, bytesMax: 2500 },
+    { section: 'findings', body: answer, reading: 'output', rank: ranks.findings, bytesMax: 2500 },
     ...commandParts(commands, say),
     ...fileParts(applied, chosen, clues),
     ...(build && isAboutDocker ? buildParts(build) : []),
@@ -95,17 +104,28 @@ export async function writeReport(request: ReportRequest): Promise<string> {
     ...(isAboutDocker ? (folder?.parts ?? []) : []),
     ...overviewParts(isOnlyDocker ? [] : nodes, needsImages ? built : [], others),
   ];
-  const typed = commands.map(({ command }) => command);
-  const unshown = [secrecy.unshown, docker?.variables, ...(folder?.texts ?? []), ...typed];
-  const manifests = applied.flatMap(({ text }) => text ?? []);
-  const masked = maskParts(parts, { ...secrecy, unshown, manifests }, say);
+  const hosts = [
+    ...calls.map(({ spec }) => spec.lookup?.name),
+    ...dockerReportsOf(items).flatMap(({ calls = [] }) => calls.map(({ host }) => host)),
+  ];
+  const unshown: readonly Content[] = [
+    ...secrecy.unshown,
+    ...(docker?.settings ?? []),
+    ...(folder?.texts ?? []),
+    ...commands.map(({ command }) => ({ body: command, reading: 'script' as const })),
+    ...applied.map(({ text = '' }) => ({ body: text, reading: 'manifest' as const })),
+    { body: hosts, reading: 'name' },
+    { body: url === undefined ? '' : withScheme(url), reading: 'text' },
+  ];
+  const names = [...secrecy.names, ...(folder?.paths ?? []), ...namesOfLab(nodes, images, parts)];
+  const masked = maskParts(parts, { ...secrecy, unshown, names, files: missedFilesOf(accesses, items) }, say);
 
   const lacksSecrets = isDown || snapshot.gaps.has('secrets') || hasFailedList(snapshot);
   const omissions: readonly (Message | false)[] = [
     isPuzzle && message('The findings, because the learner’s task is to find the cause.'),
     isDown && message('The cluster’s objects and logs, because they could not be read.'),
     !isDown && (snapshot.gaps.size > 0 || hasFailedList(snapshot)) && message('Some kinds could not be listed.'),
-    isLab && lacksSecrets && message('The Secrets could not be read, so only what looks like a secret is masked.'),
+    isLab && lacksSecrets && message('The Secrets could not be read, so a log may show their values.'),
     isLab
       ? message(
           'The values of Secrets, the output of programs other than the lab’s tools, and commands from outside the lab’s terminal.',
@@ -119,12 +139,29 @@ export async function writeReport(request: ReportRequest): Promise<string> {
     ),
   ];
   const head = headOf({ isLab, chosen, findings, parts: masked });
-  return toMarkdown(
-    head,
-    masked,
-    omissions.filter((line) => line !== false),
-    say,
-  );
+  return { head, parts: masked, omissions: omissions.filter((line) => line !== false) };
+}
+
+/** The nodes with their labels and taints, the images, and the words of a lesson's task, which is public. */
+function namesOfLab(nodes: readonly Node[], images: readonly DockerImage[], parts: readonly Part[]): readonly string[] {
+  return [
+    ...nodes.flatMap(({ metadata, spec }) => [
+      metadata.name,
+      ...Object.entries(metadata.labels ?? {}).flat(),
+      ...(spec?.taints ?? []).flatMap(({ key, value = '' }) => [key, value]),
+    ]),
+    ...images.map(({ status }) => status.image),
+    ...parts.flatMap(({ section, label, body }) => (section === 'task' && !label ? `${body}`.split(/[\s`]+/) : [])),
+  ];
+}
+
+const dockerReportsOf = (items: readonly Item[]) =>
+  items.flatMap(({ kind, object }) => (kind === 'DockerContainer' && (object as DockerContainer).report) || []);
+
+function missedFilesOf(reports: readonly AccessReport[], items: readonly Item[]): readonly string[] {
+  const ofDocker = dockerReportsOf(items).flatMap(({ access }) => access ?? []);
+  const accesses = [...reports.flatMap(({ spec }) => spec.containers), ...ofDocker];
+  return accesses.flatMap(({ missing, hidden, refused }) => [...missing, ...hidden, ...refused]);
 }
 
 function hidesFindings({ kubectl, snapshot: { namespace }, findings }: ReportRequest): boolean {
@@ -157,7 +194,7 @@ async function resolveTarget({ kubectl: { mapper, namespace }, target }: ReportR
 function taskParts(json = ''): readonly Part[] {
   try {
     const { lesson, step, text, unmet } = fieldsOf(JSON.parse(json));
-    const base = { section: 'task', rank: ranks.task } as const;
+    const base = { section: 'task', rank: ranks.task, reading: 'output' } as const;
     return [
       { ...base, name: `${textOf(lesson)} / ${textOf(step)}`, body: textOf(text), bytesMax: 1500 },
       { ...base, label: message('Checks that are not met yet'), body: listOf(unmet).join('\n'), bytesMax: 700 },
@@ -170,13 +207,13 @@ function taskParts(json = ''): readonly Part[] {
 function buildParts(build: FailedBuild): readonly Part[] {
   const { tags, folder, dockerfileName, dockerfile, instruction, line, error, output, contextFiles, ignoreRules } =
     build;
-  const base = { section: 'build', rank: ranks.subject + 5 } as const;
+  const base = { section: 'build', rank: ranks.subject + 5, reading: 'output' } as const;
   return [
-    { ...base, body: { tags, context: folder, line, instruction, error }, bytesMax: 700 },
+    { ...base, body: { tags, context: folder, line, instruction, error }, reading: buildPlace, bytesMax: 700 },
     { ...base, label: message('end of the log'), body: output, isLog: true, bytesMax: 900 },
-    { ...base, name: dockerfileName, body: dockerfile, bytesMax: 1000 },
+    { ...base, name: dockerfileName, body: dockerfile, reading: 'dockerfile', bytesMax: 1000 },
     { ...base, label: message('Files in the build context'), body: contextFiles.join('\n'), bytesMax: 500 },
-    { ...base, name: '.dockerignore', body: ignoreRules ?? '', bytesMax: 300 },
+    { ...base, name: '.dockerignore', body: ignoreRules ?? '', reading: 'lines', bytesMax: 300 },
   ];
 }
 
@@ -191,9 +228,11 @@ function commandParts(all: readonly RecentCommand[], say: Say): readonly Part[] 
   return commands.map((each, index) => {
     const { command, exitCode, output } = each;
     const end = exitCode === undefined ? message('still running') : message('exit code {0}', exitCode);
-    const lines = [`$ ${command}`, output?.trimEnd(), exitCode === 0 ? '' : `[${say(end)}]`];
+    const lines = [output?.trimEnd(), exitCode === 0 ? '' : `[${say(end)}]`];
     return {
       section: 'commands',
+      command,
+      reading: 'output',
       body: lines.filter(Boolean).join('\n'),
       rank: first.has(each) ? ranks.lastCommands : ranks.olderCommands - index,
       bytesMax: first.has(each) ? 800 : 350,

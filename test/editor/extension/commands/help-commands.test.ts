@@ -17,9 +17,10 @@ import { availableContributions } from '../../../../src/editor/web/available.ts'
 import { hiddenNamespacesIn, isExam } from '../../../../src/tools/why/index.ts';
 import { screen } from '../../../support/fake-vscode.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+import { reportOf, withoutNotes } from '../../../tools/why/show-parts.ts';
 
 const { runTool, lm } = vi.hoisted(() => ({
-  runTool: vi.fn(async (..._args: unknown[]) => 'the report'),
+  runTool: vi.fn<(place: unknown, args: unknown, variables: Record<string, string>) => Promise<string>>(),
   lm: {} as { registerTool?: unknown },
 }));
 vi.mock('vscode', async () => {
@@ -75,7 +76,7 @@ function windowOf({ authority = 'lab', user = {}, isInExam = false } = {}) {
       workingFolderIn: (id?: string) => id && `/${id}/app`,
     },
     lessonPanel: { lessonId: 'first', terminalPlace: async () => undefined, showText: vi.fn() },
-    texts: { show: (name: string, text: string) => ({ name, text }) },
+    texts: { show: (name: string, text: () => string) => ({ name, text }), refresh: vi.fn() },
     keep: (item: unknown) => item,
     withLab: (run: (session: unknown) => unknown) => run(session),
   };
@@ -85,7 +86,11 @@ const invoke = async (window: object, input: unknown = {}) =>
   createReportTool(window as never).invoke({ input, toolInvocationToken: undefined }, token);
 
 beforeEach(() => {
-  runTool.mockClear();
+  const report = reportOf([{ body: 'A=zebra B=quokka', reading: 'script' }]);
+  runTool.mockReset();
+  runTool.mockImplementation(async (_place, _args, { DRYDOCK_REPORT_FORMAT: format }) =>
+    format === 'json' ? JSON.stringify(report) : 'the report',
+  );
   screen.messages.length = 0;
   Object.assign(vscode.workspace, { isTrusted: true });
 });
@@ -100,12 +105,32 @@ describe('Ask for help', () => {
       ['why', '--report', '--namespace=shop', 'Pod/web'],
       {
         DRYDOCK_LANGUAGE: 'en',
+        DRYDOCK_REPORT_FORMAT: 'json',
         DRYDOCK_HIDDEN_NAMESPACES: '',
         DRYDOCK_LESSON_TASK: '{"step":"one"}',
         DRYDOCK_TUNNEL_KUBECONFIG: kubeconfigPath,
       },
     );
-    expect(window.lessonPanel.showText).toHaveBeenCalledWith({ name: 'drydock-report.md', text: 'the report' });
+    expect(window.lessonPanel.showText).toHaveBeenCalledWith({ name: 'drydock-report.md', text: expect.any(Function) });
+  });
+
+  it('reveals the values that the user checks, and hides them again, without a new report', async () => {
+    const window = windowOf();
+    await ask(window);
+    const [shown] = window.lessonPanel.showText.mock.calls[0] ?? [];
+    Object.assign(vscode.window, { activeTextEditor: { document: { uri: shown } } });
+    const check = async (labels: readonly string[] | undefined) => {
+      const choose = async (items: readonly vscode.QuickPickItem[]) =>
+        labels && items.filter(({ label }) => labels.includes(label));
+      vi.spyOn(vscode.window, 'showQuickPick').mockImplementationOnce(choose as never);
+      await helpCommands(window as never)['drydock.revealReportValues']([]);
+      return /^A=.*/m.exec(withoutNotes(shown.text()))?.[0];
+    };
+    expect(await check(['Value 2'])).toBe('A=*** B=quokka');
+    expect(await check(undefined)).toBe('A=*** B=quokka');
+    expect(await check([])).toBe('A=*** B=***');
+    expect(window.texts.refresh.mock.calls).toEqual([[shown], [shown]]);
+    expect(runTool).toHaveBeenCalledOnce();
   });
 
   it('ignores the terminal of a lesson that is closed', async () => {
@@ -162,7 +187,7 @@ describe('the chat’s tool', () => {
     const input = { subject: 'deploy/web' };
     const prepared = await createReportTool(window as never).prepareInvocation({ input }, token);
     expect(prepared?.confirmationMessages?.message).toEqual({
-      value: expect.stringMatching(/your last commands.*masking can miss.*deploy\/web/s),
+      value: expect.stringMatching(/your last commands.*a log may still have a secret.*deploy\/web/s),
     });
     expect(runTool).not.toHaveBeenCalled();
     expect(await invoke(window, input)).toMatchObject({ value: [{ value: 'the report' }] });

@@ -24,7 +24,10 @@ export interface ReportPlace {
   readonly workingFolder: string;
 }
 
-/** Resolves with what `drydock why --report` would print in the window's terminal. Rejects with its error. */
+/**
+ * Resolves with what `drydock why --report` would print in the window's terminal. Rejects with its error.
+ * The user gets a `Report` as JSON, which has the hidden values. An assistant gets only the Markdown.
+ */
 export async function readReport(
   tools: ReportTools,
   session: LabSession,
@@ -52,6 +55,7 @@ export async function readReport(
   ];
   return runtime().runTool({ ...place, kubeconfigPath }, ['why', '--report', ...args], {
     DRYDOCK_LANGUAGE: currentLanguage().language,
+    DRYDOCK_REPORT_FORMAT: reader === 'user' ? 'json' : 'markdown',
     DRYDOCK_HIDDEN_NAMESPACES: hiddenNamespacesOf(tools).join(),
     DRYDOCK_LESSON_TASK: tools.shownTask.json,
     DRYDOCK_TUNNEL_KUBECONFIG: kubeconfigPath,

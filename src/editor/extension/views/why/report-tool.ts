@@ -21,7 +21,9 @@ export function prepareReportTool(input: unknown): vscode.PreparedToolInvocation
     t(
       'The assistant and its provider get a report of your lab: its objects, warnings and the ends of logs, Docker’s containers, your last commands with their output, the files that you have applied, a lesson’s task, and the working folder’s file names, Dockerfiles and configurations.',
     ),
-    t('Known secrets are masked, but masking can miss some. “Ask for help…” shows you the same report.'),
+    t(
+      'Values that are not known to be harmless are hidden, but a log may still have a secret. “Ask for help…” shows you the same report.',
+    ),
     ...(about === '' ? [] : [t('Subject: {0}. A URL gets one request inside the lab.', about)]),
   ];
   return {

@@ -1,0 +1,56 @@
+import { decodePercents } from '../../../../base/index.ts';
+import type { KnownNames } from './known-names.ts';
+import { isHarmless } from './read-value.ts';
+import { isMessageWord } from './vocabulary.ts';
+
+/** A shorter value would be found in a log by chance. */
+const echoLengthMin = 8;
+/** A string of a program, or the text of an XML element. The key of a JSON object matches without a group. */
+const quoted = /"[^"\n]*":|"([^"\n]*)"|'([^'\n]*)'(?!:)|>([^<>\n]*)</g;
+/** What follows the key of a line. */
+const assigned = /^[\w.-]+(?:[ \t]*[=:][ \t]*| )(\S+)$/g;
+/** A part of a DSN or URL. */
+const afterSign = /(?<=[=:/@?#])([^\s=:/@&;,"'?#]+)|^([^\s:/@]+)(?=\/)/g;
+const tokens = [/[^\s"'`,;()<>[\]{}]+/g, /[\w+/.=-]+/g, /[\w.-]+/g, /[\p{L}\p{N}]+/gu];
+/** The words of prose, and the identifiers of programs: `Connection`, `createServer`, `DB_HOST`. */
+const ordinaryWord = /^(?:[A-Z]?[a-z]{1,20}(?:[A-Z][a-z]{2,20})*|[A-Z]{1,20}|\p{Lo}+)$/u;
+const variableName = /^[A-Z]+(?:_[A-Z]+)+$/;
+const tokenLengthMax = 200;
+
+/** What a hidden text is. A `message` is what a script prints. */
+export type TextKind = 'value' | 'message' | 'comment';
+
+/**
+ * What a log or a finding may repeat of a hidden text: all of it, a line, a string, or a word that is no ordinary one.
+ * Of a comment, only such words count. The sentences that a program prints stay, because they are its log.
+ */
+export function echoesOf(text: string, kind: TextKind, names: KnownNames): readonly string[] {
+  const lines = [...new Set(text.split(/[\r\n]/).map((line) => line.trim()))].filter(isLong);
+  const wholeLines = kind === 'value' ? lines : kind === 'message' ? lines.filter((line) => !isSentence(line)) : [];
+  const words = lines.flatMap((line) => tokens.flatMap((pattern) => line.match(pattern) ?? [])).filter(isUnusual);
+  const echoes = new Set([...wholeLines, ...wholeLines.flatMap(partsOf), ...words]);
+
+  // A URL's parser decodes its parts, and prints a host in lower case.
+  const forms = [...echoes].flatMap((echo) => [
+    echo,
+    decodePercents(echo),
+    /\d/.test(echo) ? echo.toLowerCase() : echo,
+  ]);
+  const isUsualMessage = (echo: string): boolean => wordsOf(echo).every(isMessageWord);
+  return [...new Set(forms)].filter((echo) => isLong(echo) && !isUsualMessage(echo) && !isHarmless(echo, names));
+}
+
+const partsOf = (line: string): readonly string[] =>
+  [quoted, assigned, afterSign]
+    .flatMap((pattern) => Array.from(line.matchAll(pattern), (match) => match[1] ?? match[2] ?? match[3] ?? ''))
+    .filter((part) => isLong(part) && !variableName.test(part) && !isSentence(part));
+
+const isLong = (text: string): boolean => text.length >= echoLengthMin;
+const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
+
+const isUnusual = (token: string): boolean =>
+  isLong(token) && (token.length > tokenLengthMax || !wordsOf(token).every((word) => ordinaryWord.test(word)));
+
+/** Example: cannot reach DB_HOST on port 5432 */
+const isSentence = (text: string): boolean =>
+  /\S \S/.test(text) && wordsOf(text).every((word) => ordinaryWord.test(word) || /^\d{1,5}$/.test(word));

@@ -1,0 +1,224 @@
+// Reads commands word by word. `readTypedLine` won't do, because it drops comments and tells no positions.
+import { isPlainName } from './known-names.ts';
+import { isHarmless, readingOfSetting, saysSecret } from './read-value.ts';
+import { type Hidden, hideAll, hideComment, moved, type Reader, type Reading } from './reading.ts';
+import { vocabulary } from './vocabulary.ts';
+
+/** A comment, the start of a here-document, what ends a command, or a word. A quote without its partner has no end. */
+const tokenPattern =
+  /#(.*)|(?<!<)<<-? ?["']?([A-Z]{1,20})\b["']?|\\\r?\n|(\$\((?![A-Z_]+\))|[;&|()`\n])|((?:\$\([A-Z_]+\)|\$(?!\()|[^\s"'|;&<>()`\\$]|\\[^\r\n]|"(?:[^"\\]|\\[\s\S])*"?|'[^']*'?)+)/g;
+const quotedPart = /"((?:[^"\\]|\\[\s\S])*)"?|'([^']*)'?/g;
+const labTools = /^(?:kubectl|k|docker|podman|helm|minikube|drydock)$/;
+/** The flags of the lab's tools that take a name. */
+const nameFlag = /^(?:-n|-f|--(?:namespace|name|filename|file|container|network|context|serviceaccount|rule))$/;
+const imageFlag = /^(?:-t|--tag|--image|--from)$/;
+const labelFlag = /^(?:-l|--selector|--labels)$/;
+const pairsFlag = /^--(?:set(?:-string)?|mount|requests|limits|field-selector)$/;
+const formatFlag = /^(?:-o|--(?:output|format|template|sort-by|for))$/;
+const scriptFlag = /^(?:-[a-z]{0,3}c|CMD-SHELL)$/;
+const packageManagers = /^(?:apt|apt-get|apk|yum|dnf|pip3?|npm|yarn|pnpm)$/;
+const packageName = /^@?[a-z][a-z\d./-]*(?:(?:[=<>~]=|[=@])[\d.^~*]+)?$/;
+/** The flags of `docker run` and `docker exec` that take no value. */
+const dockerSwitch =
+  /^(?:-[ditPq]+|--(?:rm|detach|interactive|tty|init|privileged|read-only|publish-all|quiet)|-.*=.*)$/s;
+const shortKinds = /^(?:po|svc|deploy|rs|ds|sts|cm|ns|pvc?|sa|ing|hpa|generic|tls)$/;
+
+/** Reads the lines of a shell. */
+export function readScript(text: string, reader: Reader): readonly Hidden[] {
+  const spans: (readonly Hidden[])[] = [];
+  const tokens = new RegExp(tokenPattern);
+  let command = new CommandWords(reader);
+  let delimiter: string | undefined;
+  for (let token = tokens.exec(text); token; token = tokens.exec(text)) {
+    const [, comment, here, operator, word] = token;
+    if (comment !== undefined && !/^!\/[a-z/]+(?: [a-z]+)?$/.test(comment))
+      spans.push(hideComment(comment, token.index + 1));
+    if (word !== undefined) spans.push(moved(command.readTyped(word), token.index));
+    if (operator !== undefined) command = new CommandWords(reader);
+    delimiter ??= here;
+    if (operator !== '\n' || delimiter === undefined) continue;
+
+    const { input, start, next } = findHereDocument(text, token.index, delimiter);
+    spans.push(reader.read(input, /^[ \t]*kind: /m.test(input) ? 'manifest' : 'text', start));
+    tokens.lastIndex = next;
+    delimiter = undefined;
+  }
+  return withSentencesJoined(text, spans.flat());
+}
+
+/** The lines between the line that ends at `lineEnd` and the delimiter's. `next` is the end of the delimiter's line. */
+export function findHereDocument(text: string, lineEnd: number, delimiter: string) {
+  const start = Math.min(text.length, lineEnd + (text[lineEnd] === '\r' ? 2 : 1));
+  const lines = /[^\r\n]+/g;
+  lines.lastIndex = start;
+  let line = lines.exec(text);
+  while (line && line[0].trim() !== delimiter) line = lines.exec(text);
+  const input = text.slice(start, line?.index).replace(/\r?\n$/, '');
+  return { input, start, next: line ? lines.lastIndex : text.length };
+}
+
+/** Gives the words of `echo good morning` one mask. */
+function withSentencesJoined(text: string, spans: readonly Hidden[]): readonly Hidden[] {
+  const joined: Hidden[] = [];
+  let wasWord = false;
+  for (const span of spans) {
+    const last = joined.at(-1);
+    const isWord = !span.isSecret && typeof span.value === 'string' && /^\p{L}{1,7}[,.!]?$/u.test(span.value);
+    if (last && isWord && wasWord && span.start === last.end + 1 && text[last.end] === ' ')
+      joined[joined.length - 1] = { ...last, end: span.end, value: text.slice(last.start, span.end) };
+    else joined.push(span);
+    wasWord = isWord;
+  }
+  return joined;
+}
+
+/** Reads the words of one command in their order, because a word's meaning depends on those before it. */
+export class CommandWords {
+  private readonly reader: Reader;
+  private program = '';
+  private previous = '';
+  private isTyped = false;
+  /** True while a word is read whose quotes are a shell's, and so no part of its value. */
+  private hasShellQuotes = false;
+  /** The first words that are no flags, such as `get` and `pod`. */
+  private readonly operands: string[] = [];
+
+  constructor(reader: Reader) {
+    this.reader = reader;
+  }
+
+  /** Reads a word that may have a shell's quotes. */
+  readTyped(word: string): readonly Hidden[] {
+    this.isTyped = true;
+    this.hasShellQuotes = true;
+    return this.readQuoted(word, (inside) => this.read(inside));
+  }
+
+  /** Reads a word as the program gets it. */
+  read(word: string): readonly Hidden[] {
+    const isMessage = /^(?:echo|printf)$/.test(this.program);
+    const spans = this.readWord(word).map((span) => (isMessage ? { ...span, isMessage } : span));
+    const isOfFlag = /^(?:-[nfol]|--namespace)$/.test(this.previous);
+    const isLastOfTool = word === '--' || this.isContainer(word);
+    if (isLastOfTool) this.program = '';
+    else if (this.program === '' && !/=|^(?:sudo|exec)$/.test(word)) this.program = word;
+    else if (!word.startsWith('-') && !isOfFlag && this.operands.length < 4) this.operands.push(word);
+    if (isLastOfTool) this.operands.length = 0;
+    this.previous = word;
+    return spans;
+  }
+
+  /** True for the image of `docker run`, and the container of `docker exec`. Another program's words follow it. */
+  private isContainer(word: string): boolean {
+    const { program, operands, previous } = this;
+    if (!/^(?:docker|podman)$/.test(program) || word.startsWith('-')) return false;
+    const verb = operands[/^(?:container|compose)$/.test(operands[0] ?? '') ? 1 : 0] ?? '';
+    return /^(?:run|create|exec)$/.test(verb) && (!previous.startsWith('-') || dockerSwitch.test(previous));
+  }
+
+  private readWord(word: string): readonly Hidden[] {
+    const { reader, previous } = this;
+    const isAfterFlag = /^--?[\w-]+$/.test(previous);
+    const isAfterSecret = isAfterFlag ? saysSecret(previous) : /^(?:passw(?:or)?d|requirepass)$/i.test(previous);
+    if (isAfterSecret && !word.startsWith('--')) return reader.read(word, 'secret');
+    // A list of `args` starts with the script of its `command`.
+    const mayBeScript = /\s/.test(word) && ((previous === '' && !this.isTyped) || scriptFlag.test(previous));
+    if (mayBeScript && this.startsLikeScript(word)) return reader.read(word, 'script');
+    if (word.startsWith('-')) return this.readFlag(word);
+    if (this.isContainer(word))
+      return reader.read(word, /^[a-z][a-z\d._/-]*(?::[\w.-]+)?$/.test(word) ? 'image' : 'text');
+    if (isAfterFlag && this.takesValue(previous)) return this.readValueOf(previous, word);
+    return this.readOperand(word);
+  }
+
+  private startsLikeScript(text: string): boolean {
+    const first = /[^\s;]+/.exec(text)?.[0] ?? '';
+    return /^#|^\w+=/.test(first) || isHarmless(first, this.reader.names);
+  }
+
+  private readFlag(word: string): readonly Hidden[] {
+    const [name = ''] = word.split('=', 1);
+    const isLong = /^--[a-z]/.test(name) ? isPlainName(name) : this.reader.names.isAlike(name);
+    const isShort = /^-(?:[a-zA-Z]{0,3}|\d{1,5}|-)$/.test(name) || (/^-D[a-z]+\./.test(name) && isPlainName(name));
+    if (!/^[\w.-]+$/.test(name) || !(isLong || isShort)) {
+      if (!/^-[a-zA-Z]/.test(word) || /\s/.test(word)) return hideAll(word);
+      return moved(this.readValueOf(word.slice(0, 2), word.slice(2)), 2);
+    }
+    return moved(this.readValueOf(name, word.slice(name.length + 1)), name.length + 1);
+  }
+
+  private takesValue(flag: string): boolean {
+    const flags = [nameFlag, imageFlag, labelFlag, pairsFlag, formatFlag];
+    return /^(?:-H|--header)$/.test(flag) || (labTools.test(this.program) && flags.some((each) => each.test(flag)));
+  }
+
+  private readValueOf(flag: string, typed: string): readonly Hidden[] {
+    const { reader } = this;
+    return this.readQuoted(typed, (value) => {
+      if (saysSecret(flag)) return reader.read(value, 'secret');
+      if (!this.takesValue(flag)) return this.readFreeWord(value);
+      const [header, name = ''] = /^([A-Za-z-]+): ?/.exec(value) ?? [];
+      if (header && /^(?:-H|--header)$/.test(flag))
+        return reader.read(value.slice(header.length), readingOfSetting(name), header.length);
+      if (nameFlag.test(flag) || (labelFlag.test(flag) && !saysSecret(value))) return reader.read(value, 'name');
+      // `docker run -t` takes no value.
+      if (imageFlag.test(flag) && (flag !== '-t' || this.operands.includes('build')))
+        return reader.read(value, 'image');
+      const isFormat =
+        formatFlag.test(flag) && (value.match(/\w+/g) ?? []).every((each) => isHarmless(each, reader.names));
+      if (isFormat) return [];
+      const pairs = Array.from(value.matchAll(/[^,]+/g));
+      const arePairs = pairsFlag.test(flag) && pairs.every(([pair]) => /^[a-z][\w.[\]-]*=/.test(pair));
+      if (!arePairs) return this.readFreeWord(value);
+      return pairs.flatMap(({ 0: pair, index }) => moved(this.readFreeWord(pair), index));
+    });
+  }
+
+  private readOperand(word: string): readonly Hidden[] {
+    const reading = this.readingOfOperand(word);
+    if (reading !== undefined) return this.reader.read(word, reading);
+    const isCommand = this.program === '' || (labTools.test(this.program) && !this.previous.startsWith('-'));
+    return isCommand && this.reader.names.isMistypedWord(word) ? [] : this.readFreeWord(word);
+  }
+
+  /** Objects, images and packages are names, even if they don't exist. */
+  private readingOfOperand(word: string): Reading | undefined {
+    const { program, operands, previous } = this;
+    const [verb = ''] = operands;
+    if (word.includes('://') || /^--[\w-]+$/.test(previous) !== (previous === '--no-cache')) return undefined;
+    if (packageManagers.test(program))
+      return /^(?:install|add|i)$/.test(verb) && packageName.test(word) ? 'name' : undefined;
+    if (/^(?:docker|podman)$/.test(program)) return /^(?:pull|push|tag|rmi)$/.test(verb) ? 'image' : undefined;
+    if (!/^(?:kubectl|k)$/.test(program) || !/^[a-z\d./-]+$/.test(word)) return undefined;
+    const isAfterKind = previous === operands.at(-1) && (isKind(previous) || /^(?:run|logs|exec)$/.test(previous));
+    return isAfterKind || (word.includes('/') && isKind(word.split('/', 1)[0] ?? '')) ? 'name' : undefined;
+  }
+
+  private readFreeWord(word: string): readonly Hidden[] {
+    const { reader } = this;
+    if (/^(?:\[\s*)?\{\s*"/.test(word))
+      return reader.read(word, /^\{\s*"(?:spec|metadata)"/.test(word) ? 'manifest' : 'data');
+    // Base64 ends with `=`, and a password may have one anywhere.
+    const [before, key = ''] = /^([A-Z][A-Z\d_]*(?==)|[a-z][\w.\-/[\]]*(?==[^=]))=/.exec(word) ?? [];
+    if (before === undefined || !isPlainName(key)) return reader.read(word, 'text');
+    const readValue = (value: string) => reader.read(value, readingOfSetting(key));
+    return moved(this.readQuoted(word.slice(before.length), readValue), before.length);
+  }
+
+  /** Reads the inside of a word that is in quotes. Other quotes don't count for the length of what is hidden. */
+  private readQuoted(word: string, read: (inside: string) => readonly Hidden[]): readonly Hidden[] {
+    if (!this.hasShellQuotes) return read(word);
+    const [, inDouble, inSingle] = /^"((?:[^"\\]|\\[\s\S])*)"$|^'([^']*)'$/.exec(word) ?? [];
+    const inside = inDouble ?? inSingle;
+    this.hasShellQuotes = inside === undefined;
+    if (inside !== undefined) return moved(read(inside), 1);
+    const unquoted = (span: Hidden): Hidden =>
+      span.value === word ? { ...span, value: word.replace(quotedPart, '$1$2') } : span;
+    return read(word).map(unquoted);
+  }
+}
+
+function isKind(word: string): boolean {
+  const { kinds } = vocabulary();
+  return shortKinds.test(word) || kinds.has(word) || kinds.has(word.replace(/s$/, ''));
+}

@@ -1,0 +1,54 @@
+import { decodeBase64 } from '../../../../base/index.ts';
+import { isPlainName, type KnownNames } from './known-names.ts';
+import { commandPlace, composePlace, dataPlace } from './places.ts';
+import { CommandWords, readScript } from './read-command.ts';
+import { readDirectives, readDockerfile, readLines, readSettings } from './read-files.ts';
+import { readImage, readName, readSecret, readSetting, readText } from './read-value.ts';
+import { readManifest, readYaml } from './read-yaml.ts';
+import { type Hidden, hideAll, moved, type Reader, type Reading } from './reading.ts';
+
+/** A file in a script in a file. The limit keeps the time linear. */
+const nestingMax = 8;
+/** Examples: DB_HOST, Content-Type */
+const variableName = /^(?:[A-Z][A-Z\d]*(?:_[A-Z\d]+)+|[A-Z][a-z]*(?:-[A-Z][A-Za-z]*)+)$/;
+const numberField = /^[+-]?[\d.]{1,20}[a-zA-Z%]{0,2}$/;
+
+const readers: Readonly<Record<Reading, (text: string, reader: Reader) => readonly Hidden[]>> = {
+  output: () => [],
+  text: readText,
+  setting: readSetting,
+  variable: (text, reader) => (variableName.test(text) && isPlainName(text) ? [] : readText(text, reader)),
+  name: readName,
+  image: readImage,
+  number: (text, reader) => (numberField.test(text) ? [] : readText(text, reader)),
+  secret: readSecret,
+  encoded: (text, reader) => readSecret(text, reader).map((span) => ({ ...span, value: decodeBase64(text) ?? text })),
+  private: (text) => (/^(?:true|false)$/.test(text) ? [] : hideAll(text)),
+  argument: (text, reader) => new CommandWords(reader).read(text),
+  list: (text, reader) => readYaml(text, commandPlace, reader),
+  script: readScript,
+  manifest: readManifest,
+  compose: (text, reader) => readYaml(text, composePlace, reader),
+  data: (text, reader) => readYaml(text, dataPlace, reader),
+  dockerfile: readDockerfile,
+  directives: readDirectives,
+  settings: readSettings,
+  lines: readLines,
+};
+
+/** Makes the reader of all formats. While `names` is open, reading a name declares it. */
+export function createReader(names: KnownNames): Reader {
+  let depth = 0;
+  const reader: Reader = {
+    names,
+    read(text, reading, offset = 0) {
+      if (text === '') return [];
+      if (depth >= nestingMax) return hideAll(text, offset);
+      depth++;
+      const spans = readers[reading](text, reader);
+      depth--;
+      return moved(spans, offset);
+    },
+  };
+  return reader;
+}
