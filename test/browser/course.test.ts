@@ -71,9 +71,8 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     await chooseFile('record.html', 'record.html');
     assert.match(readFileSync(path.join(workspace, 'record.html'), 'utf8'), /<li>401 &#60;&#62; 403<\/li>/);
     await map.getByText('Export…').click();
-    await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
-    await page.keyboard.press('Enter');
-    await chooseFile('progress.json', 'progress.json');
+    await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'All my work' }).click();
+    await chooseFile('work.tgz', 'work.tgz');
     assert.equal(storedLessonLabs(lab).length, 1);
     await map.getByText('Start the course over…').click();
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Start over' }).click();
@@ -81,7 +80,7 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
     assert.deepEqual(storedLessonLabs(lab), []);
     await page.locator('.statusbar-item', { hasText: 'My lab · 3 nodes' }).waitFor();
     await map.getByText('Import…').click();
-    await chooseFile('progress.json', 'Lessons imported');
+    await chooseFile('work.tgz', 'Lessons imported');
     await note.waitFor();
   });
   await step('the editor applies a lesson’s file in the lesson’s namespace, and the graph comes back', async () => {

@@ -262,6 +262,7 @@ async function teacher({ page, step, workspace }: Window): Promise<void> {
     const map = await openPractice(page);
     await press(map, 'What I have done');
     await press(map, 'Export…');
+    await agree(page, 'Progress for a teacher');
     await answer(page, 'Your name', '학생 1');
     await choose();
     await page.locator('.statusbar-item', { hasText: '학생 1-drydock.json' }).waitFor();

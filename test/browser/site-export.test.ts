@@ -38,7 +38,7 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
   const page = await context.newPage();
   const { toast, picture } = partsOf(page);
   const lesson = await readLessonAt(lessonId, 'en');
-  const exported = path.join(scratch, 'Mina.json');
+  const exported = path.join(scratch, 'Mina.tgz');
   await visitWithTerminal(page, site.url);
 
   await step('a backup is downloaded, and its upload restores the cluster', () => backUpAndRestore(page, scratch));
@@ -69,13 +69,13 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     await appendLine(page, 'unsaved');
     const map = await openMap(page, 'What I have done');
     await map.getByText('Export…').click();
-    await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Save and export' }).click();
-    await page.locator('.quick-input-title', { hasText: 'Your name' }).waitFor();
-    const file = await download(page, scratch, () => page.keyboard.type('Mina\n'));
+    const choice = (text: string) => page.locator('.monaco-dialog-box .monaco-button', { hasText: text });
+    await choice('All my work').click();
+    const file = await download(page, scratch, () => choice('Save and export').click());
     writeFileSync(exported, readFileSync(file));
-    const warning = await toast('The export lacks').innerText();
-    await picture('site-export-gaps');
-    assert.match(warning, /lacks 1 of your files, because they are hidden or outside the work folder: ~.aside.txt/);
+    const result = await toast('The archive has').innerText();
+    await picture('site-export-result');
+    assert.match(result, /Left out: Credentials and command history: ~.\.bash_history/);
 
     const home = path.join(scratch, 'desktop');
     const program = path.join(root, 'test', 'support', 'site', 'desktop-import.ts');
@@ -84,7 +84,8 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     assert.equal(JSON.parse(stdout).doneSteps[lessonId][0], lesson.steps[0]?.id);
     const lines = readFileSync(path.join(home, 'drydock-playground', 'note.txt'), 'utf8').split('\n');
     assert.deepEqual(lines.filter(Boolean), [note, 'unsaved']);
-    assert.match(readFileSync(file, 'utf8'), /mine\.txt/);
+    assert.equal(readFileSync(path.join(home, 'lessons', lessonId, 'mine.txt'), 'utf8'), 'mine\n');
+    assert.equal(readFileSync(path.join(home, 'terminal/own/trusted/home/aside.txt'), 'utf8'), `${note}\n`);
   });
   await step(
     'a browser that the site refuses downloads the same export, and leaves the store to the open tab',
@@ -93,11 +94,11 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
       await refused.addInitScript(lackingInOldBrowser.map((name) => `delete ${name};`).join(''));
       await refused.goto(site.url);
       const file = await download(refused, scratch, () => refused.getByText('Export my stored work').click());
-      await refused.locator('.detail:visible', { hasText: /lacks 1 of your files.*~.aside.txt/ }).waitFor();
+      await refused.locator('.detail:visible', { hasText: /Left out: Credentials/ }).waitFor();
       await partsOf(refused).picture('site-refused-export');
       await refused.close();
-      assert.equal(path.basename(file), 'Mina-drydock.json');
-      assert.equal(readFileSync(file, 'utf8'), readFileSync(exported, 'utf8'));
+      assert.equal(path.basename(file), 'drydock-work.tgz');
+      assert.deepEqual(await readTar(file), await readTar(exported));
       await openFile(page, 'note.txt', '/home/learner/work/note.txt');
       await appendLine(page, 'later');
       await saveFile(page);
@@ -111,8 +112,9 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     const map = await openMap(page, 'What I have done');
     await map.getByText('What you do in a lesson is listed here').waitFor();
     await upload(page, exported, () => map.getByText('Import…').click());
+    await page.locator('.monaco-dialog-box', { hasText: 'Do you trust the author' }).waitFor();
     await agree(page);
-    await toast('files were imported').waitFor();
+    await toast(/files were imported: 1\..*replaced are in .*drydock-backup/).waitFor();
     await map.locator('.record', { hasText: lesson.title }).waitFor();
   });
   await step('no request has left the site or failed, and nothing has thrown', async () => {
@@ -120,6 +122,10 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     assert.deepEqual(unexpected, []);
   });
 });
+
+/** The system's tar is the judge of the format. Resolves with the names of all files, and their content. */
+const readTar = (file: string): Promise<readonly string[]> =>
+  Promise.all(['-tzf', '-xzOf'].map(async (flags) => (await promisify(execFile)('tar', [flags, file])).stdout));
 
 async function backUpAndRestore(page: Page, scratch: string): Promise<void> {
   await runInTerminal(

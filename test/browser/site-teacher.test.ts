@@ -149,9 +149,8 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
   const file = path.join(host.folder, lessonsFileName);
   const texts = { 'lesson.yaml': readTemplate('lesson.yaml').replaceAll('my-lesson', 'helm'), 'ko.md': koreanText };
   const files = Object.entries({ ...texts, 'start/web.yaml': readTemplate('start/web.yaml') });
-  const whole = formatLessonsFile(
-    files.map(([name, text]) => ({ folder: 'helm', path: name, content: Buffer.from(text) })),
-  );
+  const published = files.map(([name, text]) => ({ folder: 'helm', path: name, content: Buffer.from(text) }));
+  const whole = formatLessonsFile(published);
   const page = await visit(browser, host, host.url);
   const { toast, picture } = partsOf(page);
   const go = async (query = '') => {
@@ -191,6 +190,17 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
     const saved = readFileSync(await download(other, scratch, () => keep.click()), 'utf8');
     assert.deepEqual([saved.includes(title), saved.includes('다른 제목')], [true, false]);
     await other.context().close();
+  });
+  await step('saving keeps a lesson that was published after the tab was loaded', async () => {
+    const later = { folder: 'week-2', path: 'lesson.yaml', content: Buffer.from('id: week-2') };
+    const withLater = formatLessonsFile([...published, later]);
+    writeFileSync(file, withLater);
+    await focusFirstGroup(page);
+    await command(page, 'saveLessons');
+    await page.locator('.quick-input-list-entry', { hasText: 'week-2' }).waitFor();
+    const saved = readFileSync(await download(page, scratch, () => page.keyboard.press('Enter')), 'utf8');
+    assert.equal(JSON.parse(saved).files.length, JSON.parse(withLater).files.length);
+    writeFileSync(file, whole);
   });
   await step('the lesson goes on without the host', async () => {
     host.connection = 'refusing';

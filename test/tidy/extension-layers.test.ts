@@ -10,7 +10,7 @@ const layers = {
   cluster: 'connection apply break lab other-cluster',
   editing: 'documents tool-files typing language manifests live-files',
   views: 'why terminal tree objects graph monitoring argo-cd workflows real-cluster lenses status-bar',
-  course: 'scene player project library layout workplace run replay panel practice map book welcome',
+  course: 'scene player project library layout workplace run replay panel practice transfer map book welcome',
 };
 
 /** A file may import from its own place in this list, and from those before it. Types count too. */

@@ -130,7 +130,7 @@ function NextAction({ score, post }: Omit<ScoreProps, 'earlier'>): JSX.Element {
       {label}
     </SendButton>
   );
-  if (score.code !== undefined) return button({ type: 'export' }, translate('Export for your teacher…'));
+  if (score.code !== undefined) return button({ type: 'exportForTeacher' }, translate('Export for your teacher…'));
   if (missed === undefined) return button({ type: 'newPuzzle', level: 3 }, translate('Go on with a hard puzzle'));
   return button({ type: 'openCode', code: missed.code }, translate('Try again with hints · {0}', missed.title));
 }

@@ -17,6 +17,7 @@ export {
   playedStepsOf,
   portsOf,
   type ReplayTarget,
+  resumeTargetOf,
   withReplay,
 } from './progress/replayed-progress.ts';
 export { type FoundObject, wordsOfFound } from './found-object.ts';
@@ -40,6 +41,7 @@ export {
   noProgress,
   parseProgress,
   mergeProgress,
+  withoutLab,
   withoutWork,
 } from './progress/progress.ts';
 export {
@@ -49,13 +51,14 @@ export {
   exportedFilesMax,
   isHiddenName,
   isPortablePath,
+  isUnportableName,
   parseExportedFiles,
-  toFileRecord,
 } from './progress/exported-files.ts';
 export { formatLessonsFile, lessonsFileBytesMax, lessonsFileName, parseLessonsFile } from './lessons-file.ts';
 export {
   beginsLikeProgressFile,
   formatProgressFile,
+  forTeacher,
   parseProgressFile,
   practiceInFile,
 } from './progress/progress-file.ts';

@@ -3,14 +3,19 @@
 const nameLengthMax = 50;
 
 /** A file name that every system accepts. Without dots and with the suffix, it is no device of Windows, such as CON. */
-export function exportFileName(pupilName: string): string {
+export const exportFileName = (pupilName: string): string => `${stemOf(pupilName) ?? 'drydock-progress'}.json`;
+
+/** The same for the archive of all work. */
+export const archiveFileName = (pupilName: string): string => `${stemOf(pupilName) ?? 'drydock-work'}.tgz`;
+
+function stemOf(pupilName: string): string | undefined {
   const words = pupilName
     .normalize()
     .replace(/[\s\p{C}<>:"/\\|?*.]+/gu, ' ')
     .trim();
-  return words === '' ? 'drydock-progress.json' : `${[...words].slice(0, nameLengthMax).join('')}-drydock.json`;
+  return words === '' ? undefined : `${[...words].slice(0, nameLengthMax).join('')}-drydock`;
 }
 
 /** Also for a file that was renamed, or numbered by a browser. */
 export const pupilNameOf = (fileName: string): string =>
-  fileName.replace(/(\.json)?(\.txt)?$/i, '').replace(/(?<=.)-drydock(?= ?\(\d+\)$|$)/, '');
+  fileName.replace(/(\.json|\.tgz|\.tar|\.tar\.gz)?(\.txt)?$/i, '').replace(/(?<=.)-drydock(?= ?\(\d+\)$|$)/, '');

@@ -33,7 +33,7 @@ export {
   recipesOfExam,
   taskInExam,
 } from './exam-code.ts';
-export { exportFileName, pupilNameOf } from './export-name.ts';
+export { archiveFileName, exportFileName, pupilNameOf } from './export-name.ts';
 export { kindOfTask, taskResultOf, taskTextOf, withoutEarlierRepair } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
 export { type Pupil, readPupil, type Standing, type Stop } from './pupil.ts';

@@ -133,6 +133,7 @@ const fromPanel = {
   // What can be done with the progress of the whole course:
   print: {},
   export: {},
+  exportForTeacher: {},
   import: {},
   reset: {},
   measureLabs: {},

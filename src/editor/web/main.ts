@@ -23,7 +23,7 @@ import { linkBareAddresses, servePages } from './lab-pages/serve-pages.ts';
 import { fillCacheWhenIdle } from './offline/fill-cache.ts';
 import { watchDownloads } from './offline/watch-downloads.ts';
 import { tabScheme } from './page/page-commands.ts';
-import { loadPublishedLessons } from './published-lessons.ts';
+import { fetchPublishedFiles, loadPublishedLessons } from './published-lessons.ts';
 import { openStorage, reportDamagedState, watchStorage } from './storage.ts';
 import { createTabRuntime } from './tab-runtime.ts';
 
@@ -42,7 +42,11 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   const damagedState = putDamagedStateAside(stateFile);
   const globalState = openFileState(stateFile);
   const storage = watchStorage(globalState);
-  const hosting: HostingSite = { url: siteUrl, publishedLessons: lazyLoad(() => loadPublishedLessons(siteUrl)) };
+  const hosting: HostingSite = {
+    url: siteUrl,
+    publishedLessons: lazyLoad(() => loadPublishedLessons(siteUrl)),
+    fetchPublishedFiles: () => fetchPublishedFiles(siteUrl),
+  };
   setRuntime(createTabRuntime(storage.saveWork, hosting));
   addLocalScheme(tabScheme);
   registerBundle('extension-main.js', extensionMain);

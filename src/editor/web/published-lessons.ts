@@ -38,7 +38,8 @@ export async function loadPublishedLessons(site: string): Promise<PublishedLesso
       t('Close'),
     );
   try {
-    const fetched = await fetchLessons(site, existsSync(copy) ? statSync(copy).size : undefined);
+    const hasCopy = existsSync(copy);
+    const fetched = await fetchLessons(site, hasCopy ? answerMsMax : downloadMsMax, hasCopy && statSync(copy).size > 0);
     if (fetched.type === 'bytes') unpack(parse(fetched.bytes));
     if (fetched.type !== 'unreachable') {
       storeCopy(copy, fetched.type === 'bytes' ? fetched.bytes : new Uint8Array());
@@ -55,16 +56,28 @@ export async function loadPublishedLessons(site: string): Promise<PublishedLesso
   return { folder: publishedFolder, isCurrent: false };
 }
 
-async function fetchLessons(site: string, copyBytes: number | undefined): Promise<Fetched> {
+/** The site's `HostingSite.fetchPublishedFiles`. The lessons of this tab stay as they are. */
+export async function fetchPublishedFiles(site: string): Promise<readonly ExportedFile[] | undefined> {
+  const fetched = await fetchLessons(site, downloadMsMax, true);
+  if (fetched.type !== 'bytes') return fetched.type === 'missing' ? [] : undefined;
+  try {
+    return parse(fetched.bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** mayHaveLessons: a missing file is believed only if the host still has the site. */
+async function fetchLessons(site: string, waitMsMax: number, mayHaveLessons: boolean): Promise<Fetched> {
   const stopping = new AbortController();
   const options = { cache: 'no-cache', signal: stopping.signal } as const;
-  let deadline = realClock.schedule(copyBytes === undefined ? downloadMsMax : answerMsMax, () => stopping.abort());
+  let deadline = realClock.schedule(waitMsMax, () => stopping.abort());
   try {
     const answer = await fetch(site + lessonsFileName, options);
     if (answer.status >= 500) return { type: 'unreachable' };
     // Some hosts answer a missing file with 200 and index.html. One that has lost the whole site lacks that too.
     if (!answer.ok || isHtml(answer))
-      return { type: !copyBytes || (await fetch(site, options)).ok ? 'missing' : 'unreachable' };
+      return { type: !mayHaveLessons || (await fetch(site, options)).ok ? 'missing' : 'unreachable' };
 
     deadline.dispose();
     deadline = realClock.schedule(downloadMsMax, () => stopping.abort());

@@ -2,26 +2,22 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import type * as vscode from 'vscode';
-import { createTranslate, inEnglish, type Language } from '../../base/index.ts';
+import { createTranslate, inEnglish, type Language, sayError } from '../../base/index.ts';
 import { korean } from '../../base/korean.ts';
 import { tabFiles } from '../../platform/browser/files/tab-files.ts';
 import { readIndexedDb } from '../../platform/browser/storage/indexed-db.ts';
 import { loadRoots } from '../../platform/browser/storage/load-roots.ts';
 import { keys } from '../../platform/browser/storage/records.ts';
 import { isNewer } from '../../platform/browser/storage/store-tree.ts';
+import { isExercise } from '../extension/course/library/exercise-shelf.ts';
 import { LessonStorage } from '../extension/course/library/lesson-storage.ts';
 import { createPracticeStore } from '../extension/course/library/practice-store.ts';
-import { describeLackingFiles } from '../extension/course/map/export-gaps.ts';
-import {
-  formatExport,
-  type LearnerFolders,
-  listUnexportedFiles,
-  nameLearnerFolders,
-} from '../extension/course/map/learner-files.ts';
 import { projectFolder } from '../extension/course/project/project-folder.ts';
-import { terminalHomeOf } from '../extension/views/terminal/own-folder.ts';
-import { milestoneId } from '../lessons/index.ts';
-import { exportFileName } from '../practice/index.ts';
+import { describeLeftOut } from '../extension/course/transfer/left-out.ts';
+import { packAllWork } from '../extension/course/transfer/pack-all-work.ts';
+import type { WorkPlaces } from '../extension/course/transfer/work-folders.ts';
+import { terminalFolderOf } from '../extension/views/terminal/own-folder.ts';
+import { archiveFileName } from '../practice/index.ts';
 import { openFileState } from './files/file-state.ts';
 import { extensionPath, unpackOwnFiles } from './files/own-files.ts';
 import { stateFile, storageFolder } from './files/stored-paths.ts';
@@ -29,11 +25,11 @@ import { storageName, workFolder } from './page/page-commands.ts';
 
 /** The file to download, if there is work, and what to tell the learner. */
 export interface StoredExport {
-  readonly file?: { readonly name: string; readonly text: string };
+  readonly file?: { readonly name: string; readonly bytes: Uint8Array<ArrayBuffer> };
   readonly note: string;
 }
 
-/** Makes the file that *Export…* makes. It stores nothing. Rejects if the database or the site can't be read. */
+/** Makes the archive of all work. It stores nothing. Rejects if the database or the site can't be read. */
 export async function exportStoredWork(language: Language): Promise<StoredExport> {
   addArrayMethods();
   const t = language === 'ko' ? createTranslate(korean) : inEnglish;
@@ -46,15 +42,19 @@ export async function exportStoredWork(language: Language): Promise<StoredExport
 
   const state = openFileState(stateFile);
   const storage = new LessonStorage(state, storageFolder, console.error);
-  const { record, pupilName } = createPracticeStore(state).get();
-  const progress = new Map(storage.ids().map((id) => [id, storage.progressOf(id)]));
-  const folders = listFolders(storage);
-  const { text, leftOut } = await formatExport(progress, record, folders);
-
-  const terminalHome = terminalHomeOf({ globalStorageUri: { fsPath: storageFolder } as vscode.Uri });
-  const gaps = describeLackingFiles(leftOut, await listUnexportedFiles(folders, terminalHome), t);
-  const advice = t('In another browser, choose “Import…” on the course map.');
-  return { file: { name: exportFileName(pupilName), text }, note: [advice, ...gaps].join(' ') };
+  const practice = createPracticeStore(state).get();
+  const progressOf = (id: string) => storage.progressOf(id);
+  const progress = new Map(storage.ids().map((id) => [id, progressOf(id)]));
+  try {
+    const work = { progress, progressOf, practice, isTrusted: true, isInTab: true };
+    const { bytes, leftOut } = await packAllWork(placesOf(storage), work);
+    const advice = t('In another browser, choose “Import…” on the course map.');
+    const lists = describeLeftOut(leftOut, t, (paths) => paths.join(', '));
+    const note = lists.length === 0 ? advice : `${advice} ${t('Left out: {0}', lists.join(' · '))}`;
+    return { file: { name: archiveFileName(practice.pupilName), bytes: new Uint8Array(bytes) }, note };
+  } catch (error) {
+    return { note: sayError(error, t) };
+  }
 }
 
 /** Adds what the export uses, and Chrome before 110 or Firefox before 115 lacks. */
@@ -72,15 +72,17 @@ function addArrayMethods(): void {
   }
 }
 
-function listFolders(storage: LessonStorage): LearnerFolders {
+function placesOf(storage: LessonStorage): WorkPlaces {
   const course = path.join(extensionPath, 'dist', 'lessons');
-  const ids = new Set([...readdirSync(course), ...storage.ids()]);
-  return nameLearnerFolders(
-    [...ids].map((id) => ({ id, milestone: id === milestoneId(1) ? 1 : undefined })),
-    ({ id, milestone }) => ({
-      path: milestone === undefined ? storage.folderOf(id) : projectFolder(),
-      source: path.join(course, id),
-    }),
-    workFolder,
-  );
+  return {
+    extensionPath,
+    storage: storageFolder,
+    terminal: terminalFolderOf({ globalStorageUri: { fsPath: storageFolder } as vscode.Uri }),
+    project: projectFolder(),
+    workspace: workFolder,
+    openFolders: [workFolder],
+    lessonIds: [...readdirSync(course), ...storage.ids()],
+    folderOf: (id) => storage.folderOf(id),
+    sourceOf: (id) => path.join(isExercise(id) ? path.join(storageFolder, 'exercises') : course, id),
+  };
 }

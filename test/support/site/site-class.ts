@@ -25,6 +25,7 @@ const say = (text: string, language: Language): string => (language === 'ko' ? i
 /** Exports a pupil's progress, and resolves with the path of the download. No file may have unsaved changes. */
 export async function exportAs(page: Page, name: string, folder: string, language: Language): Promise<string> {
   await runCommand(page, titleOf('command.exportProgress', language));
+  await page.locator('.monaco-dialog-box .monaco-button', { hasText: say('Progress for a teacher', language) }).click();
   await page.locator('.quick-input-title', { hasText: say('Your name', language) }).waitFor();
   await page.locator('.quick-input-widget input').first().fill(name);
   return download(page, folder, () => page.keyboard.press('Enter'));

@@ -14,7 +14,7 @@ import type { Parts } from '../parts.ts';
 import { readSettings, setLanguage } from '../settings.ts';
 import { currentLanguage, t } from '../ui/l10n.ts';
 import { welcomedKey } from '../course/welcome/welcomed-key.ts';
-import { exportProgress, saveSummaries } from '../course/map/course-progress.ts';
+import { saveSummaries } from '../course/map/course-progress.ts';
 import { createWorkspaceLesson } from '../course/library/workspace-lessons.ts';
 import { sayMissingNeeds } from '../course/library/lesson-needs.ts';
 
@@ -105,7 +105,8 @@ export function lessonCommands({
     'drydock.saveHandbook': async () => (await import('../course/book/save-handbook.ts')).saveHandbook(library),
     'drydock.openCourse': ([page]) => course.open(page === 'record' ? page : undefined),
     'drydock.saveSummaries': () => saveSummaries(library),
-    'drydock.exportProgress': () => exportProgress(library, practiceStore, context),
+    'drydock.exportProgress': async () =>
+      (await import('../course/transfer/export-work.ts')).exportWork({ context, library, practiceStore }),
     'drydock.importProgress': () => course.importProgress(),
     'drydock.newLesson': async () => {
       const { path, variants } = await library.course();

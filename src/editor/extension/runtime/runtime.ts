@@ -1,4 +1,5 @@
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient';
+import type { ExportedFile } from '../../lessons/index.ts';
 import { allNeeds, type Need } from '../needs.ts';
 import { runDrydock, startClusterProcess } from './cluster-process.ts';
 import { createHttp2Client } from './http2-client.ts';
@@ -12,6 +13,8 @@ export interface HostingSite {
   readonly url: string;
   /** Never rejects. */
   publishedLessons(): Promise<PublishedLessons>;
+  /** Asks the host again, and resolves with the files of its lessons. Undefined if they are out of reach or broken. */
+  fetchPublishedFiles(): Promise<readonly ExportedFile[] | undefined>;
 }
 
 /** The lessons that a teacher has put beside the site. */

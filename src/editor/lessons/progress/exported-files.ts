@@ -1,4 +1,4 @@
-/** The learner's files in an export. They are a field that earlier releases skip. */
+/** Files as JSON: a teacher's lessons for the site, and the learner's files in an export of release 0.8. */
 
 /** A file that the learner has made or changed. */
 export interface ExportedFile {
@@ -21,7 +21,10 @@ const hiddenNames: readonly string[] = ['.dockerignore', '.env', '.gitignore', '
 const unportableName =
   /[\p{C}<>:"\\|?*]|[. ]$|~\d|^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³]) *(?:\.|$)/iu;
 
-/** True for a name that no export has, because it is hidden. */
+/** True for a name that not every system allows. */
+export const isUnportableName = (name: string): boolean => unportableName.test(name);
+
+/** True for a name that no such list has, because it is hidden. */
 export const isHiddenName = (name: string): boolean => name.startsWith('.') && !hiddenNames.includes(name);
 
 /** True for a relative path that stays in its folder on every system, and has no hidden name. */

@@ -1,19 +1,14 @@
 import { formerOwnerOf, lessonNameOf } from '../lesson-ids.ts';
 import type { Lesson } from '../lesson.ts';
 import { assignProgress, toProgressRecord } from './progress-owners.ts';
-import type { LessonProgress } from './progress.ts';
-import { type ExportedFile, toFileRecord } from './exported-files.ts';
+import { type LessonProgress, noProgress } from './progress.ts';
 
 const fileKind = 'DrydockProgress';
 /** Raise it if an earlier release would misread the file. A file without one has version 1. */
 const fileFormatVersion = 1;
 
-/** The text of a file with the progress of all lessons, the record of practice, and files. Earlier releases skip these. */
-export function formatProgressFile(
-  byId: ReadonlyMap<string, LessonProgress>,
-  practice?: object,
-  files: readonly ExportedFile[] = [],
-): string {
+/** The text of a file with the progress of all lessons, and the record of practice. */
+export function formatProgressFile(byId: ReadonlyMap<string, LessonProgress>, practice?: object): string {
   const records = [...byId].map(([id, progress]) => {
     // Earlier releases look a teacher's lesson up by its name.
     const name = lessonNameOf(id);
@@ -21,7 +16,24 @@ export function formatProgressFile(
     return [isNameFree ? name : id, toProgressRecord(id, portable(progress))];
   });
   const file = { kind: fileKind, formatVersion: fileFormatVersion, lessons: Object.fromEntries(records), practice };
-  return `${JSON.stringify(files.length === 0 ? file : { ...file, files: files.map(toFileRecord) }, undefined, 2)}\n`;
+  return `${JSON.stringify(file, undefined, 2)}\n`;
+}
+
+/**
+ * What a teacher gets. It leaves out notes, and the values and answers that were typed for checks, which may be
+ * passwords. A new field stays out until it is listed here.
+ */
+export function forTeacher(own: LessonProgress): LessonProgress {
+  const { doneSteps, reopenedSteps, playedSteps, shownStep, hints, choices, compared, commands, texts, ticks } =
+    portable(own);
+  const { isInOwnLab, isCleanedUp, isSkipped, finishedAtMs, sceneId } = own;
+  return {
+    ...noProgress,
+    ...{ doneSteps, reopenedSteps, playedSteps, shownStep, hints, choices, compared, ticks },
+    commands: commands.map((command) => command.split(' ', 2).join(' ')), // they only show that a puzzle is begun
+    ...{ isInOwnLab, isCleanedUp, isSkipped, finishedAtMs, sceneId },
+    texts: Object.fromEntries(Object.entries(texts).filter(([key]) => key.endsWith('/'))), // the sentences; see keyOf
+  };
 }
 
 /** The record of practice in a text that parseProgressFile has accepted. Its form is not checked. */

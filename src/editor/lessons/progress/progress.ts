@@ -94,6 +94,16 @@ export const withoutWork = ({ note, isInOwnLab }: LessonProgress): LessonProgres
   isInOwnLab,
 });
 
+/** The progress with which a lesson goes on in a lab that lacks the work of its done steps. */
+export const withoutLab = (progress: LessonProgress): LessonProgress => ({
+  ...progress,
+  sceneId: undefined,
+  baseline: undefined,
+  inventory: undefined,
+  terminalLines: undefined,
+  solvedStep: undefined,
+});
+
 /** Reads stored progress, also of earlier versions. Uses empty values for fields that do not have the expected form. */
 export function parseProgress(value: unknown): LessonProgress {
   const fields = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
@@ -137,12 +147,19 @@ export function carryOver(lesson: Lesson, old: LessonProgress): LessonProgress |
   return last === -1 ? undefined : { ...noProgress, doneSteps: lesson.steps.slice(0, last + 1).map(({ id }) => id) };
 }
 
-/** Of two ways through a lesson, keeps the longer one, and the notes and sentences of both. */
+/** Of two ways through a lesson, keeps the longer one, and the done steps, notes and sentences of both. */
 export function mergeProgress(here: LessonProgress, imported: LessonProgress): LessonProgress {
   const notes = [here.note, imported.note];
-  const countDone = (one: LessonProgress): number => new Set([...one.doneSteps, ...one.reopenedSteps]).size;
+  const everDone = (one: LessonProgress): ReadonlySet<string> => new Set([...one.doneSteps, ...one.reopenedSteps]);
+  // A puzzle has hints and commands before its only step is done.
+  const isNewHere = everDone(here).size === 0 && here.sceneId === undefined;
+  const [longer, shorter] =
+    isNewHere || everDone(imported).size > everDone(here).size ? [imported, here] : [here, imported];
+  const onlyInShorter = [...everDone(shorter)].filter((id) => !everDone(longer).has(id));
   return {
-    ...(countDone(imported) > countDone(here) ? imported : here),
+    ...longer,
+    reopenedSteps: [...longer.reopenedSteps, ...onlyInShorter],
+    playedSteps: [...longer.playedSteps, ...shorter.playedSteps.filter((id) => onlyInShorter.includes(id))],
     isSkipped: here.isSkipped || imported.isSkipped,
     texts: { ...imported.texts, ...here.texts },
     note: notes.find((note) => notes.every((other) => note.includes(other))) ?? notes.join('\n'),

@@ -1,15 +1,28 @@
 import { portOfUrl } from '../checks/http.ts';
 import { allChecksOf, type Lesson, type LessonCommand, type LessonStep } from '../lesson.ts';
-import { prerequisitesOf } from './optional-steps.ts';
+import { isAtFinish } from './new-steps.ts';
+import { isSkippedStep, prerequisitesOf } from './optional-steps.ts';
 import type { LessonProgress } from './progress.ts';
 import { doneStepsOf } from './readings.ts';
-import { keyOf, personalLesson } from './step-goals.ts';
+import { keyOf, personalLesson, shownStepOf } from './step-goals.ts';
 
 /** The step up to which a replay rebuilds a lesson's lab. */
 export interface ReplayTarget {
   readonly stepId: string;
   /** True for *Show me*, which also plays this step. */
   readonly isShown: boolean;
+  /** True if only the lab is missing, as after an import. The learner's files and done steps then stay. */
+  readonly isResumed?: boolean;
+}
+
+/** The replay with which a learner goes on in a new lab. It leads to an open step, also from a look back. */
+export function resumeTargetOf(lesson: Lesson, progress: LessonProgress): ReplayTarget {
+  const shown = shownStepOf(lesson, progress);
+  const doneSteps = doneStepsOf(lesson, progress);
+  const isNext = (step: LessonStep): boolean =>
+    !doneSteps.includes(step.id) && (isAtFinish(lesson, progress) || !isSkippedStep(lesson, progress, step));
+  const step = lesson.steps.slice(lesson.steps.indexOf(shown)).find(isNext) ?? lesson.steps.find(isNext) ?? shown;
+  return { stepId: step.id, isShown: false, isResumed: true };
 }
 
 const indexOf = ({ steps }: Lesson, { stepId }: ReplayTarget): number => steps.findIndex(({ id }) => id === stepId);
@@ -33,7 +46,9 @@ export function withReplay(
   const leftOut = lesson.steps.slice(0, indexOf(lesson, target)).filter((step) => !replayed.includes(step));
   // But not if an open step builds on their work, which the new lab lacks.
   const needed = leftOut.filter(({ id }) => !everDone.includes(id)).flatMap(({ id }) => prerequisitesOf(lesson, id));
-  const kept = leftOut.filter((step) => everDone.includes(step.id) && !needed.includes(step));
+  const kept = target.isResumed
+    ? lesson.steps.filter((step) => doneStepsOf(lesson, own).includes(step.id) && !replayed.includes(step))
+    : leftOut.filter((step) => everDone.includes(step.id) && !needed.includes(step));
   const keptNames = kept
     .flatMap(({ asks, objects, hostPorts = [] }) => [...asks, ...objects, ...hostPorts])
     .map(({ id }) => id);

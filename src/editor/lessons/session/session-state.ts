@@ -211,8 +211,12 @@ function enterScene(
   labStartTime: string | undefined,
 ): Pick<SessionState, 'scene' | 'progress' | 'reopenedStep'> {
   const isOther = (progress.sceneId ?? sceneId) !== sceneId;
-  if (isOther && isHalfBuilt(lesson, progress, 0)) return { scene: 'lost', progress };
-  if (isOther || (progress.isCleanedUp && isAtFinish(lesson, progress))) {
+  const isAfterCleanUp = progress.isCleanedUp && isAtFinish(lesson, progress);
+  // Only the learner's own clean-up opens done steps again.
+  const revisions = new Set(isAfterCleanUp ? [0] : lesson.steps.map(({ added }) => added));
+  if (isOther && [...revisions].some((revision) => isHalfBuilt(lesson, progress, revision)))
+    return { scene: 'lost', progress };
+  if (isOther || isAfterCleanUp) {
     const reopened = withNewStepsReopened(lesson, progress);
     return {
       scene: 'set',

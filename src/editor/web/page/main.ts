@@ -83,7 +83,7 @@ async function downloadStoredWork(): Promise<string> {
   const bundle = `${site}${folderNameOf('drydock')}/bundles/stored-export.js`;
   const { exportStoredWork } = (await import(bundle)) as typeof import('../stored-export.ts');
   const { file, note } = await exportStoredWork(language);
-  if (file !== undefined) download(file.name, file.text);
+  if (file !== undefined) download(file.name, file.bytes);
   return note;
 }
 
@@ -140,7 +140,7 @@ function createCommands(): PageCommands {
   };
 }
 
-function download(name: string, content: string | Uint8Array<ArrayBuffer>): void {
+function download(name: string, content: Uint8Array<ArrayBuffer>): void {
   const href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
   realClock.schedule(downloadKeptMs, () => URL.revokeObjectURL(href));

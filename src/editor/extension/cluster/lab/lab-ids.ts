@@ -13,7 +13,7 @@ export const freeMachinesId: string = `${machinesPrefix}_free`;
 export const projectLabId: string = `${lessonLabsFolder}/_project`;
 
 /** The project had so many milestones while it used the user's lab. */
-const formerMilestoneCount = 8;
+export const formerMilestoneCount = 8;
 
 /** True for the id of a lab whose cluster the user builds with kubeadm. */
 export const isMachinesLab = (id: string | undefined): boolean => id?.startsWith(machinesPrefix) === true;

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { arrangeHandbook } from '../../../book/index.ts';
 import type { BookLesson, HandbookRenderer } from '../../../protocol/index.ts';
-import { usualFolder } from '../map/course-progress.ts';
+import { usualFolder } from '../../ui/save-as.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';

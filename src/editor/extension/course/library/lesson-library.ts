@@ -102,7 +102,7 @@ export interface LessonLibrary extends Disposable {
   /** True if a lesson has a lab of its own, and solutions that can rebuild it. */
   canReplay(lesson: Lesson): boolean;
   /** The path of a lesson's folder as its author wrote it. */
-  sourceOf(lesson: Lesson): string;
+  sourceOf(lesson: Pick<Lesson, 'id'>): string;
   /** Replaces the learner's files of a lesson. Resolves with the folder that has their changes, if there are any. */
   renewFiles(lesson: Lesson): Promise<string | undefined>;
   /** Reads a lesson's summary from disk. Undefined if it has none. */

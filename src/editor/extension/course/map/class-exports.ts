@@ -5,10 +5,11 @@ import { type Pupil, pupilNameOf, readPupil } from '../../../practice/index.ts';
 import type { ClassView } from '../../../protocol/index.ts';
 import type { UploadedFile } from '../../runtime/runtime.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
-import { readUserText, sayReadError } from '../../ui/user-text.ts';
+import { sayReadError } from '../../ui/user-text.ts';
 import { type ClassSource, classFilesMax } from './class-source.ts';
 import type { NamedPupil } from './class-view.ts';
-import { progressFileBytesMax } from './learner-files.ts';
+import { progressFileBytesMax } from '../transfer/read-export.ts';
+import { archiveBytesMax, unpackWork } from '../transfer/work-archive.ts';
 
 /** The pupils of a class, and the files that gave none. Both are sorted by name. */
 export interface ClassExports extends Pick<ClassView, 'skipped'> {
@@ -19,12 +20,14 @@ export interface ClassExports extends Pick<ClassView, 'skipped'> {
 interface Entry {
   readonly name: string;
   readonly type: vscode.FileType;
-  /** Undefined if the file is too large for an export. */
-  readText(): Promise<string | undefined>;
+  /** Undefined if the file is larger. */
+  read(bytesMax: number): Promise<Uint8Array | undefined>;
 }
 
 /** The ending of an export, also after a mail program or a pupil has changed it. Example: `Kim.json.txt`. */
 const exportEnding = /\.(json|txt)$|^[^.]*$/i;
+/** A pupil may send the archive of all their work instead. Example: `Kim-drydock.tgz`. */
+const archiveEnding = /\.(tgz|tar|tar\.gz)$/i;
 
 /** Reads each file by itself, so that a bad one costs no other. Throws for a folder with too many entries. */
 export async function readClassExports(
@@ -54,9 +57,9 @@ async function listFolder(folder: vscode.Uri): Promise<readonly Entry[]> {
   return entries.map(([name, type]) => ({
     name,
     type,
-    async readText() {
+    async read(bytesMax) {
       const uri = vscode.Uri.joinPath(folder, name);
-      return (await vscode.workspace.fs.stat(uri)).size > progressFileBytesMax ? undefined : readUserText(uri);
+      return (await vscode.workspace.fs.stat(uri)).size > bytesMax ? undefined : vscode.workspace.fs.readFile(uri);
     },
   }));
 }
@@ -64,18 +67,23 @@ async function listFolder(folder: vscode.Uri): Promise<readonly Entry[]> {
 const toEntry = ({ name, content }: UploadedFile): Entry => ({
   name,
   type: vscode.FileType.File,
-  readText: async () => content && decodeTextFile(content, name),
+  read: async (bytesMax) => (content !== undefined && content.length <= bytesMax ? content : undefined),
 });
 
 /** Throws why the entry gives no pupil. */
 async function readEntry(entry: Entry, lessons: readonly Lesson[], { variants }: Course): Promise<Pupil> {
   if (entry.type & vscode.FileType.Directory) throw new Error(t('It is a folder. Only the files beside it are read.'));
   const noExport = t('It is not a file that “Export…” has saved, or it was damaged since.');
-  if (!(entry.type & vscode.FileType.File) || !exportEnding.test(entry.name)) throw new Error(noExport);
+  const isArchive = archiveEnding.test(entry.name);
+  if (!(entry.type & vscode.FileType.File) || !(isArchive || exportEnding.test(entry.name))) throw new Error(noExport);
 
-  const text = await entry.readText();
-  if (text === undefined) throw new Error(t('It is larger than {0} MB.', progressFileBytesMax / 1024 / 1024));
-  const pupil = readPupil(text, lessons, variants);
+  const bytesMax = isArchive ? archiveBytesMax : progressFileBytesMax;
+  const bytes = await entry.read(bytesMax);
+  if (bytes === undefined) throw new Error(t('It is larger than {0} MB.', bytesMax / 1024 / 1024));
+  const unpacked = isArchive ? await unpackWork(bytes) : undefined;
+  const inArchive = unpacked?.type === 'work' ? unpacked.work.progress : '';
+  const text = isArchive ? inArchive : decodeTextFile(bytes, entry.name);
+  const pupil = unpacked?.type === 'newer' ? 'newer' : readPupil(text, lessons, variants);
   if (pupil === 'newer') throw new Error(t('A newer Drydock made it. Update Drydock to read it.'));
   if (pupil === undefined) throw new Error(noExport);
   return pupil;

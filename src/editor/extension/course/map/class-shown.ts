@@ -7,7 +7,7 @@ import { formatClassCsv } from './class-csv.ts';
 import { readClassExports } from './class-exports.ts';
 import type { ClassSource } from './class-source.ts';
 import { toClassView } from './class-view.ts';
-import { saveAs } from './course-progress.ts';
+import { saveAs } from '../../ui/save-as.ts';
 
 /** The class that the course map shows. Nothing of it is stored. */
 export interface ShownClass {

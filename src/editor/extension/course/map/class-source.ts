@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
 import { runtime, type UploadedFile } from '../../runtime/runtime.ts';
 import { t } from '../../ui/l10n.ts';
-import { usualFolder } from './course-progress.ts';
-import { progressFileBytesMax } from './learner-files.ts';
+import { usualFolder } from '../../ui/save-as.ts';
 
 /** Where the exports of a class are. */
 export type ClassSource = { readonly folder: vscode.Uri } | { readonly uploads: readonly UploadedFile[] };
@@ -14,7 +13,9 @@ export const classFilesMax = 300;
 export async function chooseClassSource(): Promise<ClassSource | undefined> {
   const { uploadFiles } = runtime();
   if (uploadFiles !== undefined) {
-    const request = { endings: ['json', 'txt'], filesMax: classFilesMax, fileBytesMax: progressFileBytesMax };
+    const { archiveBytesMax } = await import('../transfer/work-archive.ts');
+    const endings = ['json', 'txt', 'tgz', 'gz', 'tar'];
+    const request = { endings, filesMax: classFilesMax, fileBytesMax: archiveBytesMax };
     const uploads = await uploadFiles(request);
     return uploads && { uploads };
   }

@@ -22,7 +22,7 @@ import { currentLanguage, t } from '../../ui/l10n.ts';
 import { type Asked, connectPage, createPanel, type Page, type PanelTools, restorePanel } from '../../ui/panel.ts';
 import type { Reporter } from '../../ui/report-errors.ts';
 import { tell } from '../../ui/short-notices.ts';
-import { exportProgress, importProgress, printRecords, resetProgress } from './course-progress.ts';
+import { printRecords, resetProgress } from './course-progress.ts';
 import { toCourseView } from './course-view.ts';
 import type { LessonPanel } from '../panel/lesson-panel.ts';
 import type { Workplace } from '../workplace/lesson-workplace.ts';
@@ -83,7 +83,7 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
     storedLabs = await (await import('./stored-labs.ts')).viewStoredLabs(tools);
     await show();
   };
-  const importAndMeasure = () => importProgress(library, practiceStore).then(() => storedLabs && measureLabs());
+  const importAndMeasure = () => importWork(tools).then(() => storedLabs && measureLabs());
   const open = (page?: CoursePage, atScore = false) => {
     hasNewScore = atScore;
     wanted = page;
@@ -123,7 +123,8 @@ export function createCoursePanel(tools: CourseTools, clock: Clock): CoursePanel
       case 'print':
         return printRecords((await readCourseView(tools)).records);
       case 'export':
-        return exportProgress(library, practiceStore, tools.context);
+      case 'exportForTeacher':
+        return exportWork(tools, message.type === 'exportForTeacher');
       case 'import':
         return importAndMeasure();
       case 'reset':
@@ -229,4 +230,12 @@ function closeUnrestored(): void {
     .flatMap((group) => group.tabs)
     .filter((tab) => isCourse(tab) && !tab.isActive);
   if (tabs.length > 0) void vscode.window.tabGroups.close(tabs, true);
+}
+
+const importWork = async (tools: CourseTools): Promise<void> =>
+  (await import('../transfer/import-work.ts')).importWork(tools);
+
+async function exportWork(tools: CourseTools, isForTeacher: boolean): Promise<void> {
+  const exports = await import('../transfer/export-work.ts');
+  await (isForTeacher ? exports.exportForTeacher(tools) : exports.exportWork(tools));
 }

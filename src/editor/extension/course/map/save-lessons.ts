@@ -20,7 +20,7 @@ import { agrees, ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
 import { sayReadError } from '../../ui/user-text.ts';
-import { saveAs } from './course-progress.ts';
+import { saveAs } from '../../ui/save-as.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
 
 /** The files of each lesson, by its name. */
@@ -77,9 +77,7 @@ async function checkBothLanguages(folder: LessonFolder): Promise<void> {
 
 /** The new file replaces the site's, so it asks before a published lesson is changed or lost. Undefined if cancelled. */
 async function mergeWithSite(written: LessonFiles): Promise<LessonFiles | undefined> {
-  const { folder = '', isCurrent = true } = (await runtime().site?.publishedLessons()) ?? {};
-  const names = existsSync(folder) ? await readdir(folder) : [];
-  const published = await readLessons(names.map((name) => path.join(folder, name)));
+  const { published, isCurrent } = await readPublished();
   if (written.size + published.size === 0)
     throw new Error(t('There is no lesson of yours yet. Begin with “Drydock: Write a New Lesson…”.'));
   const doubt = {
@@ -108,6 +106,24 @@ async function mergeWithSite(written: LessonFiles): Promise<LessonFiles | undefi
   return picked && new Map(picked.map(({ label, files }) => [label, files]));
 }
 
+/** Someone may have published since this tab was loaded. Its own copy counts only if the host does not answer. */
+async function readPublished(): Promise<{ readonly published: LessonFiles; readonly isCurrent: boolean }> {
+  const { site } = runtime();
+  if (site === undefined) return { published: new Map(), isCurrent: true };
+  const files = await site.fetchPublishedFiles();
+  if (files !== undefined) {
+    const published = new Map<string, ExportedFile[]>(files.map(({ folder }) => [folder, []]));
+    for (const file of files.toSorted(byPath)) published.get(file.folder)?.push(file);
+    return { published, isCurrent: true };
+  }
+
+  const { folder } = await site.publishedLessons();
+  const names = existsSync(folder) ? await readdir(folder) : [];
+  return { published: await readLessons(names.map((name) => path.join(folder, name))), isCurrent: false };
+}
+
+const byPath = (one: ExportedFile, other: ExportedFile): number => (one.path < other.path ? -1 : 1);
+
 async function readLessons(sources: readonly string[]): Promise<LessonFiles> {
   const lessons = new Map<string, readonly ExportedFile[]>();
   for (const source of sources) lessons.set(path.basename(source), await readFiles(path.basename(source), source));
@@ -126,7 +142,7 @@ async function readFiles(folder: string, source: string): Promise<ExportedFile[]
     if (!isAllowed) throw new Error(sayRefusedFile(`${folder}/${name}`));
     files.push({ folder, path: name, content: await readFile(file) });
   }
-  return files.sort((one, other) => (one.path < other.path ? -1 : 1));
+  return files.sort(byPath);
 }
 
 const sayRefusedFile = (file: string): string =>

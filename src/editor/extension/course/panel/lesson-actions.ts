@@ -6,6 +6,8 @@ import {
   type Lesson,
   lessonReferenceOf,
   type LessonSession,
+  resumeTargetOf,
+  withoutLab,
 } from '../../../lessons/index.ts';
 import type { LessonPanelMessage } from '../../../protocol/index.ts';
 import { mayRestoreNodesOf } from '../../cluster/break/restore-nodes.ts';
@@ -125,7 +127,7 @@ async function removeObstacle(open: OpenLesson): Promise<void> {
   const { run, tools } = open;
   const { scene } = run.state;
   const session = run.live?.session;
-  if (scene === 'lost') return tools.library.canReplay(run.lesson) ? retry(open) : startOverAfterAsking(open);
+  if (scene === 'lost') return goOnWithoutLab(open);
   if (!(scene instanceof Error)) {
     if (scene === 'restarted')
       for (const command of commandsAfterRestart(run.state)) await runInTerminal(tools, run.lesson, command);
@@ -137,6 +139,16 @@ async function removeObstacle(open: OpenLesson): Promise<void> {
   if (other !== undefined && !(await mayCleanUp(tools, other))) return;
   if (other !== undefined) await makeRoom(tools, other);
   run.setSceneAgain();
+}
+
+/** The lab lacks the work of the done steps. Unless the learner has deleted it, their files and steps stay. */
+async function goOnWithoutLab(open: OpenLesson): Promise<void> {
+  const { run, tools } = open;
+  const { lesson, progress, damage } = run.state;
+  const canReplay = tools.library.canReplay(run.lesson);
+  if (damage !== undefined) return canReplay ? retry(open) : startOverAfterAsking(open);
+  if (canReplay) return run.replay(resumeTargetOf(lesson, progress));
+  tools.library.saveProgress(lesson.id, withoutLab(progress));
 }
 
 async function cleanUp({ run, tools }: OpenLesson): Promise<void> {

@@ -184,10 +184,14 @@ function obstacleOf(
   if (scene === 'setting')
     return step.type === 'predict' ? undefined : { text: t('Getting the cluster ready for this lesson …') };
   if (scene === 'lost')
-    return {
-      text: t('The cluster no longer has what you made in the earlier steps.'),
-      button: canReplay ? t('Rebuild the lab') : t('Start over'),
-    };
+    return canReplay
+      ? { text: t('The cluster no longer has what you made in the earlier steps.'), button: t('Rebuild the lab') }
+      : {
+          text: t(
+            'The cluster no longer has what you made in the earlier steps. You can go on and make it again yourself, or start over.',
+          ),
+          button: t('Go on with my files and steps'),
+        };
   const button = t('Try again');
   if (!(scene instanceof SceneError)) return { text: sayReadError(scene), button };
   const { reason, subject } = scene;

@@ -12,7 +12,8 @@ import { runtime } from '../../runtime/runtime.ts';
 import { currentLanguage } from '../../ui/l10n.ts';
 import { parseLearnerScript, readLearnerScript, scriptsOf, type StepScript } from '../player/learner-script.ts';
 import { replayLanguage, replayLesson } from '../player/replay-lesson.ts';
-import { lockForReplay, removeReplayMarker, writeReplayMarker } from '../workplace/replay-marker.ts';
+import { lockForReplay, readReplayMarker, removeReplayMarker, writeReplayMarker } from '../workplace/replay-marker.ts';
+import { putFilesBack } from './put-files-back.ts';
 import { portsOfSolutions, requirePorts } from './replay-ports.ts';
 import { createWaiter, waitMsMax } from '../player/waiter.ts';
 import type { ReplayRequest } from '../run/run-tools.ts';
@@ -22,7 +23,7 @@ import { messageOf } from '../../../../base/index.ts';
 
 type Rebuild = ReplayRequest & { readonly labId: string; readonly ownValues?: LessonProgress['values'] };
 
-/** Replaces a lesson's lab and files by those of its solutions. End the session first. */
+/** Replaces a lesson's lab by that of its solutions, and its files too unless it is resumed. End the session first. */
 export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Promise<void> {
   const { cluster, library } = tools;
   const { lesson, target, signal } = request;
@@ -35,6 +36,7 @@ export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Pr
   const lock = await lockForReplay(dataDir);
   try {
     await saveAllLessonFiles(tools, lesson);
+    await returnOwnFiles(tools, rebuild); // of a replay that was killed
     tools.terminal.endPrograms(lesson.id);
     tools.forwards.stopAll();
     await requirePorts(tools, ports);
@@ -48,8 +50,12 @@ export async function rebuildLab(tools: LessonTools, request: ReplayRequest): Pr
     const renewAndPlay = async (ownValues: LessonProgress['values']): Promise<LessonProgress> => {
       await renewLab(tools, { ...rebuild, onBackup });
       onBackup = () => undefined; // a later backup has only the player's files
-      signal.throwIfAborted();
-      return play(tools, { ...rebuild, ownValues }, scripts);
+      try {
+        signal.throwIfAborted();
+        return await play(tools, { ...rebuild, ownValues }, scripts);
+      } finally {
+        await returnOwnFiles(tools, rebuild);
+      }
     };
     const playWith = (values: LessonProgress['values']): Promise<LessonProgress> =>
       repeatAfterSleep(realClock, () => renewAndPlay(values), signal);
@@ -73,12 +79,25 @@ async function renewLab(tools: LessonTools, { lesson, labId, target, signal, onB
   // Only while the lab is stopped, because its bind mounts write files back.
   await cluster.remove(labId, async () => {
     signal.throwIfAborted();
-    await writeReplayMarker(cluster.folderOf(labId), target);
+    const { stepId, isShown, isResumed } = target;
+    const marker = { stepId, isShown, ...(isResumed && { isResumed }) };
+    await writeReplayMarker(cluster.folderOf(labId), marker);
     await closeLessonFiles(tools, lesson);
     const backup = await library.renewFiles(lesson);
-    if (backup !== undefined) onBackup(path.relative(library.folderPathOf(lesson), backup));
+    const ownFiles = backup && path.relative(library.folderPathOf(lesson), backup);
+    if (ownFiles && isResumed) await writeReplayMarker(cluster.folderOf(labId), { ...marker, ownFiles });
+    else if (ownFiles) onBackup(ownFiles);
     await deleteSecondCluster(tools, lesson);
   });
+}
+
+/** Does nothing unless a resumed replay has put the learner's files aside. */
+async function returnOwnFiles({ cluster, library }: LessonTools, { lesson, labId, onBackup }: Rebuild): Promise<void> {
+  const marker = readReplayMarker(cluster.folderOf(labId));
+  if (marker?.ownFiles === undefined) return;
+  const { ownFiles, ...target } = marker;
+  if (await putFilesBack(library.sourceOf(lesson), library.folderPathOf(lesson), ownFiles)) onBackup(ownFiles);
+  await writeReplayMarker(cluster.folderOf(labId), target);
 }
 
 async function play(tools: LessonTools, rebuild: Rebuild, scripts: readonly StepScript[]): Promise<LessonProgress> {

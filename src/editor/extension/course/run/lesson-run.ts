@@ -136,17 +136,20 @@ export class LessonRun<Live extends LiveSession> {
   }
 
   /** Asks, and then begins a replay. It does not wait for its end. */
-  async replay(target: ReplayTarget): Promise<void> {
+  async replay(wanted: ReplayTarget): Promise<void> {
     const { lesson, tools, lastReplay: last, phase } = this;
+    const stopped = phase.name === 'halfBuilt' ? last?.target : undefined;
+    const isResumedAgain = stopped?.isResumed === true && stopped.stepId === wanted.stepId && !wanted.isShown;
+    const target = isResumedAgain ? stopped : wanted;
     const isPossible = tools.library.canReplay(lesson) && lesson.steps.some(({ id }) => id === target.stepId);
     if (!isPossible || this.isAskingForReplay || phasesWithoutReplay.includes(phase.name)) return;
     const followsReplay =
       phase.name === 'halfBuilt'
-        ? tools.replays.readMarker(lesson) !== undefined
+        ? tools.replays.readMarker(lesson) !== undefined && !stopped?.isResumed // that one leaves the learner's files
         : last?.target.isShown === true && last.target.stepId === target.stepId;
     const reason = {
       isRetry: target.stepId === this.state.step.id,
-      hasOnlyPlayersWork: followsReplay && last?.hasCommandRun === false,
+      hasOnlyPlayersWork: isResumedAgain || (followsReplay && last?.hasCommandRun === false),
     };
 
     this.isAskingForReplay = true;

@@ -29,8 +29,15 @@ const settings = `[core]
 
 /** Replaces the placeholder for the repository in a manifest with the folder's path. */
 export function withRepositoryPath(manifest: string, folder: string): string {
-  return manifest.split(ownPath).join(JSON.stringify(folder.split(path.sep).join('/')));
+  return manifest.split(ownPath).join(quotePath(folder));
 }
+
+/** Puts the placeholder back, for a manifest that goes to another computer. */
+export function withoutRepositoryPath(manifest: string, folder: string): string {
+  return manifest.split(quotePath(folder)).join(ownPath);
+}
+
+const quotePath = (folder: string): string => JSON.stringify(folder.split(path.sep).join('/'));
 
 /** Makes a folder an empty git repository that the lab may read, unless it is one. It needs no git for that. */
 export async function makeLessonRepository(folder: string): Promise<void> {

@@ -15,18 +15,21 @@ const lockPeriodMs = 100;
 const markerOf = (dataDir: string): string => `${dataDir}.replay`;
 const lockOf = (dataDir: string): string => `${dataDir}.replay-lock`;
 
+/** A replay's target. `ownFiles`: the backup from which a resumed replay still has to put the learner's files back. */
+export type ReplayMarker = ReplayTarget & { readonly ownFiles?: string };
+
 /** Undefined if the lab is complete. */
-export function readReplayMarker(dataDir: string): ReplayTarget | undefined {
+export function readReplayMarker(dataDir: string): ReplayMarker | undefined {
   try {
-    const { stepId, isShown } = JSON.parse(readFileSync(markerOf(dataDir), 'utf8')) as Partial<ReplayTarget>;
-    return { stepId: String(stepId), isShown: isShown === true };
+    const marker = JSON.parse(readFileSync(markerOf(dataDir), 'utf8')) as Partial<ReplayMarker>;
+    return { ...marker, stepId: String(marker.stepId), isShown: marker.isShown === true };
   } catch {
     return undefined; // a replay changes nothing until its marker is whole
   }
 }
 
 /** Call it before the lab or the files change. */
-export const writeReplayMarker = (dataDir: string, target: ReplayTarget): Promise<void> =>
+export const writeReplayMarker = (dataDir: string, target: ReplayMarker): Promise<void> =>
   writeFile(markerOf(dataDir), JSON.stringify(target), { flush: true });
 
 /** Call it when the lab is complete, or deleted. */

@@ -6,6 +6,3 @@ type Context = Pick<vscode.ExtensionContext, 'globalStorageUri'>;
 /** Where the lab's terminals keep their own files. */
 export const terminalFolderOf = (context: Context): string =>
   path.join(context.globalStorageUri.fsPath, 'terminal', 'own');
-
-/** The folder that `mountFolders` shows as `~` in a trusted window. */
-export const terminalHomeOf = (context: Context): string => path.join(terminalFolderOf(context), 'trusted', 'home');

@@ -13,7 +13,7 @@ const { window, env, spawn } = vi.hoisted(() => ({
 vi.mock('node:child_process', () => ({ spawn }));
 vi.mock('vscode', () => ({ window, env, Uri: { joinPath: vi.fn() }, workspace: { fs: { writeFile: vi.fn() } } }));
 vi.mock('../../../../../src/editor/extension/course/book/read-view.ts', () => ({}));
-vi.mock('../../../../../src/editor/extension/course/map/course-progress.ts', () => ({ usualFolder: vi.fn() }));
+vi.mock('../../../../../src/editor/extension/ui/save-as.ts', () => ({ usualFolder: vi.fn() }));
 vi.mock('../../../../../src/editor/extension/ui/l10n.ts', () => ({
   currentLanguage: () => ({ language: 'en' }),
   t: (text: string, value: string) => text.replace('{0}', value),

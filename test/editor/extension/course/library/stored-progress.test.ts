@@ -31,12 +31,13 @@ async function open(id: string, progress: Partial<LessonProgress>, keepsValues =
 }
 
 it.each([
-  [beforeRecap, 'recap', 'set', 'recap'],
-  [[...beforeRecap, 'complete'], 'write', 'set', 'complete'],
-  [[...beforeRecap, 'recap', 'complete'], 'write', 'set', 'complete'],
-  [beforeRecap.slice(0, -1), 'cron', 'lost', 'cron'],
-])('after %j, at %s, a new scene is %s and shows %s', async (doneSteps, shownStep, scene, stepId) => {
-  const { state } = await open('jobs', { doneSteps, shownStep });
+  [beforeRecap, 'recap', 'set', 'recap', false],
+  [[...beforeRecap, 'complete'], 'write', 'lost', 'write', false],
+  [[...beforeRecap, 'recap', 'complete'], 'write', 'lost', 'write', false],
+  [[...beforeRecap, 'recap', 'complete'], 'write', 'set', 'complete', true],
+  [beforeRecap.slice(0, -1), 'cron', 'lost', 'cron', false],
+])('after %j, at %s, a new scene is %s and shows %s', async (doneSteps, shownStep, scene, stepId, isCleanedUp) => {
+  const { state } = await open('jobs', { doneSteps, shownStep, isCleanedUp });
   expect([state.scene, state.step.id]).toEqual([scene, stepId]);
   const readings = state.lesson.steps.filter(({ type }) => type === 'read').map(({ id }) => id);
   expect(state.progress.doneSteps.filter((id) => !readings.includes(id))).toEqual(

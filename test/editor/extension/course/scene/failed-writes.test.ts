@@ -4,11 +4,11 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../../../scripts/lesson/course.ts';
-import { importFiles } from '../../../../../src/editor/extension/course/map/learner-files.ts';
 import { supplyFile } from '../../../../../src/editor/extension/course/project/project-files.ts';
 import { FileGuard } from '../../../../../src/editor/extension/course/scene/file-guard.ts';
 import { copyLessonFiles, lessonKubeconfig } from '../../../../../src/editor/extension/course/scene/lesson-files.ts';
 import { makeLessonRepository } from '../../../../../src/editor/extension/course/scene/lesson-repository.ts';
+import { placeFiles, planFolder } from '../../../../../src/editor/extension/course/transfer/place-files.ts';
 import { noProgress, stateWithoutCluster } from '../../../../../src/editor/lessons/index.ts';
 import { openFileState } from '../../../../../src/editor/web/files/file-state.ts';
 import { createSimulatedWorld } from '../../../../../src/platform/simulated/index.ts';
@@ -102,7 +102,14 @@ it('an import that fails leaves the learner’s file in its place', async ({ ski
 async function prepareImport(folder: string): Promise<() => Promise<unknown>> {
   await copyWithOwnText(folder, mine);
   const content = Buffer.from(`${mine}# imported\n`);
-  return () => importFiles(new Map([['own', { path: folder }]]), [{ folder: 'own', path: file, content }]);
+  const backups = path.join(folder, 'drydock-backup');
+  const own = { name: 'own', kind: 'lesson', path: folder, label: '', backups, sources: [source] } as const;
+  const files = ['files/new.yaml', file].map((name, index) => ({
+    folder: 'own',
+    path: name,
+    content: index === 0 ? Buffer.from('new') : content,
+  }));
+  return async () => placeFiles([await planFolder(own, files)]);
 }
 
 async function attempt(prepare: (typeof writers)[string], limitBytes: number) {
