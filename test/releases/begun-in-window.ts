@@ -39,6 +39,8 @@ export const begunInWindow: readonly BegunInWindow[] = [
   { release: '30858290', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
   { release: 'ff99b666', name: 'rollout', owner: 'course', labFolder: 'lesson-labs/rollout/lab', lastStep: 'stuck' },
   { release: 'ff99b666', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
+  { release: '3a4ebb62', name: 'rollout', owner: 'course', labFolder: 'lesson-labs/rollout/lab', lastStep: 'stuck' },
+  { release: '3a4ebb62', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
 ];
 
 /** The source and the build of a release, or today's. */

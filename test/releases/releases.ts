@@ -10,6 +10,7 @@ export const releases = [
   '204befc7',
   '30858290',
   'ff99b666',
+  '3a4ebb62',
 ] as const;
 
 export type Release = (typeof releases)[number];
