@@ -17,6 +17,7 @@ export * from './display-width.ts';
 export * from './disposable.ts';
 export * from './emitter.ts';
 export * from './etcd-door.ts';
+export * from './trust-hold.ts';
 export * from './open-ports.ts';
 export * from './freeze.ts';
 export * from './go-paths.ts';

@@ -25,6 +25,7 @@ export {
   refuseLargeNumbers,
   stringifyExactJson,
 } from './large-numbers.ts';
+export * from './trust-record.ts';
 export * from './manifest-documents.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';

@@ -1,16 +1,20 @@
-import { desktopOnlyExitCode, desktopOnlyText, serverText } from '../base/index.ts';
+import { desktopOnlyExitCode, desktopOnlyText, serverText, type TrustHold } from '../base/index.ts';
 import type { ToolName } from './cluster-tools/tool-program.ts';
 import { deferredProgram } from './deferred-program.ts';
 import { createNodeProgram } from './nodejs/node-program.ts';
 import { createNpmPrograms } from './npm/npm-programs.ts';
-import { type Program, refusedProgram, refuseUntrusted } from '../linux/kernel/index.ts';
+import { type Program, refusedProgram, withTrustHold } from '../linux/kernel/index.ts';
 import { lazyProgram } from '../linux/lib/index.ts';
 import type { World } from '../platform/index.ts';
 import type { ProcessFiles } from './nodejs/child-run.ts';
 
 interface MachineSpec {
   readonly world: World;
-  readonly options?: { readonly untrusted?: boolean; readonly processFiles?: ProcessFiles };
+  readonly options?: {
+    readonly untrusted?: boolean;
+    readonly trustHold?: TrustHold;
+    readonly processFiles?: ProcessFiles;
+  };
 }
 
 /** The programs that need the machine: they run real processes. */
@@ -27,10 +31,8 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
   );
   const tool = (name: ToolName) =>
     lazyProgram(async () => (await import('./cluster-tools/tool-program.ts')).createToolProgram(name, world, files));
-  const jq: Program = (process) => {
-    if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'jq');
-    return files?.jq?.(process) ?? process.complain(serverText("jq: this lab can't start threads"), 126);
-  };
+  const jq: Program = (process) =>
+    files?.jq?.(process) ?? process.complain(serverText("jq: this lab can't start threads"), 126);
   const programs = new Map([
     ...createNpmPrograms(files?.packages),
     ['node', deferredProgram(() => createNodeProgram(world, files))],
@@ -45,8 +47,10 @@ export function machinePrograms({ world, options }: MachineSpec): ReadonlyMap<st
   ]);
   for (const name of world.processes.desktopOnlyPrograms ?? [])
     programs.set(name, (process) => process.complain(desktopOnlyText(name), desktopOnlyExitCode));
-  if (options?.untrusted === true)
-    // The entrypoint of the node image also starts shells and scripts.
-    for (const name of programs.keys()) if (name !== 'node-entrypoint') programs.set(name, refusedProgram);
+  for (const [name, program] of programs) {
+    if (name === 'node-entrypoint') continue; // it also starts shells and scripts
+    if (options?.untrusted === true) programs.set(name, refusedProgram);
+    else if (options?.trustHold !== undefined) programs.set(name, withTrustHold(program, options.trustHold));
+  }
   return programs;
 }

@@ -1,6 +1,5 @@
 // @module-tag core
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { foldersAnnotation } from '../../src/kubernetes/api/index.ts';
 import { type MonitoringLab, startMonitoringLab } from '../monitoring/lab.ts';
 import { readText } from '../nodes/containers/lab.ts';
 import { environment, grafanaObjects, labelled, password } from './grafana-manifests.ts';
@@ -83,16 +82,6 @@ describe('the sidecar', () => {
     await lab.run('kubectl delete secret second -n charts');
     await lab.run('sleep 3s');
     expect(await titles()).toEqual(['/Fresh']);
-  });
-
-  it('copies no program from an untrusted folder', async () => {
-    const files = { 'app.js': 1, 'data.yaml': 1, 'package.json': 1 };
-    await apply(labelled('dashboards', 'foreign', files, { annotations: { [foldersAnnotation]: 'unknown' } }));
-    expect((await logOf('dashboards')).slice(-4, -1).map((line) => line.split(':')[0])).toEqual([
-      'Skipped /boards/app.js',
-      'Writing /boards/data.yaml',
-      'Skipped /boards/package.json',
-    ]);
   });
 
   it.each([

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Ipv4Range, rangesContain } from '../../src/formats/index.ts';
 import { allocate } from '../../src/add-ons/metallb/allocator.ts';
 import { readPools } from '../../src/add-ons/metallb/validation.ts';
-import { foldersAnnotation, services } from '../../src/kubernetes/api/index.ts';
+import { services } from '../../src/kubernetes/api/index.ts';
 import { deployment, service } from './manifests.ts';
 import { type NetworkLab, startNetworkLab, webhook } from './network-lab.ts';
 
@@ -94,13 +94,6 @@ it("keeps a pool's unused addresses from the real network", async () => {
     true,
     false,
   ]);
-});
-
-it('does not announce the pool of an untrusted folder', async () => {
-  const untrusted = pool('theirs', '192.168.7.0/24', {}, { annotations: { [foldersAnnotation]: 'stranger' } });
-  expect(await lab.apply(untrusted, balanced('asks', { loadBalancerIP: '192.168.7.7' }))).not.toMatch('Warning');
-  expect(await ipOf('asks')).toBe('192.168.7.7');
-  expect(await lab.get('192.168.7.7', 8080)).toMatch('EHOSTUNREACH');
 });
 
 it.each([

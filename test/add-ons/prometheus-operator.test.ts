@@ -237,21 +237,6 @@ it('makes the StatefulSet again when the storage changes', async () => {
   expect(await conditions()).toBe('True True');
 });
 
-it('passes the folder of a changed Prometheus on to its pods', async () => {
-  await kubectl('annotate prometheus one lab.drydock.dev/folders=download');
-  await patch({ containers: [{ name: 'extra', image: 'node:22', command: ['node', '-e', '1'] }] });
-  await lab.run('sleep 15s');
-  expect(await kubectl('get pod prometheus-one-0')).toMatch(/2\/3 +WaitingForTrust/);
-});
-
-it('passes the folders of rules and Secrets on to the files that it makes of them', async () => {
-  await kubectl('annotate prometheusrule good lab.drydock.dev/folders=of-rule');
-  await kubectl('annotate secret more lab.drydock.dev/folders=of-secret');
-  await lab.run('sleep 3s');
-  expect(await kubectl('get secret prometheus-one -o jsonpath={..annotations}')).toMatch(/of-secret/);
-  expect(await kubectl('get configmap prometheus-one-rulefiles-0 -o jsonpath={..annotations}')).toMatch(/of-rule/);
-});
-
 it('waits for an API server that it cannot reach yet', async () => {
   const env = [{ name: 'KUBERNETES_SERVICE_HOST', value: '127.0.0.1' }];
   await lab.apply(manifest(workload('early', 'quay.io/prometheus-operator/prometheus-operator', 8080, { env })));

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
-import { createLab, filesMount, logHas } from '../nodes/containers/lab.ts';
+import { createLab, filesMount } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type StandInOptions, writeStandIn } from './stand-in.ts';
@@ -28,7 +28,6 @@ describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in 
     };
     return { lab: createLab({ world, processFiles }), notes };
   };
-  const untrusted = (runsImageAsIs: boolean) => ({ isGiven: () => false, runsImageAsIs, commands: [] });
 
   it('start with --allow-addons, stay confined, and see nothing of Electron', async () => {
     const { lab, notes } = await labOn();
@@ -47,28 +46,11 @@ describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in 
     expect([code, ...notes]).toEqual([0, 'addons allowed']);
   });
 
-  it("run an unchanged image for a folder that is not trusted, but never the folder's code", async () => {
-    const { lab } = await labOn();
-    const kubia = await lab.run({ image: 'luksa/kubia', trust: untrusted(true) });
-    await logHas(lab, kubia.id, 'starting');
-    await lab.runtime.stopContainer(kubia.id, 0);
-    const command = ['node', '-p', '1'];
-    await expect(lab.run({ image: 'node:24', command, trust: untrusted(false) })).rejects.toMatchObject({
-      code: 'Untrusted',
-    });
+  it.each(['crashes', 'ignored'] as const)('run unconfined where the permission model %s', async (permissionModel) => {
+    const { lab, notes } = await labOn({ permissionModel });
+    const run = await lab.run({ image: 'node:24', command: ['node', '-p', '6 * 7'] });
+    expect([await lab.exit(run.id), await lab.log(run.id), ...notes]).toEqual([0, '42\n', 'unconfined']);
   });
-
-  it.each(['crashes', 'ignored'] as const)(
-    'run unconfined where the permission model %s, and then only for trusted folders',
-    async (permissionModel) => {
-      const { lab, notes } = await labOn({ permissionModel });
-      const run = await lab.run({ image: 'node:24', command: ['node', '-p', '6 * 7'] });
-      expect([await lab.exit(run.id), await lab.log(run.id), ...notes]).toEqual([0, '42\n', 'unconfined']);
-      const kubia = await lab.run({ image: 'luksa/kubia', trust: untrusted(true) });
-      await lab.exit(kubia.id);
-      expect(await lab.log(kubia.id)).toBe('node: Your own programs run once you trust this folder\n');
-    },
-  );
 
   it('do not lose their confinement because a probe was killed, and the next one tries again', async () => {
     const electron = await writeStandIn(path.join(folder, 'killed'));

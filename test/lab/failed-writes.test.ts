@@ -166,7 +166,7 @@ async function tryDocker(makeFail: MakeFail): Promise<void> {
   type Engine = Awaited<ReturnType<typeof open>>;
   const create = async (engine: Engine, name: string): Promise<void> => {
     const image = await pullImage(engine, parseImageReference('busybox'), async () => undefined);
-    await engine.containers.create(name, request, image, []);
+    await engine.containers.create(name, request, image);
   };
   const readLog = async (engine: Engine): Promise<string> => {
     const reader = engine.containers.get('app').log.read({ follow: false, timestamps: false }, (_, bytes) => bytes);

@@ -149,12 +149,8 @@ it.skipIf(findChromium() === undefined).each([
     }))
       expect((await page.request.get(`${site}/applications/shop/resource?id=${id}`)).status(), id).toBe(status);
 
-    await kubectl('run zip --image=nginx --as=kim --as-group=system:masters --as-group=lab.drydock.dev:folder:zip');
     await click('DELETE');
     await inspect(page, `${locale}-delete`);
-    await click('DELETE');
-    await shows('default/zip');
-    await kubectl('delete pod zip');
     await click('DELETE');
     await shows(/\bmine\b/);
     expect(await kubectl('get -n shop deployments,services,secrets -o name')).toBe('');

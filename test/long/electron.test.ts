@@ -87,21 +87,6 @@ describe.skipIf(process.platform === 'win32')('Drydock on Electron', () => {
     expect(cluster.log().match(/confined less than usual/g) ?? []).toHaveLength(needsAddons ? 1 : 0);
   });
 
-  it('lets even an unchanged image wait for trust where nothing confines it', async () => {
-    const { home, lab, drydock, up } = await computerWith({ permissionModel: 'crashes' });
-    const cluster = await up();
-    const stranger = path.join(home, 'stranger');
-    await writeFile(stranger, await drydock('kubeconfig --folder shop --data-dir', lab));
-    await drydock('kubectl run kubia --image=luksa/kubia --kubeconfig', stranger);
-    const state = async () => (await drydock('kubectl get pod kubia --no-headers')).split(/ +/).slice(1, 4).join(' ');
-    await expect.poll(state, patiently).toBe('0/1 WaitingForTrust 0');
-    expect(cluster.log()).toContain("A program in a container can reach this user's files");
-    const folder = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Folder', metadata: { name: 'shop' } };
-    await writeFile(path.join(home, 'folder.json'), JSON.stringify({ ...folder, spec: { trusted: true } }));
-    expect(await drydock('kubectl apply -f', path.join(home, 'folder.json'))).toMatch(/shop created\n$/);
-    await expect.poll(state, patiently).toBe('1/1 Running 0');
-  });
-
   /** The lines of the checks, without what differs from run to run. */
   const findings = (report: string) =>
     (report.split('\n\n')[1] ?? report)

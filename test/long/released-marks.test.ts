@@ -1,10 +1,11 @@
 /** Lets the last release with folder marks store some. UPDATE=1 records them for test/releases/folder-marks.test.ts. */
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import { record } from '../releases/record-archive.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
+import { buildProgram } from '../support/program.ts';
 
 const release = '3a4ebb62';
 
@@ -43,6 +44,13 @@ it.skipIf(!hasReleases)(`${release} marks what untrusted folders write`, async (
   await lab.run('etcdctl snapshot save backup.db');
   await lab.stop();
   record(lab, release, 'untrusted-marks.tar.gz', ['lab', 'backup.db']);
+
+  // A recording has no keys, so only this test has the folder's own kubeconfig.
+  const theirs = await lab.run('kubeconfig --folder stranger --data-dir', lab.file('lab'));
+  await lab.start(await buildProgram());
+  writeFileSync(lab.file('kubeconfig'), theirs);
+  await expect(lab.run('kubectl create configmap late')).rejects.toThrow('for an untrusted folder');
+  expect(existsSync(lab.file('lab', 'pki', 'etcd', 'guest.key'))).toBe(false);
 });
 
 /** Works as a window in Restricted Mode did: it names its folder to the lab, and uses that folder's kubeconfig. */

@@ -7,6 +7,15 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 import { recordedFile, releases } from './releases.ts';
 import { lostSince, readSurface, type Surface } from './surface.ts';
 
+/** What was removed on purpose. Each has its upgrade step in the changelog. */
+const removed = [
+  'drydock kubeconfig',
+  'resource /apis/lab.drydock.dev/v1alpha1/folders',
+  'fields dev.drydock.lab.v1alpha1.Folder',
+  'fields dev.drydock.lab.v1alpha1.FolderList',
+  'fields dev.drydock.lab.v1alpha1.DockerContainer: .report.end.needsTrust=boolean',
+];
+
 let today: Surface;
 beforeAll(async () => {
   const home = temporaryFolder();
@@ -20,7 +29,8 @@ beforeAll(async () => {
 }, 60_000);
 
 it.each(releases)('has every command, flag, setting, export, route and field of %s', (release) => {
-  expect(lostSince(readFileSync(recordedFile(release, 'surface.txt'), 'utf8'), today)).toEqual([]);
+  const lost = lostSince(readFileSync(recordedFile(release, 'surface.txt'), 'utf8'), today);
+  expect(lost.filter((each) => !removed.includes(each))).toEqual([]);
 });
 
 it('notices a command or a flag that is gone', () => {

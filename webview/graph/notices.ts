@@ -9,7 +9,7 @@ type Post = (message: GraphPanelMessage) => void;
 export function showTrust(root: HTMLElement, notice: TrustNotice | undefined, post: Post): void {
   root.hidden = notice === undefined;
   if (notice === undefined) return;
-  const trust = button('action secondary', notice.button, () => post({ type: 'trustFolder' }));
+  const trust = button('action secondary', notice.button, () => post({ type: 'trustLab' }));
   root.replaceChildren(element('span', {}, notice.text), trust);
 }
 

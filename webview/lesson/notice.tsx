@@ -41,7 +41,7 @@ export function Notice(props: NoticeProps): JSX.Element {
       {readable !== undefined && (cluster === 'stopped' || obstacle?.button !== undefined) && (
         <ReadLink lessonId={readable} />
       )}
-      {trust && <Offer {...trust} type="trustFolder" />}
+      {trust && <Offer {...trust} type="trustLab" />}
     </div>
   );
 }
@@ -49,7 +49,7 @@ export function Notice(props: NoticeProps): JSX.Element {
 interface OfferProps {
   readonly text: string;
   readonly button?: string | undefined;
-  readonly type: 'setScene' | 'startCluster' | 'trustFolder' | 'stopOtherLab' | 'openTerminal';
+  readonly type: 'setScene' | 'startCluster' | 'trustLab' | 'stopOtherLab' | 'openTerminal';
 }
 
 const Offer = ({ text, button, type }: OfferProps) => (

@@ -2,9 +2,9 @@ import { createMutexByKey } from '../../base/index.ts';
 import { applicationController } from './controller/index.ts';
 import { connectInCluster } from '../shared/in-cluster.ts';
 import { defineAddOn } from '../shared/define-add-on.ts';
-import { type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
+import type { Program } from '../../linux/kernel/index.ts';
 import { controllerContext } from '../shared/controller-context.ts';
-import { createLabAccess, isTrustedProcess, type LabServices } from './lab-access.ts';
+import { createLabAccess, type LabServices } from './lab-access.ts';
 import { flagsWithoutEffect, logUnreadVariables } from './settings.ts';
 
 const name = 'argocd-application-controller';
@@ -22,7 +22,6 @@ export function argoCdController(cluster: LabServices): Program {
     withoutEffect: flagsWithoutEffect,
     async start(context) {
       const { process, disposables, log } = context;
-      if (!isTrustedProcess(process)) return refuseUntrusted(process, name);
       logUnreadVariables(context);
       const connection = connectInCluster(context);
       const { namespace } = connection;

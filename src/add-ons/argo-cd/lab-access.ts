@@ -2,15 +2,7 @@ import { serverText } from '../../base/index.ts';
 import type { ServedResources } from '../../control-plane/controllers/index.ts';
 import type { Client } from '../../kubernetes/client/index.ts';
 import { readAccountFile } from '../shared/pod-transport.ts';
-import {
-  folders,
-  foldersOf,
-  jobs,
-  type KubernetesObject,
-  pods,
-  replicaSets,
-  type ResourceRef,
-} from '../../kubernetes/api/index.ts';
+import { jobs, type KubernetesObject, pods, replicaSets, type ResourceRef } from '../../kubernetes/api/index.ts';
 import type { Process } from '../../linux/kernel/index.ts';
 import type { RepoServer } from '../../platform/index.ts';
 
@@ -32,13 +24,6 @@ export interface LabAccess {
   checkRights(): Promise<void>;
   /** The ReplicaSets, Jobs and pods of a namespace. */
   listDependents(namespace: string): Promise<readonly KubernetesObject[]>;
-  /** Names a pod of the cluster that comes from an untrusted folder, if there is one. */
-  findUntrustedPod(): Promise<string | undefined>;
-}
-
-/** False if the process, or anything that its pod was given, comes from an untrusted folder. */
-export function isTrustedProcess({ trust }: Process): boolean {
-  return trust === undefined || (trust.isGiven() && trust.isOnlyForImage?.() !== true);
 }
 
 /** Gives one process its access. */
@@ -63,7 +48,6 @@ export function createLabAccess(
     repoServer: {
       async ask(request, onChange) {
         await checkRights();
-        if (!isTrustedProcess(process)) throw new Error("Argo CD's pod comes from a folder that is not trusted.");
         if (repoServer === undefined) throw new Error('This cluster reads no git repositories.');
         return repoServer.ask(request, onChange);
       },
@@ -73,14 +57,6 @@ export function createLabAccess(
       const kinds: readonly ResourceRef<KubernetesObject>[] = [replicaSets, jobs, pods];
       const lists = await Promise.all(kinds.map((kind) => labClient.resource(kind).list({ namespace })));
       return lists.flatMap(({ items }) => items);
-    },
-    async findUntrustedPod() {
-      await checkRights();
-      const known = (await labClient.resource(folders).list()).items;
-      const trusted = new Set(known.filter((each) => each.spec?.trusted).map(({ metadata }) => metadata.name));
-      const { items } = await labClient.resource(pods).list();
-      const pod = items.find((each) => foldersOf(each).some((name) => !trusted.has(name)));
-      return pod && `${pod.metadata.namespace}/${pod.metadata.name}`;
     },
   };
 }

@@ -54,7 +54,7 @@ function expand(process: Process, value: string, reference: RegExp): string {
   });
 }
 
-/** The sidecar also copies data sources from untrusted folders, which must not get the pod's identity. */
+/** The sidecar copies data sources from anybody's ConfigMaps, which must not get the pod's identity. */
 function readReferencedFile(process: Process, path: string): string {
   if (process.system.files.find(process.path(path))?.path.includes('/kubernetes.io/serviceaccount/'))
     throw new Error(`$__file{${path}}: the lab does not pass on the files of the pod's ServiceAccount`);

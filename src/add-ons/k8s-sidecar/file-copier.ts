@@ -1,5 +1,5 @@
 import { decodeBase64, encodeText, messageOf, ownValue } from '../../base/index.ts';
-import { foldersAnnotation, type KubernetesObject } from '../../kubernetes/api/index.ts';
+import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import { resolvePath } from '../../linux/kernel/index.ts';
 import type { AddOnContext } from '../shared/define-add-on.ts';
 
@@ -73,17 +73,8 @@ export class FileCopier {
       {
         content,
         isBase64: kind === 'Secret' || Object.hasOwn(binaryData, key),
-        refusal: findRefusal(key, Boolean(annotations[foldersAnnotation])),
+        refusal: key.endsWith('.url') ? "the lab's version does not download files" : undefined,
       },
     ]);
   }
-}
-
-function findRefusal(key: string, isFromUntrustedFolder: boolean): string | undefined {
-  if (key.endsWith('.url')) return "the lab's version does not download files";
-  // The kubelet does not know of this copy, so a trusted container would run it.
-  const isData = /\.(json|ya?ml)$/.test(key) && !/^(package(-lock)?|npm-shrinkwrap)\.json$/.test(key);
-  if (isFromUntrustedFolder && !isData)
-    return 'it may be a program, and its object came from an untrusted folder. Trust the folder, then delete the object and create it again';
-  return undefined;
 }

@@ -1,7 +1,6 @@
 import { decodeBase64, decodeText, ownValue } from '../../base/index.ts';
 import {
   configMaps,
-  foldersOf,
   type KubernetesObject,
   namespaces,
   type ResourceRef,
@@ -34,7 +33,6 @@ export class ClusterCache {
   private readonly scope: Scope;
   /** The Secrets and ConfigMaps that were looked up, also missing ones, as `NAMESPACE/NAME`. */
   private readonly referenced = new Set<string>();
-  private readonly foldersRead = new Set<string>();
 
   /** Starts to watch. `onChange` is called for each change that may concern a Prometheus or an Alertmanager. */
   constructor(informers: InformerFactory, scope: Scope, onChange: () => void) {
@@ -62,11 +60,9 @@ export class ClusterCache {
       namespaceSelector
         ? selectorOf(namespaceSelector).matches(this.informer(namespaces).lister.get(undefined, name)?.metadata.labels)
         : name === prometheus.metadata.namespace;
-    const selected = this.list(ref).filter(
+    return this.list(ref).filter(
       ({ metadata }) => selector.matches(metadata.labels) && hasNamespace(metadata.namespace),
     );
-    for (const folder of selected.flatMap(foldersOf)) this.foldersRead.add(folder);
-    return selected;
   }
 
   /** Reads a key. Undefined if the reference is empty. Throws if the key is missing and not optional. */
@@ -75,18 +71,10 @@ export class ClusterCache {
     if (!name) return undefined;
     this.referenced.add(`${namespace}/${name}`);
     const holder = (secret ? this.informer(secrets) : this.informer(configMaps)).lister.get(namespace, name);
-    for (const folder of holder ? foldersOf(holder) : []) this.foldersRead.add(folder);
     const value = ownValue(holder?.data ?? {}, key);
     if (value !== undefined) return secret ? decodeText(decodeBase64(value) ?? new Uint8Array()) : value;
     if (optional) return undefined;
     throw new Error(`${holder ? `key "${key}" in ` : ''}${secret ? 'secret' : 'configmap'} "${name}" not found`);
-  }
-
-  /** The untrusted folders of all that `select` and `readKey` have returned since the last call. */
-  takeFoldersRead(): string[] {
-    const folders = [...this.foldersRead];
-    this.foldersRead.clear();
-    return folders;
   }
 
   /** Call this before a pass over all servers, which reads again each key that is still needed. */

@@ -1,11 +1,5 @@
 import { jsonEqual } from '../../base/index.ts';
-import {
-  apiVersionOf,
-  type KubernetesObject,
-  type ObjectMeta,
-  type ResourceRef,
-  withFolders,
-} from '../../kubernetes/api/index.ts';
+import { apiVersionOf, type KubernetesObject, type ObjectMeta, type ResourceRef } from '../../kubernetes/api/index.ts';
 import { type Client, type ObjectName, unlessGone } from '../../kubernetes/client/index.ts';
 
 const managedByLabel = 'app.kubernetes.io/managed-by';
@@ -14,10 +8,7 @@ const managedByLabel = 'app.kubernetes.io/managed-by';
 export const managedLabels = { [managedByLabel]: 'prometheus-operator' } as const;
 
 /** The part of an object's metadata that the operator decides. */
-export interface ManagedMetadata extends ObjectName, Pick<ObjectMeta, 'labels' | 'ownerReferences'> {
-  /** The untrusted folders that its content comes from. The API server adds only the owner's folders. */
-  readonly folders?: readonly string[];
-}
+export type ManagedMetadata = ObjectName & Pick<ObjectMeta, 'labels' | 'ownerReferences'>;
 
 /** True if the operator has made this object. */
 export function isManaged({ metadata }: KubernetesObject): boolean {
@@ -31,7 +22,7 @@ export function isManaged({ metadata }: KubernetesObject): boolean {
 export async function createOrUpdate<T extends KubernetesObject>(
   client: Client,
   ref: ResourceRef<T>,
-  { folders = [], ...wanted }: ManagedMetadata,
+  wanted: ManagedMetadata,
   content: (current: T | undefined) => object,
 ): Promise<T> {
   const resource = client.resource(ref);
@@ -45,7 +36,7 @@ export async function createOrUpdate<T extends KubernetesObject>(
   const labels = { ...current?.metadata.labels, ...wanted.labels, ...managedLabels };
   const metadata = { ...current?.metadata, ...wanted, labels, ...(owners.length > 0 && { ownerReferences }) };
   const object = { apiVersion: apiVersionOf(ref), kind: ref.kind, ...current, metadata, ...content(current) };
-  const next = withFolders(object as unknown as T, folders);
+  const next = object as unknown as T;
   if (current === undefined) return resource.create(next);
   return jsonEqual(current, next) ? current : resource.update(next);
 }

@@ -1,7 +1,6 @@
 import { encodeBase64, encodeText, type JsonObject, messageOf } from '../../base/index.ts';
 import {
   configMaps,
-  foldersOf,
   formatTime,
   hasReason,
   secrets,
@@ -57,18 +56,16 @@ export async function reconcileServer(dependencies: ServerDependencies, server: 
 }
 
 async function writeObjects(dependencies: ServerDependencies, server: Server): Promise<void> {
-  const { process, client, cache, generator, reporter } = dependencies;
+  const { process, client, generator, reporter } = dependencies;
   const { app, name, rulesName } = layoutOf(server);
   const known = [...workloadFields, ...(server.spec['shards'] === 1 ? ['shards'] : [])];
   if (app === 'prometheus') {
     known.push(...flagFields, ...configurationFields);
-    cache.takeFoldersRead(); // those of a server that has failed
     const files = Object.entries(await doWork(process, generator.configFiles(server)));
     const data = Object.fromEntries(files.map(([key, content]) => [key, encodeBase64(encodeText(content))]));
     const rules = await doWork(process, generator.ruleFiles(server));
-    const folders = [...foldersOf(server), ...cache.takeFoldersRead()];
-    await createOrUpdate(client, secrets, { ...ownedBy(server, name), folders }, () => ({ data }));
-    await createOrUpdate(client, configMaps, { ...ownedBy(server, rulesName), folders }, () => ({ data: rules }));
+    await createOrUpdate(client, secrets, ownedBy(server, name), () => ({ data }));
+    await createOrUpdate(client, configMaps, ownedBy(server, rulesName), () => ({ data: rules }));
   }
   reporter.noteWithoutEffect(server, findOtherFields('spec', server.spec, known));
   if (server.spec.serviceName === undefined) await writeService(client, server);
@@ -92,7 +89,6 @@ async function writeStatefulSet({ client, reloader, reporter }: ServerDependenci
   const { name, selector } = layoutOf(server);
   const metadata = {
     ...ownedBy(server, name),
-    folders: foldersOf(server),
     labels: { ...server.metadata.labels, ...selector },
   };
   try {

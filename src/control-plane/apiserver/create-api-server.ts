@@ -1,7 +1,7 @@
 import { createMutexByKey, DisposableStore } from '../../base/index.ts';
 import { useExpressionCompiler } from '../../kubernetes/api/index.ts';
 import type { Transport } from '../../kubernetes/client/index.ts';
-import { AdmissionChain, defaultPlugins, folderNotes, policyExpressionCompiler } from './admission/index.ts';
+import { AdmissionChain, defaultPlugins, policyExpressionCompiler } from './admission/index.ts';
 import { createAggregator } from './aggregator/index.ts';
 import type { ApiServerOptions } from './api-server-options.ts';
 import { CustomResources } from './apiextensions/index.ts';
@@ -122,7 +122,6 @@ function createRegistry(foundation: Foundation): RegistryDeps {
       }),
       () => options.flags?.()?.plugins,
     ),
-    folderNotes: folderNotes({ cacheOf, resources: endpoints }),
     authorizeAs: (call, verb, name) => void checkAllowed(call.user, { ...infoOf(call), verb, name }),
     pastReads: new PastReads(),
     retryInTurn: createMutexByKey(),

@@ -1,10 +1,7 @@
 export {
-  hasWebhooks,
-  hasWebhookUrl,
   mayWriteApplications,
   type PortabilityRule,
   type PortabilityRules,
-  webhookUrlRefusal,
 } from './admission/index.ts';
 export type { Aggregator, BuiltInServer } from './aggregator/index.ts';
 export { Auditor, type AuditPolicy, parseAuditPolicy } from './audit/index.ts';
@@ -19,7 +16,6 @@ export {
   type TokenClaims,
   type TokenSigner,
 } from './authentication/index.ts';
-export { speakingFor } from './authentication/speaking-for.ts';
 export { newUnauthorizedRequest } from './authorization/index.ts';
 export type { AdvertisedAddress } from './bootstrap/index.ts';
 export type { ApiServerOptions, ServerFlags } from './api-server-options.ts';

@@ -1,4 +1,3 @@
-import type { UserInfo } from './attributes.ts';
 import {
   bootstrapTokenUser,
   forServerOnly,
@@ -12,8 +11,7 @@ import type { Foundation } from './settings-and-caches.ts';
 
 /** The authenticators for bearer tokens, in order. Throws an Error if the configuration is wrong. */
 export function createTokenChain(foundation: Foundation): TokenChain {
-  const { options, clock, machineClock, outbound, cacheOf, authorizers, audiences, transport } = foundation;
-  const foldersOfRights = (user: UserInfo) => authorizers.rbac.foldersOfRights(user);
+  const { options, clock, machineClock, outbound, cacheOf, audiences, transport } = foundation;
   const { tokenSigner, authenticationConfiguration = { jwt: [] } } = options;
   const ownIssuers = tokenSigner === undefined ? [] : [tokenSigner.issuer];
   const problem =
@@ -35,7 +33,6 @@ export function createTokenChain(foundation: Foundation): TokenChain {
               secrets,
               nodes: cacheOf('', 'nodes'),
               audiences,
-              foldersOfRights,
               onLegacyUse: (secret) => labelLastUse(secret, transport(), clock),
             }),
           ]),

@@ -86,6 +86,7 @@ export const commandIds = [
   'drydock.endExam',
   'drydock.openClass',
   'drydock.trustFolder',
+  'drydock.trustLab',
   'drydock.fix',
   'drydock.copyName',
 ] as const;

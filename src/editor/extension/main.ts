@@ -9,7 +9,6 @@ import type { LabSession } from './cluster/connection/session.ts';
 import { globalStateOf } from './global-state.ts';
 import { createChartLenses } from './commands/chart-preview.ts';
 import { applyPlanesSetting } from './cluster/lab/control-planes-setting.ts';
-import { offerMissingTrust } from './cluster/lab/folder-trust.ts';
 import { offerUndoOfNodeRestores } from './cluster/lab/undo-restore.ts';
 import { findPlaces } from './cluster/lab/window-lab.ts';
 import { followCustomKinds } from './editing/language/custom-kinds.ts';
@@ -113,8 +112,7 @@ export function createMain(registered: Registered): Main {
 
 /** Starts what works without a command. */
 function startWatchers(parts: Parts): void {
-  const { registered, context, keep, cluster, chosen, language, reasons, forwards, library, lessonPanel, trust } =
-    parts;
+  const { registered, context, keep, cluster, chosen, language, reasons, forwards, library, lessonPanel } = parts;
   keep(
     library.onDidChangeLessons(() => {
       void lessonPanel.retell();
@@ -133,7 +131,6 @@ function startWatchers(parts: Parts): void {
   keep(watchMilestones(cluster));
   const globalState = globalStateOf(context);
   if (globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
-  keep(offerMissingTrust(trust));
   keep(tellOfLab(cluster));
   keep(offerUndoOfNodeRestores(cluster));
   keep(explainRestarts(cluster, globalState));

@@ -105,6 +105,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.endExam': [],
   'drydock.openClass': [],
   'drydock.trustFolder': ['folders'],
+  'drydock.trustLab': [],
   'drydock.fix': [],
   'drydock.copyName': [],
 };

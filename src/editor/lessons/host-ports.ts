@@ -24,7 +24,7 @@ export interface HostPort {
 export interface PortMapping {
   readonly hostPort: number;
   readonly targetPort?: number;
-  /** The port stays closed until the user trusts the folder. */
+  /** The port stays closed until the user trusts the lab. */
   readonly isWaiting?: boolean;
   /** The object has not got the port. */
   readonly isClosed?: boolean;

@@ -238,8 +238,8 @@ const fromPanel = {
   startCluster: {},
   chooseLab: {},
   openInBrowser: {},
-  /** The user wants to trust the folder of the waiting programs. */
-  trustFolder: {},
+  /** The user wants to see what the lab waits for, and perhaps trust it. */
+  trustLab: {},
   /** The first steps that an empty graph offers, and the way from a pod of etcd to its members. */
   begin: { with: oneOf('openLesson', 'newManifest', 'showRaft') },
   action: { action: oneOf(...graphActions), ref: parseObjectRef },

@@ -268,8 +268,8 @@ export type LessonHostMessage =
 const fromPanel = {
   ...fromEveryPanel,
   startCluster: {},
-  /** The user wants to trust the folder of the waiting programs. */
-  trustFolder: {},
+  /** The user wants to see what the lab waits for, and perhaps trust it. */
+  trustLab: {},
   /** Run a command in the lesson's terminal. It must be one of the shown step's commands. */
   runCommand: { command: parseText },
   openTerminal: {},

@@ -6,10 +6,10 @@ export type Strings = Readonly<Record<string, string>>;
 /** The state of the cluster. Every panel shows it. */
 export type ClusterState = 'stopped' | 'starting' | 'running' | 'lost' | 'stopping';
 
-/** The notice that programs in pods wait until the user trusts their folder. In the user's language. */
+/** The notice that programs in pods wait until the user trusts the lab. In the user's language. */
 export interface TrustNotice {
   readonly text: string;
-  /** The text of the button that leads the user to trusting the folder. */
+  /** The text of the button that leads the user to the offer of trust. */
   readonly button: string;
 }
 

@@ -4,7 +4,7 @@ import type { FromTool, ToTool } from '../../formats/messages/index.ts';
 import type { ChildProcess, Confinement, World } from '../../platform/index.ts';
 import { encodeFrame, readFrames } from '../../platform/real/index.ts';
 import { chooseConfinement, type ProcessFiles } from '../nodejs/child-run.ts';
-import { type Process, type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
+import type { Process, Program } from '../../linux/kernel/index.ts';
 import { giveWay, networkCalls, serveTool } from '../../linux/lib/index.ts';
 import { takeToolSlot, toolsMax } from './tool-slots.ts';
 
@@ -25,8 +25,6 @@ export function createToolProgram(name: ToolName, world: World, files: ProcessFi
     process.handle('TERM', () => process.finish(143));
     process.handle('INT', () => process.finish(130));
     const confinement = await chooseConfinement(world, files, process);
-    const isTrusted = process.trust?.isGiven() !== false && process.trust?.isOnlyForImage?.() !== true;
-    if (confinement === 'none' && !isTrusted) return refuseUntrusted(process, name);
     if (!(await takeToolSlot(files, process)))
       return process.complain(
         `${serverText(

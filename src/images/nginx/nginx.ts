@@ -64,8 +64,8 @@ async function start(process: Process): Promise<number> {
 
 /** The master gets a process group of its own. It keeps only the descriptors that its logs lead to. */
 function startDaemon(process: Process, config: Config): number {
-  const { system, args, environment, workingFolder, trust } = process;
-  const master = system.createProcess({ args, environment, workingFolder, trust, files: process.inheritFiles() });
+  const { system, args, environment, workingFolder } = process;
+  const master = system.createProcess({ args, environment, workingFolder, files: process.inheritFiles() });
   setNginxOptions(master, nginxOptions(process));
   const devices = [config.errorLog, ...config.runtime.logs].map((path) => {
     const node = unlessFileError(() => system.files.find(path))?.node;

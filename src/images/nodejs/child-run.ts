@@ -8,14 +8,7 @@ import type {
   ProgramFolder,
   World,
 } from '../../platform/index.ts';
-import {
-  type Process,
-  type Program,
-  refuseUntrusted,
-  type SignalName,
-  signalNumbers,
-  SocketEnd,
-} from '../../linux/kernel/index.ts';
+import { type Process, type Program, type SignalName, signalNumbers, SocketEnd } from '../../linux/kernel/index.ts';
 import type { Calls, FileCalls } from './call-frames.ts';
 import { serveFiles } from './call-server.ts';
 import { createFileCalls } from './file-calls.ts';
@@ -133,9 +126,6 @@ export class ChildRun {
     const processBytesMax = memoryBytesMax + (spec.ownBytes ?? 0);
     const node = await spec.chooseNode();
     const confinement = node === undefined ? await chooseConfinement(this.world, this.files, process) : 'full';
-    // Without any confinement, even an unchanged image of the lab waits for trust.
-    if (confinement === 'none' && process.trust?.isOnlyForImage?.() === true)
-      return refuseUntrusted(process, spec.name);
     const child = this.world.processes.fork({
       node,
       confinement,

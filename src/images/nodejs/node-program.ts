@@ -1,6 +1,6 @@
 import { labFullCode, messageOf, notStartedText, serverText } from '../../base/index.ts';
 import type { World } from '../../platform/index.ts';
-import { type Process, type Program, refuseUntrusted } from '../../linux/kernel/index.ts';
+import type { Process, Program } from '../../linux/kernel/index.ts';
 import { defineCommand, doWork } from '../../linux/lib/index.ts';
 import { ChildRun, type ProcessFiles } from './child-run.ts';
 import { type CodeFolder, CodeFolders, findCode } from './code-folders.ts';
@@ -38,7 +38,6 @@ export function createNodeProgram(world: World, files: ProcessFiles | undefined)
     syntax: 'operands',
     helpFlags: '-h',
     run(process) {
-      if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'node');
       if (files === undefined)
         return process.complain(
           "node: no folder is set for Node.js programs (processFiles), so they can't run here",

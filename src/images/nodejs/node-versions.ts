@@ -47,7 +47,6 @@ export async function chooseNode(packages: Packages | undefined, process: Proces
   const version = process.variable('NODE_VERSION') ?? '';
   const major = majorOf(version);
   if (packages === undefined || major < majorMin || major === majorOf(packages.ownNodeVersion)) return undefined;
-  if (process.trust?.isOnlyForImage?.() === true) return undefined; // an old version may protect less
   const binary = await process.block(packages.findNode(version));
   if (binary !== 'missing') return binary;
   await process.complain(

@@ -1,6 +1,5 @@
 import { type JsonObject, serverText } from '../../base/index.ts';
 import { nextAdvice } from '../nodejs/nextjs.ts';
-import { refuseUntrusted } from '../../linux/kernel/index.ts';
 import { hasMemoryFor } from '../../linux/lib/index.ts';
 import { type NpmCall, NpmError, fieldsOf, lockName, manifestName, parseJson } from './npm-project.ts';
 import type { PackageFiles } from './place-packages.ts';
@@ -31,7 +30,6 @@ export async function runOnMachine(
   manifest: JsonObject,
   lock: JsonObject | undefined,
 ): Promise<Installed | number> {
-  if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'npm');
   if (packages === undefined) throw new NpmError(noNpmText);
   for (const word of words) checkPackage(word);
   const given = new Map([[manifestName, JSON.stringify(manifest)]]);

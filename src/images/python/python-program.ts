@@ -4,14 +4,7 @@ import type { NodeBinary, PythonIndex, World } from '../../platform/index.ts';
 import type { PythonCalls } from '../nodejs/call-frames.ts';
 import { ChildRun, type ProcessFiles } from '../nodejs/child-run.ts';
 import { type RequestedProgram, findRequested, readRequest } from '../nodejs/node-children.ts';
-import {
-  type Process,
-  type Program,
-  refuseUntrusted,
-  type SignalName,
-  signalNumbers,
-  untrustedText,
-} from '../../linux/kernel/index.ts';
+import { type Process, type Program, type SignalName, signalNumbers } from '../../linux/kernel/index.ts';
 import { becomeProgram } from '../../linux/lib/index.ts';
 import { BytecodeCache } from './bytecode-cache.ts';
 import { minorVersion, pythonVersion } from './python-version.ts';
@@ -41,7 +34,6 @@ const labs = new WeakMap<ProcessFiles, PythonLab>();
 /** The `python` program: CPython as WebAssembly, in a confined Node.js process that sees only its container. */
 export function createPythonProgram(world: World, files: ProcessFiles | undefined): Program {
   return async (process) => {
-    if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'python');
     if (files === undefined) return process.complain(serverText("python: this lab can't start child processes"), 126);
     const named = process.variable('PYTHON_VERSION') ?? pythonVersion;
     if (named.startsWith('2.'))
@@ -133,7 +125,6 @@ function indexCalls(
 ): Pick<PythonCalls, 'listProject' | 'fetchFile'> {
   const index = packages && lazyLoad(() => packages.pythonIndex(join(codeFolder, 'default-index.txt')));
   const ask = async <T>(request: (index: PythonIndex) => Promise<T>): Promise<T | string> => {
-    if (process.trust?.isOnlyForImage?.() === true) return untrustedText;
     if (index === undefined) return serverText('this lab has no downloads');
     return process.block(index().then(request)).catch(messageOf);
   };

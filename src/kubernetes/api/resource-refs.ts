@@ -7,7 +7,6 @@ import type { AccessReport } from './lab/access-report.ts';
 import type { NodeConfig } from './lab/node-config.ts';
 import type { StaleInput } from './lab/stale-input.ts';
 import type { Fault } from './lab/fault.ts';
-import type { Folder } from './lab/folder.ts';
 import type { LabClock } from './lab/clock.ts';
 import type { Machine } from './lab/machine.ts';
 import type { Moment } from './lab/moment.ts';
@@ -87,7 +86,6 @@ export const resourceRefs = {
   StaleInput: ref<StaleInput>(lab, 'StaleInput', 'staleinputs', false),
   NodeConfig: ref<NodeConfig>(lab, 'NodeConfig', 'nodeconfigs', false),
   Fault: ref<Fault>(lab, 'Fault', 'faults', false),
-  Folder: ref<Folder>(lab, 'Folder', 'folders', false),
   HorizontalPodAutoscaler: ref<HorizontalPodAutoscaler>(
     'autoscaling/v2',
     'HorizontalPodAutoscaler',

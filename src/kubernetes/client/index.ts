@@ -2,7 +2,6 @@ export * from './client.ts';
 export * from './event-correlator.ts';
 export * from './event-recorder.ts';
 export * from './expected-errors.ts';
-export * from './folder-trust.ts';
 export * from './indexer.ts';
 export * from './informer.ts';
 export * from './kubelet-connection.ts';

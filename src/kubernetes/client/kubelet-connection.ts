@@ -47,8 +47,6 @@ export interface ProcessStreams {
   readonly stdout?: ByteWriter;
   readonly stderr?: ByteWriter;
   readonly tty: boolean;
-  /** The folders of the user who asks. If one of them is not trusted, Node.js programs do not start. */
-  readonly folders?: readonly string[];
   /** A lesson's check runs the command, so its traffic is not recorded. */
   readonly isCheck?: boolean | undefined;
   /** Registers a listener for changes of the terminal size. */

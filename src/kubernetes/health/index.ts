@@ -5,7 +5,7 @@ export * from './reason.ts';
 export * from './reason-index.ts';
 export { stateOf } from './state.ts';
 export * from './log-facts.ts';
-export { untrustedFoldersOf } from './rules/trust.ts';
+export { waitsForTrust } from './rules/trust.ts';
 export {
   type HealthView,
   type PodGroup,

@@ -115,7 +115,7 @@ export type Fix =
       readonly what: 'sync' | 'diff' | 'share';
     }
   | {
-      /** Asks the user to trust the folder that programs wait for. */
+      /** Asks the user to trust the lab, whose programs wait for that. */
       readonly kind: 'trust';
       readonly title: Message;
     }

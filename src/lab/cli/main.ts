@@ -1,20 +1,18 @@
 import { drydockVersion, messageOf } from '../../base/index.ts';
 import type { ClusterHostMessage } from '../../formats/messages/index.ts';
-import { DamagedDataError, folderKubeconfig, NewerDataError } from '../cluster/index.ts';
-import { createRealWorld } from '../../platform/real/index.ts';
+import { DamagedDataError, NewerDataError } from '../cluster/index.ts';
 import { formatEtcdFiles } from '../../tools/shared/index.ts';
 import { printEtcdVariables } from './etcd-env.ts';
 import { runUp } from './up.ts';
-import { parseFilesOptions, parseKubeconfigOptions, parseUpOptions, usage, UsageError } from './options.ts';
+import { parseFilesOptions, parseUpOptions, usage, UsageError } from './options.ts';
 import { tellWindow } from './tell-window.ts';
 
 const [verb, ...args] = process.argv.slice(2);
 if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOptions(args)));
-else if (verb === 'kubeconfig' && !args.includes('--help')) void orExit(printKubeconfig);
 else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
 else if (verb === 'files' && !args.includes('--help')) void orExit(printFiles);
 else if (verb === '--version') process.stdout.write(`drydock ${drydockVersion}\n`);
-else if (verb === undefined || ['up', 'kubeconfig', 'etcd-env', 'files', 'help', '--help'].includes(verb))
+else if (verb === undefined || ['up', 'etcd-env', 'files', 'help', '--help'].includes(verb))
   exit(verb === undefined ? 2 : 0, usage);
 else if (verb === 'etcdutl')
   exit(
@@ -22,11 +20,6 @@ else if (verb === 'etcdutl')
     "etcdutl is on the node: drydock ssh node-1. Here, 'snapshot status' and 'snapshot restore' are in: drydock etcdctl",
   );
 else exit(2, `unknown command ${JSON.stringify(verb.slice(0, 80))}; try: drydock up`);
-
-async function printKubeconfig(): Promise<void> {
-  const { folder, dataFolder } = parseKubeconfigOptions(args);
-  process.stdout.write(await folderKubeconfig(createRealWorld(dataFolder), folder));
-}
 
 async function printFiles(): Promise<void> {
   const { dataFolder, text } = parseFilesOptions(args);

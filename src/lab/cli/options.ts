@@ -36,6 +36,8 @@ export interface UpOptions {
   readonly strictInit: boolean;
   /** If true, no program of a container starts as a process of this machine. */
   readonly untrusted: boolean;
+  /** If true, the user trusts what untrusted folders have left in the stored lab or in the snapshot. */
+  readonly trust: boolean;
   /** Says which requests to the API server are recorded. Undefined: none. */
   readonly auditPolicyFile: string | undefined;
   /** Undefined: the log is in the data folder. */
@@ -65,7 +67,7 @@ export const usage = `Usage:
 drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
            [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
-           [--untrusted] [--audit-policy-file FILE [--audit-log-path FILE]]
+           [--untrusted | --trust] [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
            [--encryption-provider-config FILE] [--empty-machines]
            [--etcd-servers URL,… [--etcd-cafile FILE]
@@ -96,6 +98,8 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
                       as in Linux (default: it ends at once)
   --untrusted         start no programs of containers as processes of this machine:
                       no Node.js, Python, PostgreSQL, kubectl or helm
+  --trust             trust the objects that untrusted folders have left in a lab or
+                      a snapshot of Drydock 0.8 or earlier, and start their programs
   --audit-policy-file what to record of requests to the API server (default: nothing)
   --audit-log-path    where to (default: audit/audit.log in the data folder)
   --token-auth-file FILE
@@ -113,11 +117,6 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
                       the client certificate for that etcd, and its key
 
 It prints one JSON line when the cluster is ready and runs until SIGINT or SIGTERM.
-
-drydock kubeconfig --folder NAME [--data-dir DIR]
-
-It prints a kubeconfig for a folder that is not trusted: an administrator's, but
-Node.js programs that come with it wait until the Folder NAME is trusted.
 
 drydock why [KIND/NAME | URL] [-n NAMESPACE]
                       says why objects are not well (see drydock why --help)
@@ -143,23 +142,6 @@ drydock workflow run [FILE]
                       runs a workflow of .github/workflows in that lab
 drydock etcd-env [--data-dir DIR] [--shell sh|powershell|cmd|json]
                       the variables that point etcdctl at the lab's etcd`;
-
-/** The options of `drydock kubeconfig`. */
-export interface KubeconfigOptions {
-  readonly folder: string;
-  readonly dataFolder: string;
-}
-
-/** Reads the flags after `kubeconfig`. Throws UsageError. */
-export function parseKubeconfigOptions(args: readonly string[]): KubeconfigOptions {
-  const { folder, 'data-dir': dataFolder } = parse(args, {
-    folder: { type: 'string' },
-    'data-dir': { type: 'string' },
-  });
-  if (folder === undefined || !/^[a-z0-9]([-.a-z0-9]{0,251}[a-z0-9])?$/.test(folder))
-    throw new UsageError('--folder takes the name of a Folder: small letters, digits, - and .');
-  return { folder, dataFolder: path.resolve(dataFolder ?? labFolder()) };
-}
 
 /** Reads the flags after `etcd-env`. Throws UsageError. */
 export function parseEtcdEnvOptions(args: readonly string[]): { dataFolder: string; shell: string | undefined } {
@@ -214,11 +196,14 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     'bin-packing': { type: 'boolean' },
     'strict-init': { type: 'boolean' },
     untrusted: { type: 'boolean' },
+    trust: { type: 'boolean' },
     'audit-policy-file': { type: 'string' },
     'audit-log-path': { type: 'string' },
   });
   if (values.memory === true && values['data-dir'] !== undefined)
     throw new UsageError('--memory and --data-dir exclude each other');
+  if (values.untrusted === true && values.trust === true)
+    throw new UsageError('--untrusted and --trust exclude each other');
   if (values['audit-log-path'] !== undefined && values['audit-policy-file'] === undefined)
     throw new UsageError('--audit-log-path needs --audit-policy-file');
   const unknownImages = values['unknown-images'] ?? 'error';
@@ -258,6 +243,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     binPacking: values['bin-packing'] === true,
     strictInit: values['strict-init'] === true,
     untrusted: values.untrusted === true,
+    trust: values.trust === true,
     auditPolicyFile: fileOf(values['audit-policy-file']),
     auditLogFile: fileOf(values['audit-log-path']),
     tokenFile: fileOf(values['token-auth-file']),

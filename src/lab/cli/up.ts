@@ -72,6 +72,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       binPacking: options.binPacking,
       strictInit: options.strictInit,
       untrusted: options.untrusted,
+      trust: options.trust,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       jq: createJq(),

@@ -10,36 +10,27 @@ import {
 /** More than the replay of a lesson applies. */
 const solutionsMax = 100;
 
-interface Entry {
-  /** The untrusted folder that has applied it. Empty for a trusted one. */
-  readonly folder: string;
-  readonly file: AppliedFile;
-}
-
 /** The files that were last applied to the lab. They are only in this object, and end with the lab's process. */
 export class AppliedFiles {
   readonly path: string = appliedFilesPath;
-  private readonly entries = new Map<string, Entry>();
+  private readonly entries = new Map<string, AppliedFile>();
   /** A replay leaves its solutions in the learner's folder, from where the learner may apply them again. */
   private readonly solutions = new Set<string>();
 
-  /** Oldest first. An untrusted folder gets only its own. */
-  list(folder: string): readonly AppliedFile[] {
-    return [...this.entries.values()]
-      .filter((entry) => folder === '' || entry.folder === folder)
-      .map(({ file }) => file);
+  /** Oldest first. */
+  list(): readonly AppliedFile[] {
+    return [...this.entries.values()];
   }
 
   /** Takes what kubectl or the editor has posted. Throws ProtocolError. */
-  receive(folder: string, body: unknown): void {
+  receive(body: unknown): void {
     for (const file of parseAppliedFiles(body)) {
-      const key = JSON.stringify([folder, file.id]);
       const text = cleanText(file.text ?? '').trim();
-      this.entries.delete(key);
+      this.entries.delete(file.id);
       if (file.isSolution) this.solutions.add(text);
       else {
         const isSolution = text !== '' && (this.solutions.has(text) || text.startsWith(suppliedMark));
-        this.entries.set(key, { folder, file: isSolution ? withoutSolution(file) : file });
+        this.entries.set(file.id, isSolution ? withoutSolution(file) : file);
       }
       dropOldest(this.entries, appliedFilesMax);
       dropOldest(this.solutions, solutionsMax);
@@ -52,6 +43,6 @@ function withoutSolution(file: AppliedFile): AppliedFile {
   return { ...file, text: undefined, error: file.error === '' ? '' : '[…]', isSolution: true };
 }
 
-function dropOldest(kept: Map<string, Entry> | Set<string>, countMax: number): void {
+function dropOldest(kept: Map<string, AppliedFile> | Set<string>, countMax: number): void {
   if (kept.size > countMax) kept.delete(kept.keys().next().value ?? '');
 }

@@ -120,6 +120,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       runtimeVersion: drydockVersion,
       staticPods,
       heldMessage: options.heldMessage,
+      trustHold: spec.runtime?.trustHold,
       untilProgramsLoadable: options.world.processes.untilProgramsLoadable,
       onError: machine.onError,
       onRegistrationRefused: () => service.settled.resolve(), // the cure needs a running cluster

@@ -13,6 +13,7 @@ import type { Store } from '../../control-plane/etcd/index.ts';
 import type { Disk, ComputerPorts, RepoServer } from '../../platform/index.ts';
 import type { MachinesSpec } from './boot-machine.ts';
 import type { DockerLists, LocalPort } from '../controllers/index.ts';
+import type { RestorerOptions } from './restore/restorer.ts';
 import type { UserImages } from './stale-inputs.ts';
 
 /** What a cluster is made of. */
@@ -24,6 +25,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
    * time forward to at least timeMs.
    */
   readonly checkStore?: (store: Store, catchUp: (timeMs: number) => void, encryption: Encryption) => Promise<void>;
+  /** Called before each restore. Default: all that it brings may run. */
+  readonly checkTrust?: RestorerOptions['checkTrust'];
   /** The path of the lab's folder, for messages. */
   readonly folder?: string | undefined;
   /** 1, 3 or 5. Default: as many as etcd has members, which is one at first. */

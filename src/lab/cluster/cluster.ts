@@ -104,7 +104,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const clusterCidr = podRangeFor(spec.nodes).cidr;
   const computerPorts = spec.computerPorts ?? new ComputerPorts(machineWorld);
   const network = components.add(createNetwork({ world, clusterCidr, serviceCidr, computerPorts }));
-  const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools));
+  const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools, spec.runtime?.trustHold));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
   const setup = components.add(new ClusterSetup(clock, spec));
@@ -113,6 +113,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     lab: labFactsOf({ ...spec, encryption: keyring }),
     labFolder: spec.folder,
     undoDisk: spec.undoDisk,
+    checkTrust: spec.checkTrust,
     clock,
     machineClock,
     catchUp,

@@ -14,6 +14,7 @@ import type { HostOptions } from './host-options.ts';
 import { apiAddress } from './node-settings.ts';
 import { openInOrder } from './open-in-order.ts';
 import { portabilityRules } from './portability-rules.ts';
+import { folderCertificateRefusal } from './migrations/folder-certificates.ts';
 import { version } from './version.ts';
 
 /**
@@ -52,6 +53,7 @@ export function startFurtherApiServer(options: HostOptions): Promise<Omit<Cluste
       world,
       port: options.port,
       certificates,
+      certificateRefusal: folderCertificateRefusal,
       kubelets: { connect: () => undefined },
       dialer: { dial: () => Promise.reject(new SocketError('ECONNREFUSED', 'the pods run in another process')) },
       version,

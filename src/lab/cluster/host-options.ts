@@ -26,6 +26,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly strictInit?: boolean;
   /** If true, no program of a container starts as a process of this machine. */
   readonly untrusted?: boolean;
+  /** If true, the user trusts what untrusted folders have left in the stored lab or in the snapshot. */
+  readonly trust?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
   readonly preloadPath: string;
   /** The jq of containers. Default: they have none. */

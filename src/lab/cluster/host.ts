@@ -28,12 +28,14 @@ import type { HostOptions } from './host-options.ts';
 import { listenAsBefore, portFile } from './host-port.ts';
 import { createDialFromComputer } from './dial-from-computer.ts';
 import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-docker.ts';
+import { folderCertificateRefusal } from './migrations/folder-certificates.ts';
 import { listOpenPorts } from './open-ports.ts';
 import { hasEmptyMachines } from './lab-kind.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { AppliedFiles } from './applied-files.ts';
 import { RecentCommands } from './recent-commands.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
+import { LabTrustHold } from './trust-hold.ts';
 import { version } from './version.ts';
 
 const dockerFolder = 'docker';
@@ -81,7 +83,9 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const computerPorts = new ComputerPorts(world, options.neighbours);
   onOpen(listOpenPorts(computerPorts, options));
   const outerEtcd = await connectOuterEtcd(start);
-  const runtime = runtimeOptions(options);
+  const trustHold = new LabTrustHold(options);
+  onOpen(() => trustHold.dispose());
+  const runtime = { ...runtimeOptions(options), trustHold };
   const started = createDeferred<Cluster>();
   const https: HttpsParts = {};
   const docker = await startDocker(start, { runtime, https, computerPorts }, started.promise);
@@ -89,6 +93,7 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const portForwards: PortForwards = new Map();
   const foundation = {
     outerEtcd,
+    trustHold,
     computerPorts,
     portForwards,
     runtime,
@@ -135,6 +140,7 @@ interface HttpsParts {
 /** What the cluster is built on. */
 interface Foundation {
   readonly outerEtcd: OuterEtcd | undefined;
+  readonly trustHold: LabTrustHold;
   readonly runtime: LabDockerOptions['runtime'];
   readonly docker: LabDocker;
   readonly computerPorts: ComputerPorts;
@@ -209,13 +215,14 @@ async function startDocker(
 
 async function startKubernetes(
   start: Start,
-  { outerEtcd, runtime, computerPorts, portForwards, docker, https, onDiskFailure }: Foundation,
+  { outerEtcd, trustHold, runtime, computerPorts, portForwards, docker, https, onDiskFailure }: Foundation,
 ): Promise<Cluster> {
   const { options, onOpen, certificates, hasRun } = start;
   const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
   const folder = { disk: world.disk, hadData: hasRun, salvage: options.salvage === true, log, onDiskFailure };
   const spec: ClusterSpec = {
-    ...{ nodes, controlPlanes, encryption, repoServer, log },
+    ...{ nodes, controlPlanes, encryption, log },
+    repoServer: repoServer && trustHold.guard(repoServer),
     ...credentialsSpec(start),
     ...disksSpec(options),
     emptyMachines: await hasEmptyMachines(options, hasRun),
@@ -224,7 +231,8 @@ async function startKubernetes(
     binPacking: options.binPacking === true,
     isAudited: options.audit !== undefined,
     etcdHealth: outerEtcd?.health,
-    checkStore: storeCheck(start),
+    checkStore: storeCheck(start, trustHold),
+    checkTrust: trustHold.checkRestore,
     runtime: {
       ...runtime,
       pushedImage: docker.pushedImage,
@@ -285,8 +293,9 @@ function disksSpec({
 }
 
 /** Before the API server starts: restores the snapshot, if there is one, and checks that the keys fit the data. */
-function storeCheck({ options, certificates }: Start): NonNullable<ClusterSpec['checkStore']> {
+function storeCheck({ options, certificates }: Start, trustHold: LabTrustHold): NonNullable<ClusterSpec['checkStore']> {
   return async (store, catchUp, encryption) => {
+    await trustHold.load(store, encryption);
     if (options.snapshot !== undefined) {
       const lab = labFactsOf({ ...options, encryption, authorityPem: certificates.authority.certificatePem });
       const { restoreAtStart } = await import('./restore/restorer.ts');
@@ -297,11 +306,14 @@ function storeCheck({ options, certificates }: Start): NonNullable<ClusterSpec['
         undoDisk,
         machineClock,
         catchUp,
+        checkTrust: trustHold.checkRestore,
       });
       options.log(`restored a snapshot of revision ${revision} with ${items.length} keys`);
       if (undoRevision !== undefined) options.log(`To go back: drydock restore --revision ${undoRevision}`);
     }
     await checkEncryption(store, { ...options, encryption });
+    if (options.trust === true) await trustHold.trustAll();
+    trustHold.announce();
   };
 }
 
@@ -321,6 +333,7 @@ async function serveHttps(
       port: wanted,
       certificates,
       otherAuthority: cluster.nodeAuthority.authenticate,
+      certificateRefusal: folderCertificateRefusal,
       kubelets: cluster.kubelets,
       dialer: cluster.network,
       portForwards,

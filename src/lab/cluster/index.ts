@@ -1,6 +1,5 @@
 export { type Cluster, startCluster } from './cluster.ts';
 export type { ClusterSpec } from './cluster-spec.ts';
-export { folderKubeconfig } from './folder-kubeconfig.ts';
 export { type ClusterHost, startHost } from './host.ts';
 export type { HostOptions } from './host-options.ts';
 export { DamagedDataError } from './open-in-order.ts';

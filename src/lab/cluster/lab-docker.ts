@@ -3,12 +3,10 @@ import {
   type DockerEngine,
   type DockerImage,
   type DockerOverview,
-  foldersOfGroups,
   formatTime,
 } from '../../kubernetes/api/index.ts';
 import type { Certificates } from '../../control-plane/apiserver/http/index.ts';
 import { type Disposable, DisposableStore, messageOf, lazyLoad } from '../../base/index.ts';
-import { createClient, createFolderTrust, createInformerFactory } from '../../kubernetes/client/index.ts';
 import { familiarName, type OwnImage, parseImageReference, spellingsOf } from '../../formats/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
 import { kernelRelease } from '../../linux/kernel/index.ts';
@@ -17,6 +15,7 @@ import { openMachineFolder } from '../../platform/real/index.ts';
 import type { Cluster } from './cluster.ts';
 import { createDockerLists, type DockerLists, type LocalPort, type Shown } from '../controllers/index.ts';
 import { networksOf, volumesOf } from './docker-attachments.ts';
+import { folderCertificateRefusal } from './migrations/folder-certificates.ts';
 import { PolledObjects } from './polled-objects.ts';
 import type { ImageDigests, UserImages } from './stale-inputs.ts';
 
@@ -24,11 +23,11 @@ const apiVersion = 'lab.drydock.dev/v1alpha1';
 /** What containers do within this time becomes one change of their reports. */
 const reportDelayMs = 100;
 
-export interface LabDockerOptions extends Omit<EngineOptions, 'isTrusted' | 'sleep' | 'openFolder'> {
+export interface LabDockerOptions extends Omit<EngineOptions, 'sleep' | 'openFolder'> {
   /** The place of the world's disk on this machine. */
   readonly folder: string | undefined;
   readonly certificates: Certificates;
-  /** Resolves when the cluster's API answers. It knows which folders are trusted. */
+  /** Resolves when the cluster's API answers. */
   readonly cluster: Promise<Cluster>;
 }
 
@@ -63,22 +62,13 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
       if (running !== undefined) containers.set(containersOf(running));
     });
   };
-  const loadTrust = lazyLoad(async () => {
-    const { adminTransport } = await options.cluster;
-    const factory = parts.add(createInformerFactory({ client: createClient(adminTransport), clock: world.clock }));
-    factory.start();
-    const trust = createFolderTrust(factory, () => undefined);
-    await trust.known(['any']);
-    return trust;
-  });
   const open = async () => {
-    const [{ clock }, trust] = await Promise.all([options.cluster, loadTrust()]);
+    const { clock } = await options.cluster;
     const opened = await loadEngine({
       ...options,
       onObservation,
       onFailedBuild: (failedBuild) => engines.set([{ object: { ...object, ...(failedBuild && { failedBuild }) } }]),
       openFolder: openMachineFolder,
-      isTrusted: trust.isTrusted,
       sleep: (delayMs) => clock.sleep(delayMs),
     });
     containers.set(containersOf(opened));
@@ -107,7 +97,7 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
       authorityPem: certificates.authority.certificatePem,
       server: certificates.server,
       folder: options.folder,
-      admit: (groups) => (groups.includes('system:masters') ? foldersOfGroups(groups) : undefined),
+      admit: (groups) => groups.includes('system:masters') && folderCertificateRefusal(groups) === undefined,
       log: options.log,
       engine,
     }),

@@ -85,7 +85,7 @@ export class LazyNodeConfigs {
       const [node, { execInBuiltInEtcd }] = await Promise.all([this.open(name), loading]);
       const runtime = this.machines.running(name)?.runtimeAccess;
       if (runtime === undefined) throw new Error(`${name} is off`);
-      return execInBuiltInEtcd({ node, runtime, cluster: this.cluster }, ...request);
+      return execInBuiltInEtcd({ node, runtime }, ...request);
     };
     return { ...pod, exec };
   }

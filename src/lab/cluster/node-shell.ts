@@ -1,11 +1,5 @@
 import { createTranslate, encodeText, loadStrings } from '../../base/index.ts';
-import {
-  createFolderTrust,
-  createInformerFactory,
-  type ExitResult,
-  type FolderTrust,
-  type ShellRequest,
-} from '../../kubernetes/client/index.ts';
+import type { ExitResult, ShellRequest } from '../../kubernetes/client/index.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 import { loadNodeShell, type NodeAccess } from '../../nodes/containers/index.ts';
 import { defaultDns, staticPodId } from '../../nodes/kubelet/index.ts';
@@ -35,16 +29,8 @@ export async function runNodeShell(
   const loading = loadNodeShell();
   options.machineClock.holdFor?.(loading);
   const { runSession } = await loading;
-  const { folders = [] } = streams;
-  await options.disks.nodeSecrets.noteReaders(folders);
   await target.config.renew();
-  const informers = createInformerFactory({
-    client: options.labClient,
-    clock: options.world.clock,
-    onError: () => undefined,
-  });
-  const trust = createFolderTrust(informers, () => undefined);
-  const node = accessTo(target, trust, (ip) => shellAt(options, target, request, ip));
+  const node = accessTo(target, (ip) => shellAt(options, target, request, ip));
   if (streams.tty && commandLine === '') {
     const t = createTranslate(await loadStrings(request.language === 'ko' ? 'ko' : 'en'));
     const greeting = t('You are root on {0}, a simulated node. Type exit to leave.', node.nodeName);
@@ -56,12 +42,7 @@ export async function runNodeShell(
   const { shells, shellsMax } = node.processes;
   if (shells.size >= shellsMax) throw closed(`: a node takes at most ${shellsMax} sessions`);
   if (parts.isDisposed || signal.aborted) throw closed(' by remote host');
-  informers.start();
-  // The shell does not wait for this, because it must open without etcd too.
-  void trust.known([...folders, ...node.disk.writersAt('/')]);
-  const exitCode = await runSession(node, commandLine, folders, { ...streams, signal }, request.language).finally(() =>
-    informers.dispose(),
-  );
+  const exitCode = await runSession(node, commandLine, { ...streams, signal }, request.language);
   const wasCutOff = parts.isDisposed; // the changes may restore etcd, which restarts the node
   await target.config.readChanges();
   if (wasCutOff) throw closed(' by remote host');
@@ -80,17 +61,11 @@ function shellAt(
   return async (commandLine, io, signal) => {
     request.authorize?.(name);
     const target = await from.open(name);
-    // Files can travel both ways, so their untrusted writers do too.
-    const { disk } = from.config;
-    const folders = [...new Set([...(request.streams.folders ?? []), ...disk.writersAt('/')])];
-    const noteWriters = () => disk.noteWriters('/', target.config.disk.writersAt('/'));
-    noteWriters();
-    const session = runNodeShell(options, target, { ...request, commandLine, streams: { ...io, folders }, signal });
-    return (await session.finally(noteWriters)).exitCode;
+    return (await runNodeShell(options, target, { ...request, commandLine, streams: io, signal })).exitCode;
   };
 }
 
-function accessTo({ machine, config }: ShellTarget, trust: FolderTrust, shellAt: NodeAccess['shellAt']): NodeAccess {
+function accessTo({ machine, config }: ShellTarget, shellAt: NodeAccess['shellAt']): NodeAccess {
   const { service, images, runtimeAccess } = machine;
   const { os, unit } = config;
   return {
@@ -111,6 +86,5 @@ function accessTo({ machine, config }: ShellTarget, trust: FolderTrust, shellAt:
     runtimeProblem: () => os.runtimeProblem(),
     resolveHost: (name) => config.resolveHost(name),
     shellAt,
-    isTrusted: trust.isTrusted,
   };
 }

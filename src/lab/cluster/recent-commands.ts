@@ -13,8 +13,6 @@ const hangUpCode = 129;
 const silenceMsMax = 3 * runningCommandRepeatMs;
 
 interface Entry {
-  /** The untrusted folder in which it was typed. Empty for a trusted one. */
-  readonly folder: string;
   readonly recent: RecentCommand;
   readonly receivedAtMs: number;
 }
@@ -29,23 +27,21 @@ export class RecentCommands {
     this.clock = clock;
   }
 
-  /** Oldest first. An untrusted folder gets only its own. */
-  list(folder: string): readonly RecentCommand[] {
+  /** Oldest first. */
+  list(): readonly RecentCommand[] {
     return [...this.entries.values()]
-      .filter((entry) => folder === '' || entry.folder === folder)
       .map((entry) => this.currentState(entry))
       .sort((a, b) => a.endedAtMs - b.endedAtMs);
   }
 
   /** Takes what a terminal has posted. Throws ProtocolError. */
-  receive(folder: string, body: unknown): void {
-    for (const update of parseRecentCommandUpdates(body).slice(-recentCommandsMax)) this.update(folder, update);
+  receive(body: unknown): void {
+    for (const update of parseRecentCommandUpdates(body).slice(-recentCommandsMax)) this.update(update);
   }
 
-  update(folder: string, { id, recent }: RecentCommandUpdate): void {
-    const key = JSON.stringify([folder, id]);
-    if (recent === undefined) this.entries.delete(key);
-    else this.entries.set(key, { folder, recent, receivedAtMs: this.clock.elapsedMs() });
+  update({ id, recent }: RecentCommandUpdate): void {
+    if (recent === undefined) this.entries.delete(id);
+    else this.entries.set(id, { recent, receivedAtMs: this.clock.elapsedMs() });
     if (this.entries.size <= recentCommandsMax) return;
 
     // A running command, such as a port-forward, outlasts those that have ended.

@@ -15,8 +15,6 @@ export interface EngineOptions {
   readonly salvage?: boolean | undefined;
   /** The lab's folder on this machine, for messages. */
   readonly labFolder?: string | undefined;
-  /** True if the user trusts all these folders. */
-  isTrusted(folders: readonly string[]): boolean;
   /** Opens a folder or file of the user for `-v`. */
   openFolder(path: string): Promise<MachineFolder>;
   /** Connects to the API server, for a container that has `--add-host kubernetes.default.svc:IP`. */
@@ -63,6 +61,3 @@ export function createPause({ clock, processes }: World): Pause {
     }));
   };
 }
-
-/** The folders of all lists, each once. */
-export const allFolders = (...lists: readonly (readonly string[])[]): readonly string[] => [...new Set(lists.flat())];

@@ -20,8 +20,7 @@ export async function openKeptMap<T>(
   const text = bytes === undefined ? '[]' : decodeText(bytes);
   const parsed = parseJson(text);
   const isWhole = Array.isArray(parsed) && parsed.every(isWholeRow);
-  const rows = Array.isArray(parsed) ? parsed : text.split('\n').map((line) => parseJson(line.replace(/,$/, '')));
-  const map = new Map(rows.filter(isWholeRow<T>).map(([key, value]) => [key, value]));
+  const map = wholeRowsOf<T>(text, parsed);
   const inTurn = createMutex();
   let waiting: Promise<void> | undefined;
   const save = () =>
@@ -45,6 +44,12 @@ export async function openKeptMap<T>(
     log(`${report}. Entries that are kept: ${map.size}. A copy of the file is in docker/damaged.`);
   }
   return Object.assign(map, { save });
+}
+
+/** The entries of a table's file that are not damaged. */
+export function wholeRowsOf<T>(text: string, parsed: unknown = parseJson(text)): Map<string, T> {
+  const rows = Array.isArray(parsed) ? parsed : text.split('\n').map((line) => parseJson(line.replace(/,$/, '')));
+  return new Map(rows.filter(isWholeRow<T>).map(([key, value]) => [key, value]));
 }
 
 const checksumOf = (key: string, value: unknown): string =>

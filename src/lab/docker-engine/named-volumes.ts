@@ -1,5 +1,5 @@
 import { serverText } from '../../base/index.ts';
-import { refuse, refuseUntilTrusted } from './docker-error.ts';
+import { refuse } from './docker-error.ts';
 import { Journal } from '../../nodes/containers/index.ts';
 import { Volume } from '../../linux/kernel/index.ts';
 import { treeBytesMax } from './files/file-tree.ts';
@@ -19,8 +19,6 @@ export interface NamedVolume {
   readonly file: string;
   /** True once that file exists. */
   hasFile?: boolean;
-  /** The folders that have made it, if they were not trusted then. */
-  readonly folders: readonly string[];
 }
 
 /** Docker's volumes. Each is read from disk when a container first needs it. */
@@ -40,7 +38,7 @@ export class NamedVolumes {
   }
 
   /** Creates a volume unless it exists. Without a name, it gets a random one. */
-  async ensure(name: string, labels: NamedVolume['Labels'], folders: readonly string[]): Promise<NamedVolume> {
+  async ensure(name: string, labels: NamedVolume['Labels']): Promise<NamedVolume> {
     const { random, clock } = this.around.world;
     let volume = this.byName.get(name);
     if (volume === undefined) {
@@ -49,13 +47,10 @@ export class NamedVolumes {
       if (this.byName.size >= volumesMax)
         refuse(507, serverText('the lab keeps {0} volumes. Make room with: docker volume prune', volumesMax));
       const Labels = name === '' ? { ...labels, [anonymousLabel]: '' } : labels;
-      volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.journal`, folders };
+      volume = { Name: name || id, CreatedAt: timeText(clock.nowMs()), Labels, file: `volumes/${id}.journal` };
       this.byName.set(volume.Name, volume); // listeners read the list
       this.around.tell('volume', 'create', volume.Name);
     }
-    const own = volume.folders;
-    if (!this.around.isTrusted(folders.filter((folder) => !own.includes(folder))))
-      refuseUntilTrusted(serverText('You can use the volume {0} once you trust this folder', name));
     await this.byName.set(volume.Name, volume).save();
     return volume;
   }

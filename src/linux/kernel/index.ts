@@ -38,7 +38,6 @@ export {
   Process,
   ProcessKilled,
   type ProcessSpec,
-  type ProcessTrust,
   type Program,
   readAllBytesMax,
 } from './process/process.ts';
@@ -56,7 +55,7 @@ export {
   type SystemHost,
 } from './process/system.ts';
 export { Terminal } from './process/terminal.ts';
-export { refusedProgram, refuseUntrusted, untrustedLabText, untrustedText } from './process/trust.ts';
+export { refusedProgram, untrustedLabText, withTrustHold } from './process/trust.ts';
 export type { TypedPathVerdict, TypedWord } from './process/typed-path.ts';
 export type { ContainerStats, MachineStats, SteadyUse } from './process/usage.ts';
 export { containerUser, maySignal, namedUser, rootUser, type RunAs } from './process/user.ts';

@@ -16,12 +16,10 @@ import {
   FunctionOutput,
   type OpenFile,
   type Process,
-  type ProcessTrust,
   type SignalName,
   StreamInput,
   type System,
   Terminal,
-  untrustedText,
 } from '../../linux/kernel/index.ts';
 import type { StoredImage } from './image-service.ts';
 import { ContainerLog } from './logs/container-log.ts';
@@ -42,7 +40,7 @@ export class Container {
   readonly log = new ContainerLog();
   main: Process | undefined;
   private current: ContainerState;
-  /** True if a Node.js program was refused. The container then ends, and may start again when it is trusted. */
+  /** True if it was ended because one of its programs must wait until the user trusts the lab. */
   private isHeldBack = false;
   private attached: Set<ExecStreams> | undefined;
   private terminal: Terminal | undefined;
@@ -89,23 +87,17 @@ export class Container {
     };
   }
 
-  /** True if the container runs an image of the lab, and the pod adds no programs to it. */
-  get runsImageAsIs(): boolean {
-    return this.config.trust?.runsImageAsIs === true && this.image.image.isPushed !== true;
-  }
-
-  /** True if this exec request may start Node.js programs in the container. */
-  isTrustedFor(io: ExecStreams): boolean {
-    return this.config.trust?.isGiven() !== false && io.isTrusted?.() !== false;
-  }
-
   start(executable: Executable, environment: () => ReadonlyMap<string, string>, workingFolder: string): void {
     const process = this.system.createProcess({
       args: executable.args,
       environment,
       workingFolder,
       files: this.openStreams(),
-      trust: this.mainTrust(),
+      onHeld: () => {
+        if (this.config.endsWhenHeld !== true) return;
+        this.isHeldBack = true;
+        this.signal('KILL');
+      },
     });
     this.main = process;
     if (this.terminal !== undefined) this.terminal.foregroundGroup = process.group;
@@ -179,17 +171,6 @@ export class Container {
     this.events.fire({ type, sandboxId: this.sandboxId, containerId: this.id });
   }
 
-  private mainTrust(): ProcessTrust | undefined {
-    const { trust } = this.config;
-    if (trust === undefined) return undefined;
-    const onRefused = () => {
-      this.isHeldBack = true;
-      this.signal('KILL');
-    };
-    if (this.runsImageAsIs) return { isGiven: () => true, isOnlyForImage: () => !trust.isGiven(), onRefused };
-    return { isGiven: trust.isGiven, onRefused };
-  }
-
   private openStreams(): OpenFile[] {
     if (this.config.tty) {
       const write = (chunk: Uint8Array) => this.output('stdout', chunk) ?? Promise.resolve();
@@ -237,7 +218,7 @@ export class Container {
   private finish(code: number): void {
     const nowMs = this.system.nowMs();
     this.log.end(nowMs);
-    const message = this.isHeldBack ? untrustedText : this.terminationMessage();
+    const message = this.terminationMessage();
     this.current = Object.freeze({
       ...this.current,
       state: 'exited',

@@ -99,7 +99,7 @@ export interface ImageState {
 
 /** The runtime refused a request. */
 export class RuntimeError extends Error {
-  readonly code: 'NotFound' | 'NotRunning' | 'CommandNotFound' | 'CannotRun' | 'Untrusted';
+  readonly code: 'NotFound' | 'NotRunning' | 'CommandNotFound' | 'CannotRun';
   constructor(code: RuntimeError['code'], message: string) {
     super(message);
     this.name = 'RuntimeError';
@@ -168,8 +168,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly strictInit?: boolean;
   /** The id of a container whose processes this one sees. */
   readonly targetId?: string;
-  /** Says if Node.js programs that are not part of the image may run. Default: they may. */
-  readonly trust?: ContainerTrust;
+  /** If true, the container ends as 'Untrusted' at a program that waits for trust. Default: it waits with the program. */
+  readonly endsWhenHeld?: boolean;
   /** For Docker: the image's files with the changes of earlier runs. Default: a new layer. */
   readonly layer?: Volume;
   /** For Docker: true for a RUN of a Dockerfile. */
@@ -177,20 +177,6 @@ export interface ContainerConfig extends ContainerLimits {
   /** For Docker: takes the output instead of the log. The program waits for the result. */
   readonly onOutput?: (stream: 'stdout' | 'stderr', chunk: Uint8Array) => Promise<void> | undefined;
   readonly observer?: AccessObserver | undefined;
-}
-
-/**
- * Node.js programs run as processes of this machine. So programs from an unknown folder wait until somebody trusts it.
- */
-export interface ContainerTrust {
-  /**
-   * Returns true if the programs may run. Called at each start of a program, because trust may be given at any time.
-   */
-  readonly isGiven: () => boolean;
-  /** True if the pod changes nothing about the image: no command, arguments, variables, files or input of its own. */
-  readonly runsImageAsIs: boolean;
-  /** Commands that the kubelet will run in the container, for probes and hooks. */
-  readonly commands: readonly (readonly string[])[];
 }
 
 export interface ContainerState {
@@ -211,7 +197,7 @@ export interface ContainerState {
   readonly exitCode?: number;
   /**
    * 'Completed', 'Error', 'OOMKilled', 'StartError' (the process could not start, exit code 128) or 'Untrusted' (it
-   * came to a Node.js program that may not run yet).
+   * came to a program that waits for trust).
    */
   readonly reason?: string;
   /** The termination message, with at most 4,096 bytes. */
@@ -230,8 +216,6 @@ export interface ContainerEvent {
 }
 
 export interface ExecStreams {
-  /** Returns true if this request may start Node.js programs. Default: the container's own trust decides. */
-  readonly isTrusted?: () => boolean;
   /** A lesson's check runs the command, so its traffic is not recorded. */
   readonly isCheck?: boolean | undefined;
   /** Variables besides the container's, and another working folder. */

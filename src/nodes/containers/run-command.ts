@@ -18,7 +18,6 @@ import {
   type System,
   Terminal,
   untrustedLabText,
-  untrustedText,
 } from '../../linux/kernel/index.ts';
 
 /** Starts the main process of a container. Throws RuntimeError CannotRun, and the container has then exited. */
@@ -67,7 +66,7 @@ export function execCommand(
   container: Container,
   command: readonly string[],
   io: ExecStreams,
-  node: { readonly interpreters: readonly Program[]; readonly makeId: () => string },
+  makeId: () => string,
 ): Promise<number> {
   const { system: own } = container;
   const system = io.user === undefined ? own : own.asUser(namedUser(own.files.rootVolume.root, io.user));
@@ -77,15 +76,12 @@ export function execCommand(
   if ('error' in found) {
     throw new RuntimeError(
       'CommandNotFound',
-      `failed to exec in container: failed to start exec "${node.makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
+      `failed to exec in container: failed to start exec "${makeId()}": OCI runtime exec failed: exec failed: unable to start container process: ${execErrorText(command, found.error)}: unknown`,
     );
   }
   // As an error, not an exit code: a liveness probe must not restart a container for what the lab lacks.
   if (found.isGap) throw new RuntimeError('CommandNotFound', commandGapText(baseName(found.args[0] ?? '')));
-  if (node.interpreters.includes(found.program) && !container.isTrustedFor(io))
-    throw new RuntimeError('Untrusted', untrustedText);
-  const trust = { isGiven: () => container.isTrustedFor(io) };
-  return runWithStreams(system, found.program, { args: found.args, environment, workingFolder, trust }, io);
+  return runWithStreams(system, found.program, { args: found.args, environment, workingFolder }, io);
 }
 
 /** Runs a program as a new process on a client's streams. Resolves with its exit code. */
@@ -112,22 +108,6 @@ export async function runWithStreams(
   const code = await process.exited;
   if (io.tty) io.stdout?.end();
   return code;
-}
-
-/**
- * True if the container would start a Node.js or Python program that is not part of the image and may not run yet. If a script
- * starts such a program, this is noticed only then.
- */
-export function waitsForTrust(container: Container, interpreters: readonly Program[]): boolean {
-  const { config, image, system } = container;
-  const { trust } = config;
-  if (trust === undefined || trust.isGiven()) return false;
-  const workingFolder = workingFolderOf(container);
-  const commands = container.runsImageAsIs ? trust.commands : [commandLine(image, config), ...trust.commands];
-  return commands.some((command) => {
-    const found = system.findExecutable(command, searchPathOf(container), workingFolder);
-    return 'program' in found && interpreters.includes(found.program);
-  });
 }
 
 /** The program and its arguments, from the image and the container's own command and args. */

@@ -1,3 +1,4 @@
+import type { TrustHold } from '../../base/index.ts';
 import type { Cni } from '../network/index.ts';
 import type { World } from '../../platform/index.ts';
 import type { Machine, Program } from '../../linux/kernel/index.ts';
@@ -23,6 +24,8 @@ export interface RuntimeOptions {
   readonly strictInit?: boolean;
   /** If true, the programs that would run as processes of this machine are refused. */
   readonly untrusted?: boolean;
+  /** While it is on, those programs wait. */
+  readonly trustHold?: TrustHold;
   /** Where Node.js programs get their files. Without this, they can't run. */
   readonly processFiles?: ProcessFiles;
 }

@@ -28,11 +28,9 @@ import {
   NodeProcesses,
   type ProcessTable,
   profiles,
-  type Program,
   resolvePath,
   System,
   type SystemHost,
-  untrustedText,
   type User,
   type Volume,
 } from '../../linux/kernel/index.ts';
@@ -40,7 +38,7 @@ import { LogFiles } from './logs/log-files.ts';
 import { type ImageStore, findStoredImage } from './image-service.ts';
 import type { RuntimeAccess } from './node-shell/node-access.ts';
 import { machinePrograms, originalImage, programs } from '../../images/index.ts';
-import { commandLine, execCommand, startMain, stopMain, waitsForTrust } from './run-command.ts';
+import { commandLine, execCommand, startMain, stopMain } from './run-command.ts';
 import type { RuntimeSpec } from './runtime-spec.ts';
 import { connectToPort, openSandbox, pauseProcesses, type Sandbox } from './sandbox.ts';
 
@@ -60,14 +58,11 @@ export class Runtime implements RuntimeService {
   private removedCpuMs = 0;
   private readonly bootedAtMs: number;
   private logFiles: LogFiles | undefined;
-  /** The programs that run the learner's own code. */
-  private readonly interpreters: readonly Program[];
 
   constructor(spec: RuntimeSpec, store: ImageStore) {
     this.spec = spec;
     this.store = store;
     const ownPrograms = machinePrograms(spec);
-    this.interpreters = ['node', 'python'].flatMap((name) => ownPrograms.get(name) ?? []);
     this.bootedAtMs = spec.world.clock.nowMs();
     this.processes = new NodeProcesses(spec.world.clock, () =>
       [...this.containers.values()].map(({ system }) => system),
@@ -195,7 +190,6 @@ export class Runtime implements RuntimeService {
         }),
     });
     const container = new Container({ id, sandboxId, config, image, system }, this.events);
-    if (waitsForTrust(container, this.interpreters)) throw new RuntimeError('Untrusted', untrustedText);
     this.containers.set(id, container);
     sandbox.containers = sandbox.containers.concat(container);
     this.logFiles?.add(sandbox.config, container.state, container.log);
@@ -294,7 +288,7 @@ export class Runtime implements RuntimeService {
   async exec(containerId: string, command: readonly string[], io: ExecStreams): Promise<number> {
     const container = this.container(containerId);
     if (!container.isRunning) throw notRunning('exec in', container);
-    return execCommand(container, command, io, { interpreters: this.interpreters, makeId: () => this.makeId() });
+    return execCommand(container, command, io, () => this.makeId());
   }
 
   async attach(containerId: string, io: ExecStreams): Promise<number> {

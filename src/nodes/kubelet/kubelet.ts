@@ -20,7 +20,6 @@ import {
   keyOf,
   type KubeletConnection,
   type Transport,
-  createFolderTrust,
 } from '../../kubernetes/client/index.ts';
 import { Disks, type ImageService, type RuntimeService } from '../containers/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
@@ -76,6 +75,7 @@ export interface KubeletOptions {
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   readonly heldMessage?: NodeContext['heldMessage'];
+  readonly trustHold?: NodeContext['trustHold'];
   readonly untilProgramsLoadable?: NodeContext['untilProgramsLoadable'];
   readonly askNfsServer?: NodeStorage['askNfsServer'];
   /** Why the runtime has no pod network. The Node is not Ready then. Call reportStatus() after a change. */
@@ -188,9 +188,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     configMaps: store.add(createObjectCache(client, retryClock, configMaps)),
     secrets: store.add(createObjectCache(client, retryClock, secrets)),
     tokens: store.add(createTokenManager(transport, clock)),
-    folderTrust: createFolderTrust(factory, () => {
-      for (const driver of allDrivers()) driver.input({ type: 'trustChanged' });
-    }),
+    trustHold: options.trustHold,
     nodeName: settings.name,
     hostIp: settings.internalIp,
     dns: { ...defaultDns, ...options.dns },
@@ -247,7 +245,6 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     connection: createKubeletConnection({
       runtime,
       clock,
-      folderTrust: context.folderTrust,
       findPod: (pod) => manager.find(pod) ?? statics.files?.behind(current(pod.namespace, pod.name)),
       findStaticPod: ({ namespace, name }) => statics.findComponent(keyOf(namespace, name)),
       metrics: (path) =>

@@ -7,6 +7,8 @@ import {
   type PortProblem,
   portProblemText,
   serverText,
+  type TrustHold,
+  trustHoldText,
 } from '../../base/index.ts';
 import { type Ipv4Range, rangesContain } from '../../formats/index.ts';
 import type { Service } from '../../kubernetes/api/index.ts';
@@ -48,12 +50,16 @@ export class LoadBalancers implements Disposable {
   /** The key of the Service that has each port, or waits for it. */
   private readonly owners = new Map<number, string>();
   private readonly savePools: SavePools | undefined;
+  private readonly trustHold: TrustHold | undefined;
+  /** The keys of the Services that wait for trust. */
+  private readonly held = new Set<string>();
   private pools: readonly Ipv4Range[] = [];
   private announced: readonly Ipv4Range[] = [];
   private saving: Promise<void> = Promise.resolve();
   private isDisposed = false;
 
-  constructor(world: LoadBalancers['world'], network: Network, savePools?: SavePools) {
+  constructor(world: LoadBalancers['world'], network: Network, savePools?: SavePools, trustHold?: TrustHold) {
+    this.trustHold = trustHold;
     this.savePools = savePools;
     this.world = world;
     this.network = network;
@@ -61,6 +67,7 @@ export class LoadBalancers implements Disposable {
 
   /** Opens and closes ports until they are the Service's. Resolves with a problem or undefined for each of its ports. */
   async ensure(key: string, service: Service): Promise<readonly (BalancerProblem | undefined)[]> {
+    if (this.trustHold?.isOn) return this.holdBack(key, service, this.trustHold);
     const balancer = this.balancers.get(key) ?? { service, claims: new Map<number, PortClaim>() };
     balancer.service = service;
     this.balancers.set(key, balancer);
@@ -105,7 +112,8 @@ export class LoadBalancers implements Disposable {
 
   /** Connects to an address of a pool from outside. No socket is opened for it. Rejects unless it is announced and in use. */
   dialPoolAddress(ip: string, port: number): Promise<ByteDuplex> {
-    if (!rangesContain(this.announced, ip)) return Promise.reject(connectError('EHOSTUNREACH', ip, port));
+    if (this.trustHold?.isOn || !rangesContain(this.announced, ip))
+      return Promise.reject(connectError('EHOSTUNREACH', ip, port));
     return this.network.dialLoadBalancerIp(ip, port);
   }
 
@@ -120,6 +128,14 @@ export class LoadBalancers implements Disposable {
   dispose(): void {
     this.isDisposed = true;
     for (const key of this.balancers.keys()) this.remove(key);
+  }
+
+  /** A Service from an untrusted folder may not choose a port of the computer: it could pose as a database there. */
+  private holdBack(key: string, service: Service, hold: TrustHold): readonly BalancerProblem[] {
+    this.remove(key);
+    if (!this.held.has(key)) void hold.released().then(() => this.held.delete(key) && this.changes.fire(key));
+    this.held.add(key);
+    return (service.spec.ports ?? []).map(() => ({ reason: 'WaitingForTrust', message: `${trustHoldText}.` }));
   }
 
   private async open(key: string, balancer: Balancer, port: number): Promise<BalancerProblem | undefined> {

@@ -44,7 +44,6 @@ export async function findLabAccess(machine: Machine & { readonly labAccess?: La
         clientCertificate: pem(user['client-certificate-data']),
         clientKey: pem(user['client-key-data']),
       },
-      // One folder for each kubeconfig: a folder that is not trusted has its own certificate.
       configFolder: `${machine.files.resolve(path)}.docker`,
     };
   }

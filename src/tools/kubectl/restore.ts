@@ -91,6 +91,11 @@ function reportOf({ status }: Restore, t: Translate): string {
   });
   if (status.keepsSecrets) lines.push(t("Secrets stay as they are now, because the cluster's older past has none."));
   if (status.fromAnotherLab) lines.push(t('The snapshot comes from another lab.'));
+  if (status.untrusted !== undefined)
+    lines.push(
+      t('Programs wait until you trust these objects from an untrusted folder, in VS Code or with drydock up --trust:'),
+      ...status.untrusted.map((name) => `  ${name}`),
+    );
   if (status.clockMovedTo !== undefined)
     lines.push(
       t("The cluster's clock was put forward to {0}, the snapshot's time. It never goes back.", status.clockMovedTo),

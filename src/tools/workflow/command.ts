@@ -3,7 +3,6 @@ import { type DockerMachine, EngineClient, findEngine, findLabAccess } from '../
 import { showInvisible } from '../../formats/index.ts';
 import { flag, type FlagValues, parseFlags, UserFiles } from '../shared/index.ts';
 import { eventText, translateEvent, type WorkflowResult } from '../../formats/messages/index.ts';
-import { checkTrust } from './check-trust.ts';
 import { readWorkflow } from './file/read-workflow.ts';
 import type { Workflow } from './file/workflow.ts';
 import { openRepository } from './git/repository.ts';
@@ -104,7 +103,7 @@ export async function runFile(
   return result;
 }
 
-/** Finds the lab and the user's repository. Rejects if the folder is not trusted, or if the request does not fit. */
+/** Finds the lab and the user's repository. Rejects if the request does not fit. */
 async function prepareRun(
   machine: DockerMachine,
   workflow: Workflow,
@@ -114,7 +113,6 @@ async function prepareRun(
 ): Promise<Run> {
   const server = await findEngine(machine);
   const lab = { machine, access: await findLabAccess(machine) };
-  await checkTrust(lab); // before git reads the folder's settings
   const repository = await openRepository(request.folder, machine.environment).catch((error: Error) => error);
   const opened = repository instanceof Error ? undefined : repository;
   const contexts = runContexts(workflow, opened, request, machine.clock.nowMs(), log.of({}));

@@ -89,20 +89,12 @@ it('replaces the built-in controller in its namespace until it is removed', asyn
   expect(await phaseOf('waiting')).toBe('Succeeded');
 });
 
-it('reads no repository in a pod that lacks the rights, or comes from an untrusted folder', async () => {
+it('reads no repository in a pod that lacks the rights', async () => {
   const rest = `-n mine --image=${image} -- argocd-application-controller`;
-  const untrusted = '--as=kim --as-group=system:masters --as-group=lab.drydock.dev:folder:zip';
-  await lab.run(`kubectl run weak ${rest}`);
-  await lab.run(
-    `kubectl run zip ${untrusted} --overrides='{"spec":{"serviceAccountName":"add-on"}}' ${rest}\nsleep 10s`,
-  );
+  await lab.run(`kubectl run weak ${rest}\nsleep 10s`);
   expect(await create('held')).toBe('');
   expect(asked).not.toContain('held');
   expect(await logOf('weak')).toMatch(/mine:default may not get, patch and delete all objects/);
-  expect(await read('pod/zip', '..state.waiting.reason')).toBe('WaitingForTrust');
-  await lab.apply('{apiVersion: lab.drydock.dev/v1alpha1, kind: Folder, metadata: {name: zip}, spec: {trusted: true}}');
-  await lab.run('sleep 20s');
-  expect(await phaseOf('held')).toBe('Succeeded');
 });
 
 it('downloads nothing for an Application that an earlier release refused, until it is refreshed', async () => {

@@ -457,11 +457,6 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
   expect(await ask('door-nginx', `https://shop.localhost/old${encoded}`)).toContain(
     `https://shop.localhost/new${encoded}\n`,
   );
-  // A folder that is not trusted changes the Gateway, whose Service is there already.
-  await shell.run('kubectl annotate gateway door lab.drydock.dev/folders=shop\nsleep 10s');
-  expect(await shell.run('kubectl get gateway door -o jsonpath={.status.conditions[1].message}')).toMatch(
-    /the port 443 is localhost:3\d+\. The port itself opens once you trust the folder/,
-  );
 });
 
 it('lets a running request finish while another Ingress is added or removed', async () => {

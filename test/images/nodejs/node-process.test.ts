@@ -1,11 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { createBytePipe } from '../../../src/base/index.ts';
-import type { ContainerTrust } from '../../../src/nodes/containers/index.ts';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { createProcesses } from '../../../src/platform/real/processes.ts';
 import { windows } from '../../../src/platform/real/systems/windows.ts';
-import { createLab, filesMount, logHas, readText } from '../../nodes/containers/lab.ts';
+import { createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
@@ -238,83 +236,6 @@ describe('Node.js in a container', () => {
     const run = await lab.run({ image: 'node', command: ['node', '-e', script] });
     expect(await lab.exit(run.id)).toBe(0);
     expect(lab.runtime.containerStatus(run.id)).toMatchObject({ reason: 'Completed' });
-  });
-
-  describe('in a pod of a folder that is not trusted', () => {
-    const text = 'Your own programs run once you trust this folder';
-    const trust = (more: Partial<ContainerTrust> = {}): ContainerTrust => ({
-      isGiven: () => false,
-      runsImageAsIs: false,
-      commands: [],
-      ...more,
-    });
-
-    it("runs only the image's own program", async () => {
-      const lab = createLab({ processFiles: preload });
-      const kubia = await lab.run({ image: 'luksa/kubia', trust: trust({ runsImageAsIs: true }) });
-      await logHas(lab, kubia.id, 'starting');
-      await expect(lab.exec(kubia.id, ['node', '-e', '1'])).rejects.toMatchObject({ code: 'Untrusted', message: text });
-      expect(await lab.exec(kubia.id, ['sh', '-c', 'ls /app.js; node -e 1'])).toEqual({
-        stdout: '/app.js\n',
-        stderr: `node: ${text}\n`,
-        code: 126,
-      });
-      expect(lab.runtime.containerStatus(kubia.id)?.state).toBe('running');
-      await lab.runtime.stopContainer(kubia.id, 0);
-    });
-
-    it.each([
-      ['a command of its own', { image: 'node:20', command: ['node', '-e', '1'], trust: trust() }],
-      ['a probe', { image: 'luksa/kubia', trust: trust({ runsImageAsIs: true, commands: [['node', '-e', '1']] }) }],
-      ['an image that somebody pushed', { image: 'me/app', trust: trust({ runsImageAsIs: true }) }],
-    ])('makes no container for %s until the folder is trusted', async (_what, config) => {
-      const lab = createLab({ processFiles: preload });
-      lab.registry.add({
-        names: ['me/app'],
-        config: { entrypoint: ['node', '-e', '1'] },
-        layers: [{ '/bin/node': { program: 'node' } }],
-      });
-      await expect(lab.run(config)).rejects.toMatchObject({ code: 'Untrusted', message: text });
-      const run = await lab.run({ ...config, trust: { ...config.trust, isGiven: () => true } });
-      await lab.runtime.stopContainer(run.id, 0);
-    });
-
-    it('ends a script that starts a Node.js program, with the reason Untrusted', async () => {
-      const lab = createLab({ processFiles: preload });
-      const run = await lab.run({
-        image: 'node:20',
-        command: ['sh', '-c', 'echo a; node -e 1; echo b'],
-        trust: trust(),
-      });
-      await lab.exit(run.id);
-      expect(await lab.log(run.id)).toBe(`a\nnode: ${text}\n`);
-      expect(lab.runtime.containerStatus(run.id)).toMatchObject({ reason: 'Untrusted', message: text });
-    });
-
-    it('always runs the programs of the lab', async () => {
-      const lab = createLab();
-      const run = await lab.run({
-        image: 'busybox',
-        command: ['sh', '-c', 'echo $A'],
-        environment: { A: 'b' },
-        trust: trust(),
-      });
-      expect(await lab.exit(run.id)).toBe(0);
-      expect(await lab.log(run.id)).toBe('b\n');
-    });
-  });
-
-  it('refuses a Node.js program of an exec without trust, in every pod', async () => {
-    const lab = createLab({ processFiles: preload });
-    const run = await lab.run({ image: 'node:20', command: ['sleep', '1000'] });
-    const stderr = createBytePipe();
-    const error = readText(stderr.reader);
-    const io = { tty: false, stderr: stderr.writer, isTrusted: () => false };
-    await expect(lab.runtime.exec(run.id, ['node', '-e', '1'], io)).rejects.toMatchObject({ code: 'Untrusted' });
-    expect(await lab.runtime.exec(run.id, ['sh', '-c', '(sh -c "node -e 1")'], io)).toBe(126);
-    stderr.writer.end();
-    expect(await error).toBe('node: Your own programs run once you trust this folder\n');
-    await lab.runtime.stopContainer(run.id, 0);
   });
 
   it.each([

@@ -38,11 +38,10 @@ const own = process.versions.node;
 
 describe('the version of Node.js', () => {
   // The test's Node.js is a shell script.
-  it.skipIf(process.platform === 'win32')('is fetched once, and runs only trusted programs', async () => {
+  it.skipIf(process.platform === 'win32')('is fetched once, and warns that it protects less', async () => {
     const { notes, versionOf } = open();
     expect(await Promise.all([versionOf('node:18'), versionOf('node:18-alpine')])).toEqual(['fetched\n', 'fetched\n']);
-    const trust = { isGiven: () => false, runsImageAsIs: true, commands: [] };
-    expect(await versionOf('node:18-slim', { trust })).toBe(`v${own}\n`);
+    expect(await versionOf('node:18-slim')).toBe('fetched\n');
     expect(registry.requests).toHaveLength(2);
     expect(notes.at(-1)).toBe(
       'node-1 pulled node:18-slim. Node.js 18.19.1 has no permission model to keep programs away from your files. Run only programs that you trust.',

@@ -104,13 +104,6 @@ describe('npm in a container', () => {
     );
   });
 
-  it('installs nothing for a folder that is not trusted', async () => {
-    const trust = { isGiven: () => false, runsImageAsIs: false, commands: [] };
-    expect(await run(withNpm, {}, 'npm i word', { trust })).toBe(
-      'npm: Your own programs run once you trust this folder\n[137]',
-    );
-  });
-
   it("installs packages with their commands, but without their scripts and the project's settings", async () => {
     const script = `echo registry=http://127.0.0.1:1 > .npmrc; npm i -s -D greet && npx greet you
       grep -rl 127.0.0.1 .; npm ci -s --only=production; ls node_modules; grep greet package.json`;

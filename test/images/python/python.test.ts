@@ -74,13 +74,6 @@ while True: pass`;
     expect(await lab.log(id)).toBe('fits\n');
   });
 
-  it('waits for trust', async () => {
-    const trust = { isGiven: () => false, commands: [], runsImageAsIs: false };
-    await expect(run({ image: 'python:3.14', command: ['python', '-c', '1'], trust })).rejects.toThrow(
-      'Your own programs run once you trust this folder',
-    );
-  });
-
   it('refuses Python 2 by name', async () => {
     const { id } = await run({ image: 'python:2.7', command: ['python', '-V'] });
     expect(await lab.exit(id)).toBe(126);

@@ -37,12 +37,6 @@ function told(object: Application, secondsSinceSync = 60): readonly string[] | u
 
 describe('an Application', () => {
   it('says why it has no manifests', () => {
-    expect(told(unread('This Application comes from a folder that is not trusted: zip'))).toEqual([
-      'application-trust',
-      'This Application starts once you trust the folder that it came from.',
-      'The controller says: This Application comes from a folder that is not trusted: zip',
-      '(Trust this folder)',
-    ]);
     expect(told(unread('The lab may not read C:\\my shop yet. To allow it, run this in that folder: …'))).toEqual([
       'application-not-shared',
       'The lab may not read this repository yet. You decide for each repository, so that no pod can read your other projects.',

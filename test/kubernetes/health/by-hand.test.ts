@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Node, Pod, ReplicaSet } from '../../../src/kubernetes/api/index.ts';
-import { notStartedText } from '../../../src/base/index.ts';
+import { notStartedText, trustHoldText } from '../../../src/base/index.ts';
 import { labIsFullText } from '../../../src/images/nodejs/node-program.ts';
 import { labIsFullText as labIsFullOfPython } from '../../../src/images/python/python-program.ts';
 import { type HealthView, logFacts, reasonOf } from '../../../src/kubernetes/health/index.ts';
@@ -56,14 +56,11 @@ it('an image that cannot be fetched', () => {
   `);
 });
 
-it('a program that waits for its folder to be trusted', () => {
-  expect(
-    told('trust', waiting('WaitingForTrust', 'Your own programs run once you trust this folder: /home/kim/shop')),
-  ).toMatchInlineSnapshot(`
+it('a program that waits for the lab to be trusted', () => {
+  expect(told('trust', waiting('WaitingForTrust', trustHoldText))).toMatchInlineSnapshot(`
     "warning Pod web (waits for you)
-    Your own programs run once you trust this folder.
-    Folder: /home/kim/shop
-    (Trust this folder)"
+    This lab has objects from an untrusted folder. Programs wait until you trust them.
+    (Review…)"
   `);
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { KubernetesObject, Pod } from '../../../src/kubernetes/api/index.ts';
-import { stateOf, untrustedFoldersOf } from '../../../src/kubernetes/health/index.ts';
+import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
+import { stateOf } from '../../../src/kubernetes/health/index.ts';
 
 const check = (object: { readonly kind: string; readonly [field: string]: unknown }, expected: string) => {
   const state = stateOf({ metadata: { name: 'a' }, ...object } as unknown as KubernetesObject, object.kind);
@@ -130,12 +130,4 @@ describe('how an object fares', () => {
     check({ kind: 'Service', spec: { type: 'NodePort', clusterIP: '10.96.0.10' } }, 'none: NodePort 10.96.0.10'));
   it('a custom resource with a Ready condition', () =>
     check({ kind: 'Widget', status: { conditions: [{ type: 'Ready', status: 'False' }] } }, 'error: NotReady'));
-});
-
-it('a pod names the folders that its programs wait for', () => {
-  const foldersOf = (reason: string, message: string) =>
-    untrustedFoldersOf(pod({ containerStatuses: [container({ waiting: { reason, message } })] }) as unknown as Pod);
-  const text = 'Your own programs run once you trust this folder';
-  expect(foldersOf('WaitingForTrust', `${text}: C:\\Users\\kim: own, bank`)).toBe('C:\\Users\\kim: own, bank');
-  expect(foldersOf('ErrImagePull', 'rpc error: not found')).toBeUndefined();
 });

@@ -94,13 +94,3 @@ it('keeps a rule in force for built-in objects, and reports each refusal once', 
     expect.stringMatching(/^ConfigMap kube-system\/coredns is missing or wrong: .*exceeded quota: few/),
   ]);
 });
-
-it("lets a window note its folder's trust, whatever the rules are", async () => {
-  const lab = await openLab();
-  const damage = [redirectedApi('v1alpha1.lab.drydock.dev'), policy('a', '*'), webhook('b', 'Mutating', '*', '403')];
-  for (const { apply } of damage) await lab.run(apply);
-  const folder = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Folder', metadata: { name: 'a' }, spec: {} };
-  expect(await lab.run(`kubectl create -f - <<END\n${JSON.stringify(folder)}\nEND`)).toBe(
-    'folder.lab.drydock.dev/a created\n',
-  );
-});

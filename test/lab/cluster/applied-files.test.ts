@@ -7,8 +7,8 @@ const file = { id: 'a', name: 'a', namespace: 'shop', objects: [], error: '', ap
 
 function keptOf(...files: readonly Partial<AppliedFile>[]): readonly AppliedFile[] {
   const lab = new AppliedFiles();
-  for (const each of files) lab.receive('', [{ ...file, ...each }]);
-  return lab.list('');
+  for (const each of files) lab.receive([{ ...file, ...each }]);
+  return lab.list();
 }
 
 it('recognises a solution that an editor has saved with CRLF and a byte order mark', () => {

@@ -1,7 +1,7 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { folderKubeconfig, type HostOptions } from '../../../src/lab/cluster/index.ts';
+import type { HostOptions } from '../../../src/lab/cluster/index.ts';
 import { allKeys } from '../../../src/control-plane/etcd/index.ts';
 import { createHttpsTransport } from '../../../src/editor/extension/cluster/connection/https-transport.ts';
 import { parseCredentials } from '../../../src/editor/extension/cluster/connection/kubeconfig.ts';
@@ -73,7 +73,6 @@ it('remembers a start with a fixed port', async () => {
   await (await startIn(folder, false, undefined, { port: Number(new URL(inMemory.server).port) })).stop();
   await rm(path.join(folder, 'etcd'), { recursive: true });
   await expect(startIn(folder).then((host) => host.stop())).rejects.toThrow("The cluster's data is damaged");
-  expect(await folderKubeconfig(createRealWorld(folder), 'shop')).toContain(inMemory.server);
 });
 
 it('says which file is a folder, and ignores a saved port that is too large', async () => {

@@ -1,8 +1,7 @@
 // @module-tag isolated
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { folderGroup, foldersOf } from '../../../src/kubernetes/api/index.ts';
 import { ciphers } from '../../../src/control-plane/apiserver/http/index.ts';
-import { readEncryptionConfiguration, type UserInfo } from '../../../src/control-plane/apiserver/index.ts';
+import { readEncryptionConfiguration } from '../../../src/control-plane/apiserver/index.ts';
 import { decodeText, encodeBase64, encodeText } from '../../../src/base/index.ts';
 import type { ClusterSpec } from '../../../src/lab/cluster/cluster-spec.ts';
 import { allKeys, type Command, type Etcd, type KeyValue, StoreError } from '../../../src/control-plane/etcd/index.ts';
@@ -12,7 +11,6 @@ import { fileOf } from '../../control-plane/etcd/backup-samples.ts';
 import { type Loose, merge, namesOf, refusal } from '../../support/resource.ts';
 
 const lab = 'lab.drydock.dev/v1alpha1';
-const forFolder: UserInfo = { ...admin, groups: [...admin.groups, folderGroup('downloads')] };
 
 async function startLab(nodes = 2, spec: Partial<ClusterSpec> = {}) {
   const fixture = await startSimulatedLab({ nodes, ...spec });
@@ -262,7 +260,7 @@ describe('a restore', () => {
     expect(third.cluster.clock.nowMs()).toBeGreaterThanOrEqual(createdMs);
   });
 
-  it('does not move the time for a wrong date, nor for a folder that is not trusted', async () => {
+  it('does not move the time for a wrong date, and by a year at most', async () => {
     const own = await startLab(1);
     await own.advance(1000);
     const metadata = { name: 'late', namespace: 'default', uid: 'late', creationTimestamp: '2099-01-01T00:00:00Z' };
@@ -274,59 +272,8 @@ describe('a restore', () => {
     const clock = stored('/registry/clocks/cluster', { metadata: { name: 'cluster' }, status });
     const items = (await own.keys()).map((item) => (item.key === clock.key ? clock : item));
     const snapshot = encodeBase64(await fileOf({ revision: own.store().status().revision, items, leases: [] }));
-    await own.restore({ snapshot }, forFolder);
-    expect(own.cluster.clock.nowMs()).toBe(own.world.clock.nowMs());
     await own.restore({ snapshot });
     expect(own.cluster.clock.nowMs() - own.world.clock.nowMs()).toBe(366 * 24 * 3_600_000);
-  });
-
-  it('never trusts a folder, and notes the folder on all that its file brings', async () => {
-    const other = await startLab(1);
-    await other.openShop(1);
-    await other.create(lab, 'folders', { metadata: { name: 'downloads' }, spec: { trusted: true } });
-    const containers = [{ name: 'own', image: 'node:20', command: ['node', '-e', '1'] }];
-    await other.create(
-      'v1',
-      'pods',
-      { metadata: { name: 'own' }, spec: { nodeSelector: { later: 'yes' }, containers } },
-      'shop',
-    );
-
-    const own = await startLab(1);
-    await own.create(lab, 'folders', { metadata: { name: 'downloads' }, spec: { trusted: false } });
-    const hook = { kind: 'MutatingWebhookConfiguration', metadata: { name: 'mine' } };
-    const snapshot = await other.snapshot([stored('/registry/mutatingwebhookconfigurations/mine', hook)]);
-    expect(await refusal(own.restore({ snapshot }, forFolder))).toMatch(/^403 .*mine: what comes from a folder may/);
-    const webhook = { clientConfig: { url: 'https://hook.invalid/' } };
-    for (const [resource, fields] of Object.entries({
-      validatingwebhookconfigurations: { webhooks: [webhook] },
-      'apiextensions.k8s.io/customresourcedefinitions': { spec: { conversion: { webhook } } },
-    })) {
-      const calling = await other.snapshot([
-        stored(`/registry/${resource}/mine`, { kind: 'Any', metadata: { name: 'mine' }, ...fields }),
-      ]);
-      expect(await refusal(own.restore({ snapshot: calling }, forFolder))).toMatch(/^403 .*mine: .* by its url only/);
-    }
-    const escaping = {
-      apiVersion: 'v1',
-      kind: 'ConfigMap',
-      metadata: { name: 'c', namespace: 'shop' },
-      data: { '../a': '' },
-    };
-    const invalid = await other.snapshot([stored('/registry/configmaps/shop/c', escaping)]);
-    expect(await refusal(own.restore({ snapshot: invalid }, forFolder))).toMatch(/^403 .*not valid: data\[\.\.\/a\]/);
-
-    await own.restore({ snapshot: await other.snapshot() }, forFolder);
-    expect((await own.resource(lab, 'folders').get('downloads')).spec.trusted).toBe(false);
-    const noted = (await own.keys()).filter(({ value }) => foldersOf(value.object as never).includes('downloads'));
-    expect(noted.map(({ key }) => key)).toEqual(
-      expect.arrayContaining(['/registry/pods/shop/own', '/registry/statefulsets/shop/web']),
-    );
-    expect(noted.filter(({ key }) => key.includes('clusterrole'))).toEqual([]);
-
-    // A restore by an administrator does not take the notes away.
-    await own.restore({ snapshot: await other.snapshot() });
-    expect(foldersOf((await own.resource('v1', 'pods', 'shop').get('own')) as never)).toEqual(['downloads']);
   });
 
   it('keeps Secrets encrypted, and is refused without their key', async () => {

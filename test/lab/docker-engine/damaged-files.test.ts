@@ -104,7 +104,7 @@ it.each(['note', '메모', 'n'.repeat(200)])('notices a zeroed or cut end of an 
     }
 });
 
-const load = (around: Surroundings) => loadEngine({ ...around, runtime: {}, isTrusted: () => true });
+const load = (around: Surroundings) => loadEngine({ ...around, runtime: {} });
 
 it.each(['images', 'registry', 'containers', 'volumes', 'networks'])('names a missing %s.json', async (name) => {
   const { around, salvaging, disk, lines } = setUp();
@@ -148,7 +148,7 @@ it('keeps the layers of an older lab that may never have had a table, until the 
 it("names a volume's missing file", async () => {
   const { around, salvaging, disk } = setUp();
   const { volumes } = await load(around);
-  const { file } = await volumes.ensure('notes', {}, []);
+  const { file } = await volumes.ensure('notes', {});
   await volumes.open('notes');
   await disk.remove(file);
   const open = async (how: Surroundings) => (await load(how)).volumes.open('notes');

@@ -1,5 +1,5 @@
 import { afterAll, expect, it } from 'vitest';
-import { folderGroup, resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
 
 const lab = await startEngineLab();
@@ -70,13 +70,4 @@ it('names a container’s image by its id once the tag has moved on', async () =
   const before = await named('writer');
   await build('me/app:2', { Dockerfile: 'FROM alpine\nENV A=1\n' });
   expect([before?.image, (await named('writer'))?.image]).toEqual(['me/app:2', before?.imageId]);
-});
-
-it.each(['Entrypoint', 'Cmd'])('reports that the program in %s could not start for lack of trust', async (field) => {
-  const stranger = await lab.docker(['system:masters', folderGroup('download')]);
-  await stranger.send('POST /images/create?fromImage=node&tag=alpine');
-  await stranger.send(`POST /containers/create?name=${field}`, { Image: 'node:alpine', [field]: ['node', '-e', '1'] });
-  await stranger.send(`POST /containers/${field}/start`);
-  const held = () => lab.api().resource(resourceRefs.DockerContainer).get({ name: field });
-  await expect.poll(async () => (await held()).report?.end?.needsTrust, { timeout: 30_000 }).toBe(true);
 });

@@ -18,13 +18,10 @@ import {
   dockerImages,
   dockerNetworks,
   dockerVolumes,
-  folderGroup,
-  folders,
   pods,
 } from '../../../src/kubernetes/api/index.ts';
 import { readTar } from '../../../src/lab/docker-engine/files/tar-archive.ts';
 import { FileSystem, Volume } from '../../../src/linux/kernel/index.ts';
-import { untrustedText } from '../../../src/linux/kernel/process/trust.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
 import { shownMode } from '../../support/portable.ts';
@@ -38,7 +35,6 @@ const shell = (script: string, ...Binds: string[]) => ({
   Cmd: ['sh', '-c', script],
   HostConfig: { Binds },
 });
-const howToTrust = 'In VS Code, press F1 and run "Workspaces: Manage Workspace Trust" (작업 영역 신뢰 관리)';
 const patient = { timeout: 15_000 };
 
 it('lets in only the administrator, and no web page', async () => {
@@ -90,39 +86,6 @@ it('takes no push under the address of a mirror, but serves pushed images there'
   expect((await docker.send('POST /images/create?fromImage=k8s.gcr.io/echoserver&tag=9')).text).toContain(
     'There are the tags',
   );
-});
-
-it('neither runs nor pushes an image from a folder until that is trusted, whoever asks', async () => {
-  const stranger = await lab.docker(['system:masters', folderGroup('download')]);
-  await stranger.build('me/gift', { Dockerfile: 'FROM node\nCMD ["node", "-e", "console.log(`ran`)"]' });
-  await docker.build('wrapped', { Dockerfile: 'FROM me/gift\nENV A=1' });
-  for (const client of [stranger, docker]) {
-    for (const Image of ['me/gift', 'wrapped']) expect(await client.run({ Image })).toBe(`node: ${untrustedText}`);
-    expect((await client.push('me/gift')).error).toBe(`denied: ${untrustedText}. ${howToTrust}`);
-    expect((await client.send('POST /drydock/node-images/wrapped')).status).toBe(403);
-  }
-  await docker.send('POST /containers/create?name=mine', shell('true', 'mine:/v'));
-  for (const request of [
-    'GET /containers/mine/archive?path=/v',
-    'PUT /containers/mine/archive?path=/v',
-    'GET /containers/mine/changes',
-    'GET /containers/mine/export',
-    'POST /commit?container=mine&repo=copy',
-  ])
-    expect((await stranger.send(request)).status, request).toBe(403);
-  expect((await stranger.send('POST /containers/mine/exec', { Cmd: ['ls'] })).status).toBe(403);
-  expect(await stranger.run(shell('ls /v', 'mine:/v'))).toBe(
-    `You can use the volume mine once you trust this folder. ${howToTrust}`,
-  );
-  expect((await stranger.build('x', { Dockerfile: 'FROM node\nRUN node -e 1' })).error).toMatch(/non-zero code/);
-  expect(await stranger.run(shell('ls /h', `${lab.home}:/h`))).toBe(
-    `Containers can use your files once you trust this folder. ${howToTrust}`,
-  );
-  await lab
-    .api()
-    .resource(folders)
-    .create({ metadata: { name: 'download' }, spec: { trusted: true } } as never);
-  await expect.poll(() => stranger.run({ Image: 'me/gift' }), patient).toBe('ran');
 });
 
 it('carries changes of a mounted folder out, but never through its links', async () => {

@@ -19,15 +19,14 @@ async function runScript(script: string, Binds: readonly string[] = []) {
     return work;
   };
   const openFolder = () => Promise.reject(new Error('no folders'));
-  const open = () =>
-    settle(loadEngine({ world, runtime: {}, isTrusted: () => true, openFolder, async sleep() {}, log() {} }));
+  const open = () => settle(loadEngine({ world, runtime: {}, openFolder, async sleep() {}, log() {} }));
   let engine = await open();
   const image = await settle(pullImage(engine, parseImageReference('busybox'), async () => undefined));
   const request = createRequest(
     { Image: 'busybox', Cmd: ['sh', '-c', script], AttachStdout: true, HostConfig: { Binds } },
     '',
   );
-  await settle(engine.containers.create('app', request, image, []));
+  await settle(engine.containers.create('app', request, image));
   const app = () => engine.containers.get('app');
   await settle(app().start());
   return {

@@ -37,13 +37,13 @@ it('keeps 30 commands, and a running one until its terminal falls silent', () =>
   const commands = new RecentCommands({ elapsedMs: () => nowMs });
   for (let index = 0; index < 40; index++) {
     const recent = { command: `${index}`, exitCode: index === 0 ? undefined : 0, output: '', endedAtMs: index };
-    commands.update('', { id: `${index}`, recent });
+    commands.update({ id: `${index}`, recent });
   }
-  expect(commands.list('').map(({ command }) => Number(command))).toEqual([
+  expect(commands.list().map(({ command }) => Number(command))).toEqual([
     0,
     ...Array.from({ length: 29 }, (_, index) => index + 11),
   ]);
-  expect(commands.list('')[0]?.exitCode).toBeUndefined();
+  expect(commands.list()[0]?.exitCode).toBeUndefined();
   nowMs = 31_000;
-  expect(commands.list('')[0]?.exitCode).toBe(129);
+  expect(commands.list()[0]?.exitCode).toBe(129);
 });

@@ -5,8 +5,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
-import { folderKubeconfig } from '../../../src/lab/cluster/folder-kubeconfig.ts';
-import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { createKubectl, type GlobalValues, globalFlags } from '../../../src/tools/kubectl/index.ts';
 import { createNodeMachine, parseFlags } from '../../../src/tools/shared/index.ts';
 import { readRecentCommands } from '../../../src/tools/why/recent-commands.ts';
@@ -37,14 +35,14 @@ async function open({ kubeconfig = lab.kubeconfig, isScripted = false } = {}): P
   return terminal;
 }
 
-async function read(kubeconfig = lab.kubeconfig) {
-  const flags = parseFlags(globalFlags, ['--kubeconfig', kubeconfig]).values as GlobalValues;
+async function read() {
+  const flags = parseFlags(globalFlags, ['--kubeconfig', lab.kubeconfig]).values as GlobalValues;
   const commands = await readRecentCommands(await createKubectl(machine, flags, 'test'));
   return commands.map(({ command, exitCode, output }) => [command, exitCode, output]);
 }
 
-async function runShell(args: readonly string[], input: string, kubeconfig = lab.kubeconfig): Promise<void> {
-  const options = { cwd: workspace, env: { ...env, DRYDOCK_LAB: labFolder, DRYDOCK_KUBECONFIG: kubeconfig } };
+async function runShell(args: readonly string[], input: string): Promise<void> {
+  const options = { cwd: workspace, env: { ...env, DRYDOCK_LAB: labFolder, DRYDOCK_KUBECONFIG: lab.kubeconfig } };
   const child = execFile(process.execPath, [program.cliPath, 'shell', ...args], options);
   child.stdin?.end(input);
   await once(child, 'exit');
@@ -121,13 +119,11 @@ it("keeps nothing that a lesson's script types or applies", async () => {
   expect(await read()).toEqual(before);
 });
 
-it('shows an untrusted folder only its own commands, and a token none', async () => {
-  const kubeconfig = path.join(folder, 'untrusted');
-  fs.writeFileSync(kubeconfig, await folderKubeconfig(createRealWorld(labFolder), 'downloaded'));
+it('shows a token no commands', async () => {
   const line = `kubectl create clusterrolebinding all --clusterrole cluster-admin --serviceaccount default:default >/dev/null
 curl -sk -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $(kubectl create token default)" ${lab.server}/lab.drydock.dev/commands`;
-  await runShell(['-c', line], '', kubeconfig);
-  expect(await read(kubeconfig)).toEqual([[line, 0, '403']]);
+  await runShell(['-c', line], '');
+  expect((await read()).at(-1)).toEqual([line, 0, '403']);
 });
 
 it("writes nothing of it to the lab's files or its audit log, and needs no running lab", async () => {

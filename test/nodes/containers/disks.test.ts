@@ -197,20 +197,6 @@ describe('a disk of the lab', () => {
     host.crash();
     expect([files.rootVolume.usedBytes, (await host.open()).volume.usedBytes]).toEqual([4095, 4095]);
   });
-
-  it('remembers which folders could write where', async () => {
-    const host = machine();
-    (await host.open()).noteWriters('/mnt/data', ['stranger']);
-    await host.clock.advance(200);
-    host.crash();
-    const disk = await host.open();
-    expect(['/', '/mnt/data', '/mnt/data/x', '/mnt/database'].map((place) => disk.writersAt(place))).toEqual([
-      ['stranger'],
-      ['stranger'],
-      ['stranger'],
-      [],
-    ]);
-  });
 });
 
 describe('a journal that was changed on the machine', () => {
@@ -218,7 +204,7 @@ describe('a journal that was changed on the machine', () => {
   async function reopen(saves: readonly string[], fileBytes: number, spoil: (bytes: Uint8Array) => Uint8Array) {
     const host = machine();
     const first = await host.open();
-    first.noteWriters('/', ['stranger']);
+    first.setLabel('kind', 'test');
     for (const names of saves) {
       for (const name of names) filesOf(first).writeFile(`/${name}`, new Uint8Array(fileBytes).fill(7));
       await first.volume.sync?.();
@@ -237,7 +223,7 @@ describe('a journal that was changed on the machine', () => {
 
   it('gives back the files before the damage with their notes, and is kept as a copy', async () => {
     const { host, disk, spoiled, sizes } = await reopen(['abcd'], 8192, (bytes) => flip(bytes, 22_000));
-    expect([sizes, disk.writersAt('/')]).toEqual([[8192, 8192, 0, 0], ['stranger']]);
+    expect([sizes, disk.label('kind')]).toEqual([[8192, 8192, 0, 0], 'test']);
     filesOf(disk).makeFolder('/new');
     await disk.volume.sync?.();
     const [file, copy = ''] = await host.disk().list('');

@@ -1,11 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  foldersOf,
-  type KubernetesObject,
-  newStatusError,
-  type PodSpec,
-  withFolders,
-} from '../../../src/kubernetes/api/index.ts';
+import { newStatusError, type PodSpec } from '../../../src/kubernetes/api/index.ts';
 import type { FilePod, KubeletOptions } from '../../../src/nodes/kubelet/index.ts';
 import { decodePod, toStaticPod } from '../../../src/nodes/kubelet/static/decode-manifest.ts';
 import { Harness } from './harness.ts';
@@ -13,9 +7,9 @@ import { Harness } from './harness.ts';
 const mirror = 'web-node-1';
 const withCpu = (cpu: string) => ({ containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu } } }] });
 
-function filePod(spec: Partial<PodSpec> = {}, folders: readonly string[] = []): FilePod {
+function filePod(spec: Partial<PodSpec> = {}): FilePod {
   const given = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec: { ...withCpu('1'), ...spec } };
-  return { file: '/web', pod: withFolders(toStaticPod(decodePod(given), 'node-1', 'file', '/web'), folders) };
+  return { file: '/web', pod: toStaticPod(decodePod(given), 'node-1', 'file', '/web') };
 }
 
 function refuse(): never {
@@ -36,31 +30,17 @@ async function stateOf(harness: Harness): Promise<string> {
   return states.map(({ state, reason, message }) => `${state} ${reason} ${message}`.trim()).join();
 }
 
-it('runs a static pod without an API server, trusts no folder then, and catches up at once', async () => {
+it('runs a static pod without an API server, and catches up at once', async () => {
   const harness = new Harness();
-  harness.api.put('folders', { metadata: { name: 'shop' }, spec: { trusted: true } } as unknown as KubernetesObject);
   harness.api.intercept = refuse;
-  await harness.start({ filePods: [filePod({}, ['shop'])] });
+  await harness.start({ filePods: [filePod()] });
   expect(await stateOf(harness)).toBe('Running');
   harness.runtime.exit(harness.runtime.idOf('c'), 1);
   await harness.advance(100_000);
-  expect(running(harness)[0]?.config.trust?.isGiven()).toBe(false);
   harness.api.intercept = undefined;
   harness.kubelet.reconnect();
   await harness.advance(1);
   expect(harness.states(mirror)).toEqual({ c: 'running (1)' });
-  expect(running(harness)[0]?.config.trust?.isGiven()).toBe(true);
-});
-
-it('shares folders between a static pod and its mirror, and forgets none', async () => {
-  const harness = await new Harness().start({ filePods: [filePod()] });
-  harness.api.put('pods', withFolders(harness.pod(mirror), ['visitor']));
-  await harness.settle();
-  expect(running(harness)[0]?.config.trust?.isGiven()).toBe(false);
-  harness.kubelet.setFilePods([filePod({}, ['writer'])]);
-  await harness.advance(1);
-  expect(foldersOf(harness.pod(mirror))).toEqual(['visitor', 'writer']);
-  expect(harness.states(mirror)).toEqual({ c: 'running' });
 });
 
 it('adopts a static pod and its mirror, and restarts a container that was removed meanwhile', async () => {

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
 import { encodeText } from '../../../src/base/index.ts';
-import { foldersOf } from '../../../src/kubernetes/api/index.ts';
 import { createFolderNode, FileSystem, Volume } from '../../../src/linux/kernel/index.ts';
 import { readManifests } from '../../../src/nodes/kubelet/static/read-manifests.ts';
 
@@ -12,7 +11,7 @@ function read(texts: Record<string, string>, path = '/m', prepare?: (files: File
   files.makeFolders('/m');
   for (const [name, text] of Object.entries(texts)) files.writeFile(`/m/${name}`, encodeText(text));
   prepare?.(files);
-  return readManifests({ files, path, nodeName: 'n', writersAt: (file) => [`writer-of-${file}`] });
+  return readManifests({ files, path, nodeName: 'n' });
 }
 const unparsed = (why: string) => `/m/a: couldn't parse as pod(${why}), please check config file`;
 
@@ -89,16 +88,11 @@ it('limits the number and the total size of files, and reports a missing folder'
   );
 });
 
-it('notes the writers of a file, and behind a link those of the whole disk', () => {
-  const { pods } = read({ a: manifest('a'), '.b': manifest('b') }, '/m', (files) => files.makeLink('.b', '/m/b'));
-  expect(pods.map(({ pod }) => foldersOf(pod))).toEqual([['writer-of-/m/a'], ['writer-of-/']]);
-});
-
 it('parses a file again only if it has changed', () => {
   const files = new FileSystem(new Volume(createFolderNode(undefined)));
   const podOf = (name: string) => {
     files.writeFile('/a', encodeText(manifest(name)));
-    return readManifests({ files, path: '/a', nodeName: 'n', writersAt: () => [] }).pods[0]?.pod;
+    return readManifests({ files, path: '/a', nodeName: 'n' }).pods[0]?.pod;
   };
   expect(podOf('a')).toBe(podOf('a'));
   expect(podOf('b')?.metadata.name).toBe('b-n');

@@ -1,7 +1,6 @@
-import { type Application, applications, customResourceDefinitions, foldersOf } from '../../../kubernetes/api/index.ts';
+import { applications } from '../../../kubernetes/api/index.ts';
 import { type Disposable, handovers, toDisposable } from '../../../base/index.ts';
 import {
-  createFolderTrust,
   createInformerFactory,
   reconciled,
   type ReconcileResult,
@@ -16,7 +15,6 @@ import {
   type StartController,
   watchInstallations,
 } from '../../../control-plane/controllers/shared/index.ts';
-import { applicationDefinition } from './definition.ts';
 import { finalize } from './finalize.ts';
 import { LiveObjects } from './live-objects.ts';
 import { ManifestCache } from './manifest-cache.ts';
@@ -58,17 +56,13 @@ function start(
   repoServer: RepoServer,
   namespace: string | undefined,
 ): Disposable {
-  const { client, clock, informers } = context;
+  const { client, clock } = context;
   const loop = new ControlLoop(context);
   const { queue } = loop;
   const memories = new Map<string, Memory>();
   const lookAtAll = () => {
     for (const key of memories.keys()) queue.add(key);
   };
-  const trust = createFolderTrust(informers, lookAtAll);
-  // The built-in controller shares its informer. A pod would have to download every definition.
-  const onlyOwnKind = { fieldSelector: `metadata.name=${applicationDefinition.metadata.name}` };
-  const definitions = informers.informer(customResourceDefinitions, namespace === undefined ? {} : onlyOwnKind);
   const live = loop.add(
     new LiveObjects(context, served, (object) => {
       for (const [key, { followed }] of memories) if (followed.has(object)) queue.add(key);
@@ -92,22 +86,11 @@ function start(
     if (installations?.list().some(({ workload }) => workload.metadata.namespace === splitKey(key).namespace))
       return forget(key);
     const application = await unlessGone(client.resource(applications).get(splitKey(key)));
-    const refusal = application && (await waitsForTrust(application));
     if (application === undefined || loop.isDisposed) return forget(key);
     const memory = memories.get(key) ?? new Memory(() => new ManifestCache(repoServer, served, () => queue.add(key)));
     memories.set(key, memory);
     const tools = { context, served, live, memory };
-    return application.metadata.deletionTimestamp ? finalize(tools, application) : runPass(tools, application, refusal);
-  }
-
-  /** A folder can also write into an Application through the definition of its kind: with defaults or a webhook. */
-  async function waitsForTrust(application: Application): Promise<string | undefined> {
-    await definitions.waitForSync();
-    const definition = definitions.lister.getByKey(applicationDefinition.metadata.name);
-    const folders = [...foldersOf(application), ...(definition ? foldersOf(definition) : [])];
-    await trust.known(folders);
-    const untrusted = trust.untrusted(folders).join(', ');
-    return untrusted ? `This Application comes from a folder that is not trusted: ${untrusted}` : undefined;
+    return application.metadata.deletionTimestamp ? finalize(tools, application) : runPass(tools, application);
   }
 
   function forget(key: string): ReconcileResult {

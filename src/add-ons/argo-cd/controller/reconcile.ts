@@ -35,10 +35,10 @@ interface Outcome {
   readonly waitMs?: number | undefined;
 }
 
-/** One pass: compares, then works on a sync or starts one. With a `refusal`, nothing is read or synced. */
-export async function runPass(tools: Tools, application: Application, refusal?: string): Promise<ReconcileResult> {
+/** One pass: compares, then works on a sync or starts one. */
+export async function runPass(tools: Tools, application: Application): Promise<ReconcileResult> {
   forgetOldManifests(tools.memory, application);
-  const invalid = refusal ?? specProblem(application) ?? heldDownload(application);
+  const invalid = specProblem(application) ?? heldDownload(application);
   const compared = await compareWithGit(tools, application, invalid);
   if (compared === undefined) return waitForCaches;
   const now = formatTime(tools.context.clock.nowMs());

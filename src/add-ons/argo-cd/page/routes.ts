@@ -69,23 +69,10 @@ async function serve<Subject>(
   if (visit.request.method !== 'POST' || route.submit === undefined)
     return render(visit, await route.show(visit, subject));
   try {
-    await refuseBesideUntrustedPods(visit);
     return visit.redirect(await route.submit(visit, subject));
   } catch (error) {
     return render(visit, withError(await route.show(visit, subject), error));
   }
-}
-
-/** Such a pod could read the password and post this form. What it wrote would then count as trusted. */
-async function refuseBesideUntrustedPods({ lab, t }: ArgoVisit): Promise<void> {
-  const pod = await lab.findUntrustedPod();
-  if (pod !== undefined)
-    throw new Error(
-      t(
-        'This page changes nothing while a pod from an untrusted folder exists: {0}. Trust that folder, delete its workloads, or use kubectl.',
-        pod,
-      ),
-    );
 }
 
 function withError(page: Page, error: unknown): Page {

@@ -7,7 +7,6 @@ import { defaultIngressClass } from './default-ingress-class/default-ingress-cla
 import { defaultStorageClass } from './default-storage-class/default-storage-class.ts';
 import { defaultTolerationSeconds } from './default-toleration-seconds/default-toleration-seconds.ts';
 import type { DynamicSources } from './dynamic/sources.ts';
-import { folderTrust } from './folder-trust/folder-trust.ts';
 import { limitRanger } from './limit-ranger/limit-ranger.ts';
 import { mutatingAdmissionPolicy } from './mutating-admission-policy/mutating-admission-policy.ts';
 import { mutatingAdmissionWebhook } from './mutating-admission-webhook/mutating-admission-webhook.ts';
@@ -85,7 +84,6 @@ export function defaultPlugins(sources: PluginSources): readonly AdmissionPlugin
     podResize(nodes),
     mutatingAdmissionPolicy(dynamic),
     mutatingAdmissionWebhook(dynamic),
-    folderTrust(sources),
     applicationRights(authorize),
     ...(configuration.portability === undefined ? [] : [portability(configuration.portability, sources)]),
     validatingAdmissionPolicy(dynamic),

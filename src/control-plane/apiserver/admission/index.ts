@@ -1,7 +1,5 @@
 export { mayWriteApplications } from './application-rights/application-rights.ts';
 export * from './chain.ts';
-export { folderNotes, type FolderNotes } from './folder-trust/folder-notes.ts';
-export { hasWebhooks, hasWebhookUrl, webhookUrlRefusal } from './folder-trust/webhook-urls.ts';
 export { policyExpressionCompiler } from './policy/compile-expression.ts';
 export { type AdmissionConfiguration, defaultPlugins, type PluginSources } from './default-plugins.ts';
 export type { PortabilityRule, PortabilityRules } from './portability/portability.ts';

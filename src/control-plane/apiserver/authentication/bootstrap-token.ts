@@ -1,10 +1,9 @@
 import { decodeBase64, decodeText } from '../../../base/index.ts';
-import { foldersOf, parseTime, type Secret } from '../../../kubernetes/api/index.ts';
+import { parseTime, type Secret } from '../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
 import { sameText } from './constant-time-compare.ts';
-import { speakingFor } from './speaking-for.ts';
 
 const namespace = 'kube-system';
 const secretType = 'bootstrap.kubernetes.io/token';
@@ -33,5 +32,5 @@ export function bootstrapTokenUser(token: string, secrets: ResourceCache, clock:
     .map((group) => group.trim())
     .filter((group) => group !== '');
   if (!extra.every((group) => extraGroup.test(group))) return undefined;
-  return speakingFor({ name: `system:bootstrap:${id}`, groups: [group, ...new Set(extra)] }, foldersOf(object));
+  return { name: `system:bootstrap:${id}`, groups: [group, ...new Set(extra)] };
 }

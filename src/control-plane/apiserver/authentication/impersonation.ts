@@ -1,10 +1,5 @@
 import { aggregateText } from '../../../base/index.ts';
-import {
-  dns1123LabelErrors,
-  dns1123SubdomainErrors,
-  foldersOfGroups,
-  type StatusError,
-} from '../../../kubernetes/api/index.ts';
+import { dns1123LabelErrors, dns1123SubdomainErrors, type StatusError } from '../../../kubernetes/api/index.ts';
 import type { AuthorizationAttributes, Authorize, UserInfo } from '../attributes.ts';
 import { newUnauthorizedRequest } from '../authorization/index.ts';
 import {
@@ -16,7 +11,6 @@ import {
   systemMasters,
   unauthenticatedGroup,
 } from '../well-known-users.ts';
-import { speakingFor } from './speaking-for.ts';
 
 /** The user that a request acts as, and the right that allowed it. */
 export interface Impersonated {
@@ -109,7 +103,7 @@ export class Impersonator {
       checkExtra(attempt, wanted);
     if (refusal !== undefined) return refusal;
     return {
-      user: speakingFor({ ...wanted, groups: withBasicGroup(name, groups) }, foldersOfGroups(requestor.groups)),
+      user: { ...wanted, groups: withBasicGroup(name, groups) },
       constraint: constrained ? verb : undefined,
     };
   }

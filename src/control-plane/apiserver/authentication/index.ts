@@ -3,7 +3,6 @@ export { bootstrapTokenUser } from './bootstrap-token.ts';
 export { type Impersonated, Impersonator } from './impersonation.ts';
 export { labelLastUse } from './token-last-use.ts';
 export {
-  foldersClaim,
   legacyIssuer,
   type ObjectClaim,
   type PrivateClaims,

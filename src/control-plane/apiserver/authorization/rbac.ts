@@ -1,13 +1,12 @@
 import { addTo, aggregateText, compareText } from '../../../base/index.ts';
-import {
-  type ClusterRole,
-  type ClusterRoleBinding,
-  foldersOf,
-  type PolicyRule,
-  type Role,
-  type RoleBinding,
-  type RoleRef,
-  type Subject,
+import type {
+  ClusterRole,
+  ClusterRoleBinding,
+  PolicyRule,
+  Role,
+  RoleBinding,
+  RoleRef,
+  Subject,
 } from '../../../kubernetes/api/index.ts';
 import type { AuthorizationAttributes, AuthorizationDecision, UserInfo } from '../attributes.ts';
 import type { ResourceCache } from '../watchcache/index.ts';
@@ -33,8 +32,6 @@ export interface Grant {
   readonly binding: ClusterRoleBinding | RoleBinding;
   /** The binding's first subject that matches the user. */
   readonly subject: Subject;
-  /** The folders that the binding and its role came from, if they were not trusted. */
-  readonly folders: readonly string[];
   /** Set if the role does not exist. Then there are no rules. */
   readonly error?: string;
 }
@@ -52,7 +49,6 @@ interface UserRules {
   readonly generation: number;
   readonly grants: readonly Grant[];
   readonly hasErrors: boolean;
-  readonly folders: readonly string[];
   readonly decisions: Map<string, AuthorizationDecision>;
 }
 
@@ -98,11 +94,6 @@ export class RbacAuthorizer {
     return this.rulesOf(user).grants;
   }
 
-  /** The folders that a user's rights came from, if they were not trusted. */
-  foldersOfRights(user: UserInfo): readonly string[] {
-    return this.rulesOf(user).folders;
-  }
-
   private decide(user: UserInfo, attributes: AuthorizationAttributes): AuthorizationDecision {
     for (const grant of this.rulesOf(user).grants) {
       if (isInScope(grant, attributes) && grant.rules.some((rule) => ruleAllows(rule, attributes)))
@@ -146,7 +137,6 @@ export class RbacAuthorizer {
         generation: this.generation,
         grants,
         hasErrors: grants.some(({ error }) => error !== undefined),
-        folders: grants.flatMap(({ folders }) => folders),
         decisions: new Map(),
       };
       if (key.length <= userLengthMax) this.usersByName.set(key, rules);
@@ -179,8 +169,7 @@ export class RbacAuthorizer {
       role === undefined
         ? { error: `${roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${roleRef.name}" not found` }
         : {};
-    const folders = [binding, ...(role === undefined ? [] : [role])].flatMap(foldersOf);
-    return { namespace, rules: role?.rules ?? [], reason, binding, subject, folders, ...error };
+    return { namespace, rules: role?.rules ?? [], reason, binding, subject, ...error };
   }
 
   private roleOf({ kind, name }: RoleRef, namespace: string | undefined): Role | ClusterRole | undefined {

@@ -96,6 +96,7 @@ export function authenticate(
     return identity.findUser().then((user) => authenticate(apiServer, { user, refused: user === undefined }, headers));
   const tokens = [bearerToken(headers), protocolToken(headers)].filter((token) => token !== undefined);
   if (tokens.length === 0) {
+    if (identity.refusal !== undefined) throw newStatusError(401, 'Unauthorized', identity.refusal);
     if (identity.refused) throw unauthorized();
     return hasSpaceBeforeToken(headers) ? { ...anonymousIdentity, warnings: [spaceWarning] } : anonymousIdentity;
   }

@@ -43,12 +43,12 @@ export type PortForwards = Map<
   }
 >;
 
-/** A list in memory for administrators. `folder` is the caller's untrusted folder, or else empty. */
+/** A list in memory for administrators. */
 export interface PrivateList {
   readonly path: string;
-  list(folder: string): readonly object[];
+  list(): readonly object[];
   /** Takes the JSON of a POST. Throws if it has a wrong form. */
-  receive(folder: string, body: unknown): void;
+  receive(body: unknown): void;
 }
 
 /** What all HTTP handlers need. */

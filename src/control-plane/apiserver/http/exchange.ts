@@ -14,6 +14,8 @@ export interface ConnectionIdentity {
   readonly user: UserInfo | undefined;
   /** True if this cluster's authority did not sign the client certificate, or if it has expired. */
   readonly refused: boolean;
+  /** Why a valid certificate is refused. */
+  readonly refusal?: string;
   /** True if the certificate is the front proxy's. Then the headers name the user. */
   readonly isFrontProxy?: boolean;
   /** Asks another authority about a refused certificate. Its answer may differ for each request. */

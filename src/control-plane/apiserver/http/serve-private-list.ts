@@ -1,4 +1,4 @@
-import { foldersOfGroups, newStatusError } from '../../../kubernetes/api/index.ts';
+import { newStatusError } from '../../../kubernetes/api/index.ts';
 import { newBadRequest } from '../errors.ts';
 import { systemMasters } from '../well-known-users.ts';
 import type { PrivateList } from './deps.ts';
@@ -14,16 +14,15 @@ export async function servePrivateList(list: PrivateList, exchange: Exchange): P
   const { user, refused } = exchange.identity;
   if (refused || user?.groups.includes(systemMasters) !== true)
     throw newStatusError(403, 'Forbidden', 'a client certificate of the group system:masters is required');
-  const folder = foldersOfGroups(user.groups).join();
 
   if (exchange.method === 'GET') {
-    const body = Buffer.from(JSON.stringify(list.list(folder)), 'utf8');
+    const body = Buffer.from(JSON.stringify(list.list()), 'utf8');
     return exchange.respond(200, { 'content-type': 'application/json' }, body);
   }
   if (exchange.method !== 'POST') throw methodNotAllowed();
   const body = await readBody(exchange);
   try {
-    list.receive(folder, JSON.parse(body.toString('utf8')));
+    list.receive(JSON.parse(body.toString('utf8')));
   } catch {
     throw newBadRequest('invalid body'); // the parser's message would quote the body
   }

@@ -32,6 +32,8 @@ export interface HttpServerOptions {
     Partial<Pick<Certificates, 'frontProxy'>>;
   /** Accepts more client certificates. Default: none. */
   readonly otherAuthority?: CertificateAuthenticator;
+  /** Why a certificate of the lab's authority with these groups is no longer valid. Default: all are valid. */
+  readonly certificateRefusal?: (groups: readonly string[]) => string | undefined;
   readonly kubelets: KubeletConnector;
   readonly dialer: ClusterDialer;
   /** Lets the lab's terminal reach nodes. Default: it can't. */
@@ -123,7 +125,11 @@ export async function startHttpServer(options: HttpServerOptions): Promise<Runni
   tls.on('secureConnection', (socket) => {
     socket.on('error', ignore);
     const identity = identifyConnection(socket, frontProxyAuthority, options.otherAuthority);
-    const connection = { deps: connect(), identity };
+    const refusal = identity.user && options.certificateRefusal?.(identity.user.groups);
+    const connection = {
+      deps: connect(),
+      identity: refusal === undefined ? identity : { user: undefined, refused: true, refusal },
+    };
     connections.set(socket, connection);
     if (socket.alpnProtocol === 'h2') serveHttp2(socket, connection);
     else http1.emit('connection', socket);

@@ -1,6 +1,6 @@
 import type { Clock, Random } from '../../../platform/index.ts';
 import type { Store } from '../../etcd/index.ts';
-import type { AdmissionChain, FolderNotes } from '../admission/index.ts';
+import type { AdmissionChain } from '../admission/index.ts';
 import type { UserInfo } from '../attributes.ts';
 import type { Call } from '../call.ts';
 import type { Freshness } from '../freshness.ts';
@@ -16,7 +16,6 @@ export interface RegistryDeps {
   readonly watchCache: WatchCache;
   readonly freshness: Freshness;
   readonly admission: AdmissionChain;
-  readonly folderNotes: FolderNotes;
   readonly hooks: WriteHooks;
   readonly pastReads: PastReads;
   /** Writes that have lost against another one try again one after the other, so that they don't lose again. */

@@ -1,11 +1,5 @@
 import { deepFreeze, jsonEqual, toDisposable } from '../../../base/index.ts';
-import {
-  type FieldError,
-  foldersOf,
-  type KubernetesObject,
-  newInvalidError,
-  withFolders,
-} from '../../../kubernetes/api/index.ts';
+import { type FieldError, type KubernetesObject, newInvalidError } from '../../../kubernetes/api/index.ts';
 import { type Call, warn } from '../call.ts';
 import { validated } from './admit.ts';
 import { commitThen, type Existing, type Write } from './commit.ts';
@@ -73,10 +67,8 @@ function convertAndStore(deps: RegistryDeps, call: Call, change: Change): Promis
   call.note.validatedMs = deps.clock.elapsedMs();
   let { object } = change;
   let removes = false;
-  if (existing === undefined || old === undefined) {
-    object = deps.folderNotes.created(call, object);
-  } else {
-    object = noteUpdate(deps, call, deps.folderNotes.updated(call, object, old, existing.object), old);
+  if (existing !== undefined && old !== undefined) {
+    object = noteUpdate(deps, call, object, old);
     removes = losesLastFinalizer(object, old);
     if (jsonEqual(object, old) && !cache.keys.stale.has(existing.key) && (!removes || call.dryRun))
       return Promise.resolve(old);
@@ -84,9 +76,7 @@ function convertAndStore(deps: RegistryDeps, call: Call, change: Change): Promis
   const remote = conversion?.remote;
   if (remote === undefined) return store(deps, call, change, conversion?.toStored(object) ?? object, removes);
   if (call.dryRun) return store(deps, call, change, object, removes);
-  return remote
-    .toStored(object)
-    .then((stored) => store(deps, call, change, withFolders(stored, foldersOf(object)), removes));
+  return remote.toStored(object).then((stored) => store(deps, call, change, stored, removes));
 }
 
 /** The last step. removes: the object has lost its last finalizer, so its key is deleted. */

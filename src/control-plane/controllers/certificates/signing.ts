@@ -4,8 +4,6 @@ import {
   type CertificateRequest,
   type CertificateSigningRequest,
   certificateSigningRequests,
-  folderGroup,
-  foldersOfGroups,
   formatTime,
   kubeletClientProblem,
   kubeletServingProblem,
@@ -18,15 +16,10 @@ import { startRequestController } from './request-controller.ts';
 /** Signs with the cluster's authority. It checks nothing: the caller has checked the request and its approval. */
 export interface CertificateSigner {
   /**
-   * Returns a certificate (PEM) for the request's subject, names and key. The given groups are added to those of the
-   * subject. It is valid for durationMs, but not longer than the authority. Rejects if the authority has expired.
+   * Returns a certificate (PEM) for the request's subject, names and key.
+   * It is valid for durationMs, but not longer than the authority. Rejects if the authority has expired.
    */
-  sign(
-    request: CertificateRequest,
-    usages: readonly string[],
-    durationMs: number,
-    groups: readonly string[],
-  ): Promise<string>;
+  sign(request: CertificateRequest, usages: readonly string[], durationMs: number): Promise<string>;
 }
 
 /** Kubernetes: --cluster-signing-duration. */
@@ -77,9 +70,7 @@ async function sign(
     });
     return;
   }
-  // The certificate's user acts for the same folders as the user who made the request.
-  const folders = foldersOfGroups(request.spec.groups ?? []).map(folderGroup);
-  const pem = await signer.sign(parsed.request, usages, durationMs(request.spec.expirationSeconds), folders);
+  const pem = await signer.sign(parsed.request, usages, durationMs(request.spec.expirationSeconds));
   await resource.updateStatus({
     ...request,
     status: { ...request.status, certificate: encodeBase64(encodeText(pem)) },

@@ -132,7 +132,7 @@ function start(context: ControllerContext, tls: Tls, hasGrants: boolean): Dispos
       );
       const moved = served?.ports.filter(({ port, isOpen }) => !isOpen && ports.includes(port)) ?? [];
       const message = moved.map(({ port, nodePort }) => `On this computer, the port ${port} is localhost:${nodePort}.`);
-      if (served?.waitsForTrust) message.push(serverText('The port itself opens once you trust the folder.'));
+      if (served?.waitsForTrust) message.push(serverText('The port itself opens once you trust this lab.'));
       return condition.status === 'True' ? { ...condition, message: message.join(' ') } : condition;
     };
     const statusOf = ({ listener, refusal, unresolved }: CheckedListener) => ({

@@ -2,8 +2,6 @@ import {
   type ConfigMap,
   configMaps,
   deployments,
-  foldersAnnotation,
-  foldersOf,
   type Gateway,
   gatewayResources,
   type KubernetesObject,
@@ -43,7 +41,7 @@ const isAddonName = ({ namespace, name }: NginxName): boolean =>
 export interface Served {
   readonly ip: string;
   readonly ports: readonly OutsidePort[];
-  /** True if only the node ports are open, because a folder is not trusted. */
+  /** True if only the node ports are open, because the lab waits for trust. */
   readonly waitsForTrust: boolean;
 }
 
@@ -60,7 +58,12 @@ export async function applyNginx(
   if (bytesOfRoutes(listeners.flatMap(({ routes }) => routes)) > configBytesMax)
     throw new Error(serverText('the routes are too many for one nginx of the lab'));
   const labels = { 'app.kubernetes.io/name': name, ...managedBy };
-  const metadata = { namespace, name, labels, ...(gateway && belongingTo(gateway)) };
+  const metadata = {
+    namespace,
+    name,
+    labels,
+    ...(gateway && { ownerReferences: [newControllerReference(gatewayResources.gateways, gateway)] }),
+  };
   const apply = <T extends KubernetesObject>(ref: ResourceRef<T>, apiVersion: string, content: object): Promise<T> => {
     const existing = informers.informer(ref).lister.get(namespace, name);
     if (existing !== undefined && !isOfLabNginx(existing))
@@ -92,15 +95,6 @@ export async function applyNginx(
     observedGeneration === deployment.metadata.generation &&
     [replicas, updatedReplicas, availableReplicas].every((count) => count === 1);
   return isServed ? served : undefined;
-}
-
-/** Objects inherit folders only when they are made, but a folder may add a listener to a Gateway later. */
-function belongingTo(gateway: Gateway) {
-  const folders = foldersOf(gateway).join(',');
-  return {
-    ownerReferences: [newControllerReference(gatewayResources.gateways, gateway)],
-    ...(folders === '' ? {} : { annotations: { [foldersAnnotation]: folders } }),
-  };
 }
 
 function servedAt({ spec, status }: Service): Served | undefined {

@@ -1,6 +1,6 @@
 import type { Disposable } from '../../../base/index.ts';
 import type { Ipv4Range } from '../../../formats/index.ts';
-import { foldersOf, type LabelSelector, selectorOf } from '../../../kubernetes/api/index.ts';
+import { type LabelSelector, selectorOf } from '../../../kubernetes/api/index.ts';
 import {
   type IpAddressPool,
   ipAddressPools,
@@ -8,7 +8,7 @@ import {
   l2Advertisements,
   readPoolRanges,
 } from '../../../kubernetes/api/metallb/index.ts';
-import { createFolderTrust, reconciled, type ReconcileResult } from '../../../kubernetes/client/index.ts';
+import { reconciled, type ReconcileResult } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 
@@ -23,7 +23,6 @@ export function announcePools(context: ControllerContext, router: PoolRouter, ha
   const { informers } = context;
   const loop = new ControlLoop(context);
   const enqueue = (): void => loop.queue.add('');
-  const trust = createFolderTrust(informers, enqueue);
   const pools = informers.informer(ipAddressPools);
   const advertisements = hasAdvertisements ? informers.informer(l2Advertisements) : undefined;
   loop.onChange(pools, enqueue);
@@ -38,11 +37,8 @@ export function announcePools(context: ControllerContext, router: PoolRouter, ha
     return reconciled;
   }
 
-  /** With a pool, an untrusted folder could pose as a server of the user's real network. */
   function isAnnounced(pool: IpAddressPool): boolean {
-    return (
-      trust.isTrusted(foldersOf(pool)) && (advertisements?.lister.list().some((each) => advertises(each, pool)) ?? true)
-    );
+    return advertisements?.lister.list().some((each) => advertises(each, pool)) ?? true;
   }
 }
 

@@ -7,20 +7,8 @@ import {
   type PortProblem,
   toDisposable,
 } from '../../../base/index.ts';
-import {
-  foldersOf,
-  type LoadBalancerStatus,
-  sameValue,
-  type Service,
-  services,
-} from '../../../kubernetes/api/index.ts';
-import {
-  createFolderTrust,
-  objectReference,
-  reconciled,
-  type ReconcileResult,
-  unlessGone,
-} from '../../../kubernetes/client/index.ts';
+import { type LoadBalancerStatus, sameValue, type Service, services } from '../../../kubernetes/api/index.ts';
+import { objectReference, reconciled, type ReconcileResult, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { StartController } from '../shared/context.ts';
 import { ControlLoop } from '../shared/control-loop.ts';
 import { flagOf, type Installations, watchInstallations } from '../shared/installations.ts';
@@ -66,7 +54,6 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     };
     /** The warnings that each Service has got last. */
     const warned = new Map<string, string>();
-    const trust = createFolderTrust(informers, retryIncomplete);
     loop.add(provider.onDidChange((key) => loop.queue.add(key)));
     const onChange = (service: Service): void => {
       if (involvesLoadBalancer(service)) loop.enqueue(service);
@@ -94,7 +81,7 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
     }
 
     async function ensure(key: string, service: Service): Promise<ReconcileResult> {
-      const problems = await openPorts(key, service);
+      const problems = await provider.ensure(key, service);
       const status = statusOf(service, provider.address, problems);
       const warnings = problemTexts(service, provider.address, problems);
       const isNew = !hasFinalizer(service) || !sameValue(status, service.status?.loadBalancer);
@@ -109,16 +96,6 @@ export function serviceController(provider: LoadBalancerProvider): StartControll
       if (problems.every((problem) => problem?.reason === undefined)) return reconciled;
       incomplete.add(key);
       return { requeueAfterMs: retryPortMs };
-    }
-
-    /** A folder that is not trusted may not choose a port of the machine: it could pose as a database there. */
-    async function openPorts(key: string, service: Service): Promise<readonly (BalancerProblem | undefined)[]> {
-      await trust.known(foldersOf(service));
-      const untrusted = trust.untrusted(foldersOf(service));
-      if (untrusted.length === 0) return provider.ensure(key, service);
-      provider.remove(key);
-      const problem = { reason: 'WaitingForTrust', message: `you have not trusted ${untrusted.join(', ')}.` };
-      return (service.spec.ports ?? []).map(() => problem);
     }
 
     /** The controller may write only the status, and the finalizers go along with it. */

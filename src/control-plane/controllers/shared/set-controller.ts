@@ -2,14 +2,12 @@ import {
   type ControllerRevision,
   controllerOf,
   controllerRevisions,
-  foldersOf,
   type KubernetesObject,
   type Pod,
   pods,
   type ResourceRef,
   sameValue,
   selectorOf,
-  withFolders,
 } from '../../../kubernetes/api/index.ts';
 import type { Disposable } from '../../../base/index.ts';
 import {
@@ -18,7 +16,6 @@ import {
   keyOf,
   type Lister,
   objectKey,
-  orphansIn,
   reconciled,
   type ReconcileResult,
   unlessGone,
@@ -125,11 +122,6 @@ export function startSetController<T extends SetWithHistory>(
     if (set === undefined || set.metadata.deletionTimestamp !== undefined) return reconciled;
     if (!expectations.satisfied(set.metadata.uid)) return { requeueAfterMs: expectationsTimeoutMs };
     const ownPods = await claim(set, pods);
-    const noted = withFoldersOfOrphans(set);
-    if (noted !== set) {
-      await unlessGone(client.resource(kind.ref).updateStatus(noted)); // this starts the next pass
-      return reconciled;
-    }
     try {
       await pass({
         set,
@@ -144,15 +136,6 @@ export function startSetController<T extends SetWithHistory>(
     }
     const waitMs = availableInMs(ownPods, set.spec.minReadySeconds ?? 0, clock.nowMs());
     return waitMs === undefined ? reconciled : { requeueAfterMs: waitMs };
-  }
-
-  /** A set can be rolled back to each revision that it adopts. So it first takes the folders that they came from. */
-  function withFoldersOfOrphans(set: T): T {
-    const selector = selectorOf(set.spec.selector);
-    let noted = set;
-    for (const orphan of revisionInformer.lister.byIndex(byControllerUid, orphansIn(set.metadata.namespace)))
-      if (selector.matches(orphan.metadata.labels)) noted = withFolders(noted, foldersOf(orphan));
-    return noted;
   }
 
   function claim<Owned extends Pod | ControllerRevision>(set: T, ref: ResourceRef<Owned>): Promise<Owned[]> {

@@ -1,6 +1,5 @@
 import {
   type ControllerRevision,
-  foldersOf,
   hasReason,
   persistentVolumeClaims,
   type Pod,
@@ -8,12 +7,10 @@ import {
   sameValue,
   type StatefulSet,
   statefulSets,
-  withFolders,
 } from '../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../base/index.ts';
 import { objectReference, unlessGone } from '../../../kubernetes/client/index.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { templateOf } from '../shared/controller-revisions.ts';
 import { claimName, identityLabels, newClaim, newStatefulPod, ordinalOf } from './pod-and-claim-identity.ts';
 import { claimOwners, isClaimStale } from './claim-retention.ts';
 
@@ -67,12 +64,6 @@ export function createStatefulPodControl(context: ControllerContext, set: Statef
     }
   }
 
-  /** The set's folders tell only where its present template came from. An older revision tells this itself. */
-  function newPod(revision: ControllerRevision, ordinal: number) {
-    const pod = newStatefulPod(set, revision, ordinal);
-    return sameValue(templateOf(revision), set.spec.template) ? pod : withFolders(pod as Pod, foldersOf(revision));
-  }
-
   async function keepRetention(pod: Pod): Promise<void> {
     for (const claim of claimsOf(pod.metadata.name)) {
       const { owners, hasConflict } = claimOwners(set, pod, claim);
@@ -97,7 +88,7 @@ export function createStatefulPodControl(context: ControllerContext, set: Statef
     },
     create(revision, ordinal) {
       const name = `${set.metadata.name}-${ordinal}`;
-      const write = createClaims(name).then(() => client.resource(pods).create(newPod(revision, ordinal)));
+      const write = createClaims(name).then(() => client.resource(pods).create(newStatefulPod(set, revision, ordinal)));
       return record('Create', write, inSet(name));
     },
     delete: ({ metadata }) => record('Delete', client.resource(pods).delete(metadata), inSet(metadata.name)),

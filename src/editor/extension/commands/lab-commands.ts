@@ -21,7 +21,8 @@ import { whySourcesOf } from '../views/why/why-sources.ts';
 import { backUp, restoreFile, restoreRevision, type RunDrydock } from '../cluster/lab/backup.ts';
 import { runtime } from '../runtime/runtime.ts';
 import { emptyAfterAsking, openEmptyMachines } from './empty-machines.ts';
-import { askForTrust } from '../cluster/lab/folder-trust.ts';
+import { offerTrust } from '../cluster/lab/folder-trust.ts';
+import { openTrustPage } from '../ui/require-trust.ts';
 import { isMachinesLab } from '../cluster/lab/lab-ids.ts';
 import { labNameOf } from '../cluster/lab/lab-name.ts';
 import { resetAfterAsking } from '../cluster/lab/reset-lab.ts';
@@ -34,7 +35,6 @@ export function labCommands({
   cluster,
   chosen,
   graph,
-  trust,
   texts,
   ready,
   withLab,
@@ -92,7 +92,8 @@ export function labCommands({
         texts,
         context.extension.packageJSON,
       ),
-    'drydock.trustFolder': () => askForTrust(trust, cluster.session?.client),
+    'drydock.trustFolder': () => openTrustPage(),
+    'drydock.trustLab': () => withLab((lab) => offerTrust(lab, texts)),
   } satisfies Partial<Commands>;
 }
 

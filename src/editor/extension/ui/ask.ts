@@ -7,6 +7,8 @@ export interface Question {
   readonly detail?: string;
   /** The possible answers. The user can also cancel. */
   readonly choices: readonly string[];
+  /** The text of the button that cancels. Default: VS Code's. */
+  readonly cancel?: string;
 }
 
 /** Something that happens only if the user agrees, in the user's language. */
@@ -24,11 +26,12 @@ let answerInstead: Answer | undefined;
 /** Asks in a modal dialog. Returns undefined if the user cancels. */
 export async function ask(question: Question): Promise<string | undefined> {
   if (answerInstead !== undefined) return answerInstead(question);
-  return vscode.window.showWarningMessage(
-    question.message,
-    { modal: true, ...(question.detail === undefined ? {} : { detail: question.detail }) },
-    ...question.choices,
-  );
+  const { message, detail, choices, cancel } = question;
+  const options = { modal: true, ...(detail === undefined ? {} : { detail }) };
+  if (cancel === undefined) return vscode.window.showWarningMessage(message, options, ...choices);
+  const items = [...choices, cancel].map((title) => ({ title, isCloseAffordance: title === cancel }));
+  const answer = await vscode.window.showWarningMessage(message, options, ...items);
+  return answer?.isCloseAffordance ? undefined : answer?.title;
 }
 
 /** Asks in a modal dialog whether to do something. */

@@ -116,8 +116,6 @@ function otherContainer(object: KubernetesObject, path: string, wanted: string, 
   const value = valueAt(object, path);
   if (tellsAnswer && typeof value === 'string' && (path === 'status.command' || path === 'status.image'))
     return missing('“{0}” was started with “{1}”, not “{2}”. Before you retry: docker rm -f {0}', name, value, wanted);
-  if (valueAt(object, 'report.end.needsTrust') === true)
-    return missing('“{0}” could not start. Trust this folder, and then run: {1}', name, `docker start ${name}`);
   if (valueAt(object, 'report.end.error') !== undefined)
     return missing('“{0}” could not start. The terminal says why. Before you retry: {1}', name, `docker rm ${name}`);
   return path === 'status.state' || path === 'status.exitCode'

@@ -1,7 +1,7 @@
 import { encodeText, serverText } from '../../../base/index.ts';
 import { NetworkError } from '../../../linux/kernel/net/index.ts';
 import type { ChildProcess, World } from '../../../platform/index.ts';
-import { FileError, type OpenFile, type Process, type Program, refuseUntrusted } from '../../../linux/kernel/index.ts';
+import { FileError, type OpenFile, type Process, type Program } from '../../../linux/kernel/index.ts';
 import type { ProcessFiles } from '../../nodejs/child-run.ts';
 import {
   askPassword,
@@ -29,7 +29,6 @@ let dumpCount = 0;
 /** `pg_dump`: the real program runs in a child process. Its connection and its output are the container's. */
 export function createDumpProgram(world: World, processFiles: ProcessFiles | undefined): Program {
   return async (process) => {
-    if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'pg_dump');
     if (processFiles === undefined)
       return process.complain(serverText("pg_dump: this lab can't start child processes"), 126);
     if (dumpCount >= dumpsMax) return fail(process, serverText('this lab runs at most {0} dumps at once', dumpsMax));

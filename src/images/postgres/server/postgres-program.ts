@@ -9,7 +9,7 @@ import {
   giveWay,
   reportStartFailure,
 } from '../../../linux/lib/index.ts';
-import { type Process, type Program, refuseUntrusted } from '../../../linux/kernel/index.ts';
+import type { Process, Program } from '../../../linux/kernel/index.ts';
 import { MessageQueue, packMessage } from '../client/postgres-messages.ts';
 import type { ProcessFiles } from '../../nodejs/child-run.ts';
 import { type EngineEvent, type FirstStart, eventsOfFile, packEvent, unpackEvent } from './engine-events.ts';
@@ -51,8 +51,6 @@ Other settings get a warning.`,
       if (typeof plan === 'number') return plan;
       const { files } = process.system;
       const { data } = plan;
-      // A superuser's SQL can load code.
-      if (process.trust?.isGiven() === false) return refuseUntrusted(process, 'postgres');
       if (processFiles === undefined)
         return process.complain(serverText("postgres: this lab can't start child processes"), 126);
       if (locked.size >= postgresServersMax)

@@ -55,7 +55,6 @@ export interface DockerReport {
         readonly exitCode: number;
         readonly isOutOfMemory?: boolean;
         readonly error?: string;
-        readonly needsTrust?: boolean;
         readonly isBeforeLabStart?: boolean;
       }
     | undefined;
@@ -125,7 +124,6 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
     exitCode: int64(),
     isOutOfMemory: flag('True if it was killed at its memory limit.'),
     error: text('Why it could not start.'),
-    needsTrust: flag('True if it could not start because its folder is not trusted.'),
     isBeforeLabStart: flag('True if it ended before the last start of the lab.'),
   }),
   failedCheck: objectOf('The last health check of an unhealthy container.', { command: text(), output: text() }),

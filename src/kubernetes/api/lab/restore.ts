@@ -26,6 +26,7 @@ export interface Restore extends KubernetesObject {
     readonly keepsSecrets: boolean;
     readonly fromAnotherLab: boolean;
     readonly clockMovedTo?: string;
+    readonly untrusted?: readonly string[];
   };
 }
 
@@ -51,6 +52,7 @@ const schema = objectOf(
       deleted: objects('The objects that go away.'),
       keepsSecrets: flag("True if the Secrets stay as they are, because the cluster's older past has none."),
       clockMovedTo: text("The cluster's new time, if it was put forward because the snapshot is ahead of it."),
+      untrusted: texts('The objects from untrusted folders. Programs wait until the user trusts them.'),
       fromAnotherLab: flag('True if the snapshot was not made in this lab.'),
     }),
   },

@@ -54,7 +54,6 @@ export const dockerRule: Rule<'DockerContainer'> = {
 export function containerReason(container: ReportedContainer, view: HealthView): Reason | undefined {
   const { ref, end, state } = container;
   if (end === undefined && state !== 'running') return undefined;
-  if (end?.needsTrust) return trustReason(container);
   const others = reportedContainers(view).filter((other) => other.ref.uid !== ref.uid);
   const port = end ? undefined : portFinding(container);
   const symptom = end
@@ -101,17 +100,6 @@ export const toReason = ({ ref }: ReportedContainer, finding: Finding): Reason =
   object: ref,
   fixes: [],
   ...finding,
-});
-
-const trustReason = ({ ref }: ReportedContainer): Reason => ({
-  id: 'trust',
-  lesson: 'docker-build/typo',
-  health: 'warning',
-  object: ref,
-  sentence: message('Your own programs run once you trust this folder.'),
-  more: message('Then start the container: {0}', `docker start ${ref.name}`),
-  short: message('waits for you'),
-  fixes: [{ kind: 'trust', title: message('Trust this folder') }],
 });
 
 const logProof = (line: string | undefined): Pick<Finding, 'proof'> =>

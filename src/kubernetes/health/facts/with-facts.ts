@@ -100,7 +100,7 @@ function podBehind({ object: { kind, namespace, name }, id }: Reason, view: Heal
 function withDockerFacts(reason: Reason, view: HealthView): Reason {
   const object = view.get('DockerContainer', undefined, reason.object.name);
   const container = object && reportedContainer(object);
-  if (container === undefined || container.placeholder !== undefined || container.end?.needsTrust) return reason;
+  if (container === undefined || container.placeholder !== undefined) return reason;
   const subject = dockerSubject(container);
   const options = misplacedOptions(subject);
   if (reason.advice === 'forecast' && options.length === 0 && !appendsProgram(subject)) return reason;

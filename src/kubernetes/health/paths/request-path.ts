@@ -187,9 +187,7 @@ export function recordedPath(call: FailedCall['spec'], calls: RequestResult['cal
 function closedPortMessage({ url, result }: TriedRequest, view: HealthView): Message | undefined {
   if (result.calls.length === 0 && result.error === 'NoConnection')
     return servicesAtExternalIp(url.host, view).some(({ spec }) => spec.ports?.some(({ port }) => port === url.port))
-      ? message(
-          'Nothing announces this address. Its IPAddressPool needs an L2Advertisement, and must come from a trusted folder.',
-        )
+      ? message('Nothing announces this address. Its IPAddressPool needs an L2Advertisement.')
       : message('The lab knows no load balancer, node port, container or port-forward at this port.');
   const entry = result.calls[0]?.attempt?.service;
   const { spec, status } = (entry && view.get('Service', entry.namespace, entry.name)) ?? {};

@@ -74,16 +74,6 @@ function button(application: Application, title: Message, what: 'sync' | 'diff' 
 function unreadReason(application: Application, said: string, view: HealthView): PartialReason {
   const object = refOf(application, 'Application');
   const folder = unsharedFolderOf(application);
-  if (said.startsWith('This Application comes from a folder that is not trusted'))
-    return {
-      id: 'application-trust',
-      lesson: 'gitops/connect',
-      health: 'warning',
-      sentence: message('This Application starts once you trust the folder that it came from.'),
-      short: message('waits for trust'),
-      proof: says(said),
-      fixes: [{ kind: 'trust', title: message('Trust this folder') }],
-    };
   if (folder !== undefined)
     return {
       id: 'application-not-shared',

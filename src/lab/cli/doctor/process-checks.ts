@@ -29,7 +29,7 @@ const confinementFindings: Readonly<Record<Confinement, Finding>> = {
   },
   none: {
     status: 'note',
-    detail: message('none: programs in pods can reach your files, so they run only for folders that you trust'),
+    detail: message('none: programs in pods can reach your files, so run only programs that you trust'),
   },
 };
 

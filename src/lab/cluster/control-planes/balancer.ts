@@ -178,7 +178,7 @@ export class Balancer {
   }
 
   private isForDoor({ group, version, resource }: ResourceName): boolean {
-    // A Fault may be what keeps the API down, and a window must be able to revoke a Folder's trust.
+    // A Fault may be what keeps the API down.
     if (group === 'lab.drydock.dev' && this.outage() !== undefined && this.held === undefined) return true;
     return isLabDoor(this.door.resources.get(group, version, resource));
   }

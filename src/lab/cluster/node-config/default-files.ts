@@ -124,7 +124,6 @@ export class DefaultFiles {
   }
 
   private move(from: string, to: string): void {
-    this.disk.noteWriters(to, this.disk.writersAt(from));
     this.files.makeFolders(folderName(to), 0o700);
     this.files.rename(from, to);
   }

@@ -97,7 +97,7 @@ export class StaticPodSource {
     const { files, name: nodeName } = this.node;
     const own = new Map(this.components.map(({ name }) => [`kube-system/${name}-${nodeName}`, manifestOf(name)]));
     if (own.size === 0) return [];
-    const { keys } = this.reader.readManifests({ files, path: manifestsFolder, nodeName, writersAt: () => [] });
+    const { keys } = this.reader.readManifests({ files, path: manifestsFolder, nodeName });
     return [...keys].flatMap(([file, key]) => (own.has(key) && own.get(key) !== file ? [file] : []));
   }
 
@@ -156,8 +156,7 @@ export class StaticPodSource {
     for (const component of this.components)
       if (!this.readsDefaultFolder() || !node.isDefault(manifestOf(component.name))) this.setBuiltIn(component, false);
     if (path === '') return { pods: [...this.urlPods], problems: [] };
-    const writersAt = (file: string) => node.disk.writersAt(file);
-    const { pods, problems } = this.reader.readManifests({ files: node.files, path, nodeName: node.name, writersAt });
+    const { pods, problems } = this.reader.readManifests({ files: node.files, path, nodeName: node.name });
     for (const { file } of [...pods, ...problems]) unlessFileError(() => this.seen.add(node.files.get(file).node));
     const isPodOf = (component: string, { pod: { metadata } }: FilePod) =>
       metadata.namespace === 'kube-system' && metadata.name === `${component}-${node.name}`;

@@ -54,7 +54,7 @@ export interface EmptyMachines {
 /** A node whose files are in use. The object outlives the node's reboots. */
 export interface ConfiguredNode extends NodeIdentity {
   readonly disk: LabDisk;
-  /** The disk, as root. A program writes through its own process instead, which records untrusted writers. */
+  /** The disk, as root. A program writes through its own process instead. */
   readonly files: FileSystem;
   /** Throws if the node is off. */
   readonly images: ImageService;

@@ -1,5 +1,5 @@
 import { encodeText, jsonEqual } from '../../../base/index.ts';
-import { type KubernetesObject, withoutFolders } from '../../../kubernetes/api/index.ts';
+import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { reviveStoredValue } from '../../../control-plane/apiserver/index.ts';
 import type { StoredValue } from '../../../control-plane/etcd/index.ts';
 
@@ -32,7 +32,7 @@ export const isEqual = (one: StoredValue, other: StoredValue | undefined): boole
 /** True if two values ask for the same. What the server and the controllers add does not count. */
 export const meansTheSame = (one: StoredValue, other: StoredValue | undefined): boolean =>
   isSameIn(one, other, (object) => {
-    const { labels, annotations, ownerReferences } = withoutFolders(object).metadata;
+    const { labels, annotations, ownerReferences } = object.metadata;
     const owners = Array.isArray(ownerReferences) ? ownerReferences.map((owner) => owner?.name) : [];
     return { ...object, status: null, metadata: [labels ?? {}, annotations ?? {}, owners] };
   });

@@ -1,12 +1,4 @@
-import {
-  foldersOf,
-  type KubernetesObject,
-  type Node,
-  nodeNumber,
-  type Pod,
-  type Secret,
-  withFolders,
-} from '../../../kubernetes/api/index.ts';
+import { type KubernetesObject, type Node, nodeNumber, type Pod, type Secret } from '../../../kubernetes/api/index.ts';
 import type { Encryption } from '../../../control-plane/apiserver/index.ts';
 import type { KeyValue, StoredValue } from '../../../control-plane/etcd/index.ts';
 import { authorityIdOf } from '../authority-id.ts';
@@ -35,8 +27,8 @@ export interface KeyChange {
   readonly today: StoredValue | undefined;
 }
 
-/** These describe the user's decisions and the present moment. A restore never brings back old ones. */
-const ofToday = ['/registry/folders/', prefix.clocks, prefix.events, prefix.leases];
+/** These describe the present moment. A restore never brings back old ones. */
+const ofToday = [prefix.clocks, prefix.events, prefix.leases];
 /** Kubernetes: the taints that the node lifecycle controller derives from a node's conditions. */
 const conditionTaint = /^node\.kubernetes\.io\/(not-ready|unreachable|network-unavailable|\w+-pressure)$/;
 
@@ -54,7 +46,7 @@ export function* changesOf(source: Source, now: readonly KeyValue[], lab: LabFac
     if (isOfToday(item) || stays || key.startsWith(prefix.faults)) continue;
     unseen.delete(key);
     const today = current?.value;
-    const next = restored(item, today, lab);
+    const next = restored(item, lab);
     yield isEqual(next, today) ? undefined : { key, next, today };
   }
   for (const item of unseen.values()) {
@@ -89,15 +81,14 @@ function withMachines(items: readonly KeyValue[], lab: LabFacts): readonly KeyVa
   return [...items, ...added];
 }
 
-/** The value as it is written back. Notes of folders are never taken away. */
-function restored({ key, value }: KeyValue, today: StoredValue | undefined, lab: LabFacts): StoredValue {
+/** The value as it is written back. */
+function restored({ key, value }: KeyValue, lab: LabFacts): StoredValue {
   const object = key.startsWith(prefix.registry) ? objectIn(value) : undefined;
   if (object === undefined) return value;
-  const noted = withFolders(object, foldersOf(objectIn(today) ?? object));
-  if (key.startsWith(prefix.pods)) return valueFor(notStarted(noted as Pod));
-  if (key.startsWith(prefix.nodes)) return valueFor(withoutConditionTaints(noted as Node));
-  if (key.startsWith(prefix.secrets)) return valueFor(withoutForeignToken(noted as Secret, lab));
-  return valueFor(noted);
+  if (key.startsWith(prefix.pods)) return valueFor(notStarted(object as Pod));
+  if (key.startsWith(prefix.nodes)) return valueFor(withoutConditionTaints(object as Node));
+  if (key.startsWith(prefix.secrets)) return valueFor(withoutForeignToken(object as Secret, lab));
+  return valueFor(object);
 }
 
 /** A pod that ran forgets its containers and its address, so that its node starts it like a new one. */

@@ -1,5 +1,5 @@
 import { deepFreeze, Emitter } from '../../../base/index.ts';
-import { foldersOfGroups, formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
+import { formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
 import { type ComputedResource, noEncryption } from '../../../control-plane/apiserver/index.ts';
 import type { WatchEvent } from '../../../kubernetes/client/index.ts';
 import type { World } from '../../../platform/index.ts';
@@ -45,7 +45,7 @@ export function restoreObjects(
       isBusy = true;
       try {
         restorer ??= (await import('./restorer.ts')).createRestorer(options);
-        const status = await restorer(spec, foldersOfGroups(user.groups), isDryRun);
+        const status = await restorer(spec, isDryRun);
         if (!isDryRun) revision++;
         const creationTimestamp = formatTime(world.clock.nowMs());
         const restore: Restore = deepFreeze({

@@ -1,7 +1,7 @@
 import { decodeBase64, serverText } from '../../../base/index.ts';
 import { formatTime, newStatusError, type Restore } from '../../../kubernetes/api/index.ts';
 import { BackupError } from '../../../control-plane/etcd/backup/index.ts';
-import { type Store, StoreError } from '../../../control-plane/etcd/index.ts';
+import { type KeyValue, type Store, StoreError } from '../../../control-plane/etcd/index.ts';
 import type { Clock, Disk } from '../../../platform/index.ts';
 import type { ControlPlanes } from '../control-planes/index.ts';
 import type { LabFacts, Source } from './plan.ts';
@@ -22,14 +22,16 @@ export interface RestorerOptions {
   /** Puts the cluster's time forward to at least this, in milliseconds since 1970. */
   readonly catchUp: (timeMs: number) => void;
   readonly planes: () => Pick<ControlPlanes, 'store' | 'refusal' | 'replace'>;
+  /** Names the objects of untrusted folders among some keys. Unless it is a dry run, it puts the lab on hold for them. */
+  readonly checkTrust?: ((items: readonly KeyValue[], isDryRun: boolean) => Promise<readonly string[]>) | undefined;
   /** Switches all nodes off for some work. */
   readonly withoutNodes: (work: () => Promise<void>) => Promise<void>;
   /** Called when all runs again, with the revision of the restore's write and the one before it. */
   readonly onRestored: (revision: number, undoRevision: number) => Promise<void>;
 }
 
-/** Carries out a Restore, for a user who acts for these folders. Rejects with a StatusError. */
-export type Restorer = (spec: Restore['spec'], folders: readonly string[], isDryRun: boolean) => Promise<Status>;
+/** Carries out a Restore. Rejects with a StatusError. */
+export type Restorer = (spec: Restore['spec'], isDryRun: boolean) => Promise<Status>;
 
 type Status = NonNullable<Restore['status']>;
 
@@ -43,7 +45,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
     if (revision) return (await undoSnapshots.find(Number(revision))) ?? sourceAt(planes().store, Number(revision));
     return sourceIn(decodeBase64(snapshot) ?? new Uint8Array(0), pause);
   };
-  const restore: Restorer = async (spec, folders, isDryRun) => {
+  const restore: Restorer = async (spec, isDryRun) => {
     const refusal = planes().refusal();
     if (refusal !== undefined) {
       const way =
@@ -53,8 +55,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
       throw newStatusError(503, 'ServiceUnavailable', `nothing can be restored: ${refusal}${way}`);
     }
     const source = await sourceOf(spec);
-    // The cluster's own past has its notes already.
-    const job = { source, lab, pause, folders: spec.revision ? [] : folders };
+    const job = { source, lab, pause };
     const facts = {
       revision: String(source.revision),
       keepsSecrets: !source.hasSecrets,
@@ -62,7 +63,9 @@ export function createRestorer(options: RestorerOptions): Restorer {
     };
     // What can be refused is refused before anything stops.
     let plan = await planRestore({ ...job, store: planes().store });
-    if (isDryRun) return { ...facts, ...summaryOf(plan.changes) };
+    const objects = (await options.checkTrust?.(plan.brought, isDryRun)) ?? [];
+    const untrusted = objects.length === 0 ? {} : { untrusted: objects };
+    if (isDryRun) return { ...facts, ...untrusted, ...summaryOf(plan.changes) };
     let written = 0;
     let moved = {};
     const write = async (store: Store) => {
@@ -70,30 +73,30 @@ export function createRestorer(options: RestorerOptions): Restorer {
       await undoSnapshots.save(plan.before);
       written = await writeChanges({ ...job, store }, plan.changes);
       await undoSnapshots.prune();
-      // The time never goes back, so a folder that is not trusted may not move it.
-      if (spec.revision || folders.length > 0) return;
+      if (spec.revision) return;
       const timeMs = timeOf(source, machineClock.nowMs());
       if (timeMs > clock.nowMs()) moved = { clockMovedTo: formatTime(timeMs) };
       catchUp(timeMs);
     };
     await withoutNodes(() => planes().replace(write));
     await onRestored(written, plan.before.revision);
-    return { ...facts, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
+    return { ...facts, ...untrusted, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
   };
-  return (spec, folders, isDryRun) =>
-    restore(spec, folders, isDryRun).catch((error: unknown) => Promise.reject(refusalOf(error, spec)));
+  return (spec, isDryRun) => restore(spec, isDryRun).catch((error: unknown) => Promise.reject(refusalOf(error, spec)));
 }
 
 /** Restores a snapshot into a store that no API server uses yet. Throws BackupError or StoreError. */
 export async function restoreAtStart(
   store: Store,
   snapshot: Uint8Array,
-  { lab, undoDisk, machineClock, catchUp }: Pick<RestorerOptions, 'lab' | 'undoDisk' | 'machineClock' | 'catchUp'>,
+  options: Pick<RestorerOptions, 'lab' | 'undoDisk' | 'machineClock' | 'catchUp' | 'checkTrust'>,
 ): Promise<Source & { readonly undoRevision?: number }> {
+  const { lab, undoDisk, machineClock, catchUp } = options;
   const pause = async () => undefined;
   const source = await sourceIn(snapshot, pause);
-  const job = { store, source, lab, pause, folders: [] };
-  const { before, changes } = await planRestore(job);
+  const job = { store, source, lab, pause };
+  const { before, changes, brought } = await planRestore(job);
+  await options.checkTrust?.(brought, false);
   const isNewLab = before.items.length === 0;
   const undoSnapshots = openUndoSnapshots(undoDisk, pause);
   if (!isNewLab) await undoSnapshots.save(before);

@@ -4,23 +4,20 @@ import { BackupError, type Pause } from '../../../control-plane/etcd/backup/inde
 import { allKeys, type KeyValue, type Operation, type Store } from '../../../control-plane/etcd/index.ts';
 import { objectIn, prefix } from './keys.ts';
 import { changesOf, type KeyChange, type LabFacts, type Source } from './plan.ts';
-import { notedChanges } from './trust.ts';
 
 /** What is restored, and where. */
 export interface Job {
   readonly store: Store;
   readonly source: Source;
   readonly lab: LabFacts;
-  /** The folders for which the sender of a snapshot acts. */
-  readonly folders: readonly string[];
   readonly pause: Pause;
 }
 
 /** The keys that are compared between two pauses. */
 const sliceKeys = 100;
 
-/** Compares the store with the source. Returns the store's state too, as the way back. */
-export async function planRestore({ store, source, lab, folders, pause }: Job) {
+/** Compares the store with the source. Returns the store's state too, as the way back, and the source's decrypted keys. */
+export async function planRestore({ store, source, lab, pause }: Job) {
   const { revision, items } = await store.range(allKeys);
   let count = 0;
   const pace = () => (++count % sliceKeys === 0 ? pause() : undefined);
@@ -50,7 +47,7 @@ export async function planRestore({ store, source, lab, folders, pause }: Job) {
       if (change !== undefined) changes.push(change);
       await pace();
     }
-    return { before, changes: folders.length === 0 ? changes : notedChanges(changes, now, folders) };
+    return { before, changes, brought: wanted.items };
   } catch (error) {
     // Anybody can write anything into a snapshot.
     if (!(error instanceof TypeError || isStackOverflow(error))) throw error;

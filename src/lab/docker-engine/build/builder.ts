@@ -17,7 +17,6 @@ import { timeText } from '../identifiers.ts';
 import type { LocalImage } from '../images/local-images.ts';
 import { type Progress, pullImage } from '../images/pull-and-push.ts';
 import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '../run-config.ts';
-import { allFolders } from '../engine-options.ts';
 import { commandOfRun, configure } from './config-instructions.ts';
 import { planCopy } from './copy-instruction.ts';
 import { dockerfileBytesMax, type Instruction, pairWordsOf, parseDockerfile, wordsOf } from './parse-dockerfile.ts';
@@ -52,7 +51,6 @@ export interface BuildRequest {
   readonly usesCache: boolean;
   /** Pulls base images even if they are present. */
   readonly alwaysPulls: boolean;
-  readonly folders: readonly string[];
   readonly progress: Progress;
   /** Resolves when the client is gone. */
   readonly closed: Promise<void>;
@@ -82,12 +80,10 @@ export class Builder {
   private readonly results = new Map<string, 'cached' | 'built'>();
   /** Keeps the latest trees alive in the weak cache, so that the next steps don't unpack their layers again. */
   private recentTrees: readonly FolderNode[] = [];
-  private folders: readonly string[];
 
   constructor(engine: Engine, request: BuildRequest) {
     this.engine = engine;
     this.request = request;
-    this.folders = request.folders;
   }
 
   /** Throws DockerError. */
@@ -138,7 +134,6 @@ export class Builder {
     if (stage !== undefined) return stage.image;
     const present = this.request.alwaysPulls ? undefined : this.engine.images.find(name);
     const image = present ?? (await pullImage(this.engine, parseImageReference(name), this.request.progress));
-    this.folders = allFolders(this.folders, image.folders);
     return image;
   }
 
@@ -173,11 +168,8 @@ export class Builder {
       else mounts.push(...(await planMount(options, await filesOf(options.get('from')), workingFolder, around.pause)));
     const inputs = [copy?.digest, ...mounts.map(({ digest }) => digest), ...documents];
 
-    const distrusted = this.folders.filter((folder) => !around.isTrusted([folder]));
-    const cacheKey = await digestOf(
-      [JSON.stringify([base?.id, text, [...variables], ...inputs, distrusted])],
-      around.pause,
-    );
+    // Stored keys end with an empty list.
+    const cacheKey = await digestOf([JSON.stringify([base?.id, text, [...variables], ...inputs, []])], around.pause);
     const cached = this.request.usesCache
       ? [...images.byId.values()].findLast((one) => one.cacheKey === cacheKey && one.drydockStrict)
       : undefined;
@@ -209,7 +201,7 @@ export class Builder {
     const created = timeText(around.world.clock.nowMs());
     const image = await format.extend(base, { created, createdBy: text, config, changes, isStrict: true });
     this.results.set(image.id, 'built');
-    stage.image = await images.add({ ...image, parent: base?.id, cacheKey, folders: this.folders });
+    stage.image = await images.add({ ...image, parent: base?.id, cacheKey });
   }
 
   /** Runs a command in a container, and returns what it has changed. */
@@ -224,7 +216,7 @@ export class Builder {
     await this.treeOf(image);
     const bare = { ...image, config: { ...image.config, Entrypoint: null, Volumes: {}, Healthcheck: null } };
     const request = createRequest({ ...own, Image: image.id }, 'RUN');
-    const container = await containers.create('', request, bare, this.folders);
+    const container = await containers.create('', request, bare);
     container.isBuildStep = true;
     container.buildMounts = mounts;
     try {

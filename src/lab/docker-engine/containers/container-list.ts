@@ -1,14 +1,13 @@
 import { checkCapabilities } from './container-privileges.ts';
 import { messageOf, serverText, valueChangesMax } from '../../../base/index.ts';
 import { shortId } from '../../../formats/index.ts';
-import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { byIdPrefix, checkName, newId, newName } from '../identifiers.ts';
 import type { LocalImage } from '../images/local-images.ts';
 import type { KeptMap } from '../kept-map.ts';
 import { anonymousLabel } from '../named-volumes.ts';
 import { commandOf, type CreateRequest, withImageDefaults } from '../run-config.ts';
-import { allFolders } from '../engine-options.ts';
 import { mountsOf } from './container-mounts.ts';
 import type { ContainerRecord } from './container-record.ts';
 import { DockerContainer } from './docker-container.ts';
@@ -91,18 +90,12 @@ export class ContainerList {
       );
   }
 
-  async create(
-    wantedName: string,
-    request: CreateRequest,
-    image: LocalImage,
-    from: readonly string[],
-  ): Promise<DockerContainer> {
+  async create(wantedName: string, request: CreateRequest, image: LocalImage): Promise<DockerContainer> {
     const { around, volumes } = this.engine();
     const id = newId(around.world.random);
     const name = wantedName || newName(around.world.random, (other) => this.named(other) !== undefined);
     const whole = withImageDefaults({ ...request, Hostname: request.Hostname || shortId(id) }, image.config);
     const { HostConfig: host, NetworkingConfig: _, DrydockValueChanges: changes, ...config } = whole;
-    const folders = allFolders(from, image.folders);
     const checkRoom = () => {
       this.checkNewName(name);
       if (this.byId.size >= containersMax)
@@ -115,21 +108,18 @@ export class ContainerList {
       this.get(other).record.mounts.map((mount) => ({ ...mount, ReadOnly: mount.ReadOnly || mode === 'ro' })),
     );
     const wanted = mountsOf(whole, shared);
-    if (wanted.some(({ Type }) => Type === 'bind') && !around.isTrusted(folders))
-      refuseUntilTrusted(serverText('Containers can use your files once you trust this folder'));
     const mounts = await Promise.all(
       wanted.map(async (mount) =>
-        mount.Type === 'volume' ? { ...mount, Source: (await volumes.ensure(mount.Source, {}, folders)).Name } : mount,
+        mount.Type === 'volume' ? { ...mount, Source: (await volumes.ensure(mount.Source, {})).Name } : mount,
       ),
     );
     checkRoom(); // another request may have come in between
-    const additions = [...commandOf(request), ...request.Env, ...request.WorkingDir, ...mounts];
     const record: ContainerRecord = {
-      ...{ id, name, config, host, mounts, networks, folders },
+      ...{ id, name, config, host, mounts, networks },
+      folders: [],
       ...(changes.length > 0 && { changes: changes.slice(0, valueChangesMax) }),
       createdMs: around.world.clock.nowMs(),
       imageId: image.id,
-      runsImageAsIs: image.isOfLab === true && additions.length === 0 && !request.OpenStdin,
       state: 'created',
       startedMs: 0,
       finishedMs: 0,

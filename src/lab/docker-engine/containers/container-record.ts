@@ -16,10 +16,8 @@ export interface ContainerRecord {
   readonly mounts: readonly MountSpec[];
   /** Its aliases, by the name of each network. */
   networks: Readonly<Record<string, readonly string[]>>;
-  /** The folders that have made it or its image, if they were not trusted then. */
-  folders: readonly string[];
-  /** True while it is an image of the lab to which nothing was added. */
-  runsImageAsIs: boolean;
+  /** Releases up to 0.8 can't start a container without this list. */
+  readonly folders: readonly string[];
   state: 'created' | 'running' | 'restarting' | 'exited';
   startedMs: number;
   finishedMs: number;

@@ -52,8 +52,6 @@ export async function createTask(
   const image = { config: toImageConfig(config), root, digest: record.imageId, sizeBytes: 0, isLenient };
   engine.taskImages.set(id, { image, isPlaceholder: false, state: { id: record.imageId, tags: [], sizeBytes: 0 } });
   running.add(toDisposable(() => engine.taskImages.delete(id)));
-  const ofVolumes = () => record.mounts.flatMap(({ Source }) => engine.volumes.byName.get(Source)?.folders ?? []);
-  const isGiven = () => engine.around.isTrusted([...record.folders, ...ofVolumes()]);
   return containerOf(
     await runtime.createContainer(sandbox.id, {
       ...own,
@@ -73,7 +71,6 @@ export async function createTask(
       ...(host.Init === true ? { strictInit: false } : strictInitIn(config.Labels)),
       ...(host.Memory > 0 ? { memoryLimitBytes: host.Memory } : {}),
       cpuLimitCores: Math.max(0, host.NanoCpus) / 1e9,
-      trust: { isGiven, runsImageAsIs: record.runsImageAsIs, commands: [] },
     }),
   );
 }

@@ -26,7 +26,7 @@ import {
   toMountPoint,
 } from '../../../linux/kernel/index.ts';
 import { shortId } from '../../../formats/index.ts';
-import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { changesOf, type TreeEntry } from '../files/file-tree.ts';
 import { type KeptTree, openKeptTree } from '../files/kept-tree.ts';
@@ -138,16 +138,6 @@ export class DockerContainer {
     return toDisposable(() => this.listeners.delete(listener));
   }
 
-  /**
-   * Call this before a request reaches into the container. An untrusted folder may enter only its own containers: others
-   * may have the user's files, or a Node.js program that would run what it gets.
-   */
-  touch(folders: readonly string[]): void {
-    if (!this.engine.around.isTrusted(folders.filter((folder) => !this.record.folders.includes(folder))))
-      refuseUntilTrusted(serverText('You can enter this container once you trust this folder'));
-    if (folders.length > 0) this.record.runsImageAsIs = false;
-  }
-
   /** Starts the container unless it runs. A start that nobody has asked for `waitsForPorts`, since nobody would see it fail. */
   start({ waitsForPorts = false } = {}): Promise<void> {
     return this.inTurn(async () => {
@@ -196,8 +186,7 @@ export class DockerContainer {
         record.startsWithLab = false;
         if (record.state === 'restarting') record.state = 'exited';
         record.exitCode = /not found|no such file/.test(messageOf(error)) ? 127 : 128;
-        const needsTrust = error instanceof RuntimeError && error.code === 'Untrusted';
-        this.run.end = { exitCode: record.exitCode, error: messageOf(error), ...(needsTrust && { needsTrust }) };
+        this.run.end = { exitCode: record.exitCode, error: messageOf(error) };
         await this.changed('fail');
         this.removeIfWanted();
         if (!(error instanceof RuntimeError)) throw error;
@@ -395,7 +384,6 @@ export class DockerContainer {
     this.run.end = {
       exitCode,
       isOutOfMemory: record.isOutOfMemory,
-      ...(reason === 'Untrusted' && { needsTrust: true }),
     };
     record.startsWithLab &&= this.engine.containers.isClosing;
     record.state = restarts ? 'restarting' : 'exited';

@@ -19,8 +19,6 @@ export type Routes = Readonly<Record<string, (engine: Engine, call: ApiCall, nam
 export class ApiCall {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
-  /** The folders that the client acts for. */
-  readonly folders: readonly string[];
   /** Without the API's version. */
   readonly path: string;
   readonly version: string | undefined;
@@ -33,10 +31,9 @@ export class ApiCall {
   private readonly socket: Socket | undefined;
   private readonly readNames = new Set<string>();
 
-  constructor(request: IncomingMessage, response: ServerResponse, folders: readonly string[], socket?: Socket) {
+  constructor(request: IncomingMessage, response: ServerResponse, socket?: Socket) {
     this.request = request;
     this.response = response;
-    this.folders = folders;
     this.socket = socket;
     const [, version, path = '', query] = /^(?:\/v(\d+\.\d+))?([^?]*)(.*)/.exec(request.url ?? '') ?? [];
     [this.version, this.path, this.query] = [version, path, new URLSearchParams(query)];

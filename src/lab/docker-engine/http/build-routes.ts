@@ -35,7 +35,6 @@ export const buildRoutes: Routes = {
       target: call.text('target'),
       usesCache: !call.flag('nocache'),
       alwaysPulls: call.flag('pull'),
-      folders: call.folders,
       progress: call.flag('q') ? () => Promise.resolve() : call.progress,
       closed: call.closed,
     };
@@ -54,8 +53,7 @@ export const buildRoutes: Routes = {
   async 'POST /commit'(engine, call) {
     const { containers, images, format, around } = engine;
     const container = containers.get(call.text('container'));
-    container.touch(call.folders);
-    const { imageId, config, folders } = container.record;
+    const { imageId, config } = container.record;
     if (call.text('changes') !== '') refuse(501, serverText('the lab does not have commit --change. Use a Dockerfile'));
     const names = call.text('repo') === '' ? [] : [tagged(withTag(call.text('repo'), call))];
     const step = {
@@ -66,7 +64,7 @@ export const buildRoutes: Routes = {
       config: runConfig(config, ''),
     };
     const image = await format.extend(images.get(imageId), { ...step, changes: await container.changes() });
-    await images.add({ ...image, parent: imageId, folders }, names);
+    await images.add({ ...image, parent: imageId }, names);
     await loadIfRequested(engine, call, names);
     call.send(201, { Id: image.id });
   },

@@ -12,27 +12,23 @@ const changeKinds = { changed: 0, added: 1, deleted: 2 };
 const kindBits = { file: 0, device: 0, folder: 2 ** 31, link: 2 ** 27 };
 
 export const containerFileRoutes: Routes = {
-  async 'GET /containers/*/changes'(engine, call, name) {
+  async 'GET /containers/*/changes'(engine, _call, name) {
     const container = engine.containers.get(name);
-    container.touch(call.folders);
     const changes: object[] = [];
     for await (const { path, change } of diffContainer(engine, container))
       changes.push({ Path: path, Kind: changeKinds[change] });
     return changes;
   },
   async 'GET /containers/*/export'({ containers, around }, call, name) {
-    containers.get(name).touch(call.folders);
     const root = await containers.get(name).withFiles(async (files) => files.rootVolume.root);
     for await (const chunk of writeTar(changesOf(root), around.pause))
       await call.stream('application/x-tar').write(chunk);
   },
   async 'HEAD /containers/*/archive'({ containers }, call, name) {
-    containers.get(name).touch(call.folders);
     await containers.get(name).withFiles(async (files) => describePath(files, call, name));
     call.send(200);
   },
   async 'GET /containers/*/archive'({ containers, around }, call, name) {
-    containers.get(name).touch(call.folders);
     const { node, path } = await containers.get(name).withFiles(async (files) => describePath(files, call, name));
     const entries = function* () {
       yield { path, node };
@@ -42,7 +38,6 @@ export const containerFileRoutes: Routes = {
   },
   async 'PUT /containers/*/archive'({ containers, around }, call, name) {
     const container = containers.get(name);
-    container.touch(call.folders);
     await container.changed('extract-to-dir');
     await container.withFiles((files, copied) => {
       describePath(files, call, name);

@@ -26,7 +26,7 @@ export const containerRoutes: Routes = {
     // A damaged image is reported when the container starts.
     const placeholder = await hub.toNodeImage(images.get(request.Image)).then(findPlaceholder, () => undefined);
     const limits = placeholder === undefined ? [] : [placeholderWarning(placeholder)];
-    const { id, record } = await containers.create(name, request, images.get(request.Image), call.folders);
+    const { id, record } = await containers.create(name, request, images.get(request.Image));
     limits.push(...(await sharedPortWarnings(engine, record)));
     call.send(201, { Id: id, Warnings: [...parameterWarnings(call), ...creationWarnings(sent, request), ...limits] });
   },

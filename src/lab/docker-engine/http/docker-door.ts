@@ -21,8 +21,8 @@ export interface DoorOptions {
   readonly server: { readonly certificatePem: string; readonly keyPem: string };
   /** The engine's folder on this machine. */
   readonly folder: string | undefined;
-  /** The folders that a client with these groups acts for. Undefined if it may not use Docker. */
-  admit(groups: readonly string[]): readonly string[] | undefined;
+  /** True if a client with these groups may use Docker. */
+  admit(groups: readonly string[]): boolean;
   log(line: string): void;
   /** Called for each request. */
   engine(): Promise<Engine>;
@@ -38,11 +38,11 @@ export interface DockerDoor extends Disposable {
 /** Serves the Engine API and the registry: with TLS and client certificates, and on a socket of this user alone. */
 export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
   const connections = new Set<Socket>();
-  const serve = <T extends http.Server>(server: T, admit: (socket: TLSSocket) => readonly string[] | undefined) => {
+  const serve = <T extends http.Server>(server: T, admit: (socket: TLSSocket) => boolean) => {
     const answer = async (request: http.IncomingMessage, response: http.ServerResponse, socket?: Socket) => {
-      const folders = request.headers.origin === undefined ? admit(request.socket as TLSSocket) : undefined;
-      const call = new ApiCall(request, response, folders ?? [], socket);
-      if (folders === undefined)
+      const isAdmitted = request.headers.origin === undefined && admit(request.socket as TLSSocket);
+      const call = new ApiCall(request, response, socket);
+      if (!isAdmitted)
         return call.send(403, { message: serverText("only the lab's administrator may use its Docker") });
       await import('./answer-call.ts').then(
         ({ answerCall }) => answerCall(options.engine, call),
@@ -79,7 +79,7 @@ export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
     https.createServer({ ca: options.authorityPem, cert, key, requestCert: true, rejectUnauthorized: true }),
     (socket) => options.admit([socket.getPeerCertificate()?.subject?.O ?? []].flat()),
   );
-  const local = serve(http.createServer(), () => []);
+  const local = serve(http.createServer(), () => true);
   await once(secure.listen(0, '127.0.0.1'), 'listening');
   const host = `tcp://127.0.0.1:${(secure.address() as AddressInfo).port}`;
   const withoutSocket = (error: unknown) =>

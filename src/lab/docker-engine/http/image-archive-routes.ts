@@ -33,7 +33,7 @@ export const imageArchiveRoutes: Routes = {
       if (layers.map(({ digest }) => digest).join() !== image.rootfs.diff_ids.join())
         refuse(400, serverText('the layers do not fit the image. The lab loads only layers that are not compressed'));
       const references = RepoTags.map(parseImageReference);
-      await images.add({ ...image, folders: call.folders }, references);
+      await images.add(image, references);
       await loadIfRequested(engine, call, references);
       if (RepoTags.length === 0) await call.progress({ stream: `Loaded image ID: ${image.id}\n` });
       for (const name of RepoTags) await call.progress({ stream: `Loaded image: ${name}\n` });

@@ -91,8 +91,7 @@ export const imageRoutes: Routes = {
       call.text('tag') !== '' || /:[^/]*$/.test(name) ? [] : engine.images.list(false).flatMap(tagsOf).sort();
     const all = names.map(parseImageReference).filter(({ repository }) => repository === asked.repository);
     await call.progress({ status: `The push refers to repository [${asked.repository}]` });
-    for (const reference of all.length === 0 ? [asked] : all)
-      await pushImage(engine, reference, { user, folders: call.folders }, call.progress);
+    for (const reference of all.length === 0 ? [asked] : all) await pushImage(engine, reference, user, call.progress);
   },
   async 'POST /images/*/tag'(engine, call, name) {
     const image = engine.images.get(name);

@@ -1,6 +1,5 @@
 import { familiarName, type ImageReference, parseImageReference } from '../../../formats/index.ts';
-import { untrustedText } from '../../../linux/kernel/index.ts';
-import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import type { ApiCall, Routes } from './api-call.ts';
 
@@ -8,13 +7,12 @@ import type { ApiCall, Routes } from './api-call.ts';
 export const nodeImageRoutes: Routes = {
   'GET /drydock/node-images': ({ images }) =>
     [...images.byId.values()].flatMap(({ namesOnNodes = [] }) => namesOnNodes),
-  async 'POST /drydock/node-images/*'(engine, call, name) {
-    await loadIntoNodes(engine, call, parseImageReference(name));
+  async 'POST /drydock/node-images/*'(engine, _call, name) {
+    await loadIntoNodes(engine, parseImageReference(name));
     await engine.collectGarbage();
   },
-  async 'DELETE /drydock/node-images/*'({ images, around, collectGarbage }, call, text) {
+  async 'DELETE /drydock/node-images/*'({ images, collectGarbage }, _call, text) {
     const { name } = parseImageReference(text);
-    if (!around.isTrusted(call.folders)) refuseUntilTrusted(`denied: ${untrustedText}`);
     if (images.findOnNodes(name) === undefined) refuse(404, `${familiarName(name)} was not loaded into the nodes`);
     await images.setOnNodes(name, undefined);
     await collectGarbage();
@@ -28,12 +26,10 @@ export async function loadIfRequested(
   references: readonly ImageReference[],
 ): Promise<void> {
   if (call.request.headers['x-drydock-load-into-nodes'] === undefined) return;
-  for (const reference of references) await loadIntoNodes(engine, call, reference);
+  for (const reference of references) await loadIntoNodes(engine, reference);
 }
 
-async function loadIntoNodes({ images, around }: Engine, call: ApiCall, { name }: ImageReference): Promise<void> {
-  const { id, folders } = images.get(name);
-  // Pods of trusted folders would run it.
-  if (!around.isTrusted([...call.folders, ...folders])) refuseUntilTrusted(`denied: ${untrustedText}`);
+async function loadIntoNodes({ images }: Engine, { name }: ImageReference): Promise<void> {
+  const { id } = images.get(name);
   await images.setOnNodes(name, id);
 }

@@ -37,7 +37,7 @@ export const registryRoutes: Routes = {
   'HEAD /v2/*/manifests/*': getManifest,
   async 'PUT /v2/*/manifests/*'({ hub, format }, call, name, part) {
     const reference = referenceOf(name, part);
-    hub.checkPush(reference, call.folders);
+    hub.checkPush(reference);
     const { digest } = await format.blobs.put([await call.bytes()]);
     checkDigest(digest, reference.digest ?? digest);
     await hub.put(reference, await format.read(digest));
@@ -69,7 +69,7 @@ export const registryRoutes: Routes = {
 
 /** Takes the next part of a blob. The last one comes with the digest. */
 async function upload({ hub, format }: Engine, call: ApiCall, name: string, id: string): Promise<void> {
-  hub.checkPush(parseImageReference(name), call.folders);
+  hub.checkPush(parseImageReference(name));
   const blob = uploads.get(id) ?? refuse(404, 'blob upload unknown to registry');
   for await (const chunk of call.chunks) {
     blob.parts.push(chunk);

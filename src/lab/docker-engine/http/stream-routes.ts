@@ -47,7 +47,6 @@ export const streamRoutes: Routes = {
     const container = containers.get(name);
     const { Tty, OpenStdin } = container.record.config;
     const types = OpenStdin && call.flag('stdin');
-    if (types) container.touch(call.folders);
     if (call.request.headers['content-length'] !== undefined) await call.bytes();
     const { reader, writer } = call.hijack(Tty);
     const framed = framing(call, Tty);
@@ -101,7 +100,6 @@ export const streamRoutes: Routes = {
   async 'POST /containers/*/exec'({ containers, around }, call, name) {
     const request = await call.body(execRequest);
     const container = containers.get(name);
-    container.touch(call.folders);
     void container.runningTask; // throws if it does not run
     if (request.Cmd.length === 0) refuse(400, 'No exec command specified');
     const id = newId(around.world.random);
@@ -118,7 +116,6 @@ export const streamRoutes: Routes = {
     const container = containers.get(exec.containerId);
     if (exec.isStarted) refuse(409, `exec command ${id} has already run`);
     exec.isStarted = true;
-    container.touch(call.folders);
     await container.changed('exec_start');
     const streams = Detach ? void call.send(200) : call.hijack(Tty);
     const output = (stream: LogStream, isWanted: boolean): ByteWriter => ({

@@ -13,7 +13,7 @@ export const volumeRoutes: Routes = {
     const { Name, Driver, Labels } = await call.body(struct({ Name: text, Driver: text, Labels: mapOf(text) }));
     if (Driver !== '' && Driver !== 'local')
       refuse(404, serverText('plugin "{0}" not found. The lab has only local volumes', Driver));
-    call.send(201, viewOf(await volumes.ensure(Name, Labels, call.folders)));
+    call.send(201, viewOf(await volumes.ensure(Name, Labels)));
   },
   async 'POST /volumes/prune'(engine, call) {
     const withNamed = filtersOf(call)['all']?.some(isYes) === true;

@@ -15,8 +15,7 @@ import {
   spellingsOf,
 } from '../../../formats/index.ts';
 import { buildImage, createRegistry, type Image, nameOfFormerDigest } from '../../../images/index.ts';
-import { untrustedText } from '../../../linux/kernel/index.ts';
-import { refuse, refuseUntilTrusted } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import { changesOf } from '../files/file-tree.ts';
 import type { KeptMap } from '../kept-map.ts';
 import { fromImageConfig, toImageConfig } from '../run-config.ts';
@@ -119,11 +118,9 @@ export class Hub {
     };
   }
 
-  /** Throws DockerError if nobody may push there. `folders` are those that the request and its image came from. */
-  checkPush(reference: ImageReference, folders: readonly string[]): void {
+  /** Throws DockerError if nobody may push there. */
+  checkPush(reference: ImageReference): void {
     if (!this.catalog.takesPush(reference)) refuse(403, 'denied: requested access to the resource is denied');
-    // Pods of trusted folders would run it.
-    if (!this.around.isTrusted(folders)) refuseUntilTrusted(`denied: ${untrustedText}`);
   }
 
   async put({ name }: ImageReference, image: OciImage): Promise<void> {

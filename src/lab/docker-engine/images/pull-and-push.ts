@@ -4,7 +4,6 @@ import { familiarName, type ImageReference, shortId } from '../../../formats/ind
 import { fetchNodeVersion } from '../../../images/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
-import { allFolders } from '../engine-options.ts';
 import type { LocalImage } from './local-images.ts';
 import { blobsOf, type OciImage } from './oci-image.ts';
 
@@ -43,7 +42,7 @@ export async function pullImage(
   }
   await pullNode(around, reference, image, progress);
   const isOfLab = hub.findPushed(reference) === undefined;
-  const local = await images.add({ ...image, folders: [], isOfLab, pulledAs: reference.name }, [reference]);
+  const local = await images.add({ ...image, isOfLab, pulledAs: reference.name }, [reference]);
   await progress({ status: `Digest: ${image.manifest.digest}` });
   const outcome = isNew ? 'Downloaded newer image' : 'Image is up to date';
   await progress({ status: `Status: ${outcome} for ${familiarName(reference.name)}` });
@@ -69,7 +68,7 @@ async function pullNode({ runtime }: Engine['around'], reference: ImageReference
 export async function pushImage(
   { hub, images, around }: Engine,
   reference: ImageReference,
-  { user, folders }: { readonly user: string; readonly folders: readonly string[] },
+  user: string,
   progress: Progress,
 ): Promise<void> {
   const { repository, tag } = reference;
@@ -80,7 +79,7 @@ export async function pushImage(
   for (const layer of layers) await progress(layerLine(layer, 'Preparing'));
   if (repository.startsWith('docker.io/') && !pathOf(reference).startsWith(`${user.toLowerCase()}/`))
     refuse(403, 'denied: requested access to the resource is denied');
-  hub.checkPush(reference, allFolders(folders, local.folders));
+  hub.checkPush(reference);
   const present = new Set([...hub.pushed.values()].flatMap(blobsOf));
   for (const layer of layers) {
     if (!present.has(layer)) await around.sleep(layerMs);

@@ -56,7 +56,7 @@ export async function connectToAddress(
     if (result === 'EHOSTUNREACH' && isInPool)
       return unreachable(
         t(
-          "{0} is in an IPAddressPool of MetalLB. It answers only at a Service's port, and only if the pool has an L2Advertisement and comes from a trusted folder.",
+          "{0} is in an IPAddressPool of MetalLB. It answers only at a Service's port, and only if the pool has an L2Advertisement.",
           ip,
         ),
       );

@@ -55,8 +55,6 @@ export class FileSystem {
   readonly mounts: ReadonlyMap<string, MountPoint>;
   /** Who reads and writes. Set it after the container's own folders were made. */
   user: User = rootUser;
-  /** Called before anything in the root volume is changed or opened for writing. */
-  beforeRootChange: (() => void) | undefined;
   /** Gives some folders a second path. It applies to the paths of callers, not to the targets of links. */
   mapPath: ((path: string) => string) | undefined;
   /** Called for each lookup, so it must be cheap. */
@@ -73,7 +71,6 @@ export class FileSystem {
   asUser(user: User): FileSystem {
     return Object.assign(new FileSystem(this.rootVolume, this.mounts, this.nowMs), {
       user,
-      beforeRootChange: this.beforeRootChange,
       mapPath: this.mapPath,
       onAccess: this.onAccess,
     });
@@ -448,7 +445,6 @@ function ownLast(steps: Step[]): FileSystemNode {
   if (last.readOnly) throw new FileError('EROFS');
   let first = steps.length - 1;
   while (!(steps[first] as Step).isMountPoint) first--;
-  steps[first]?.beforeChange?.();
   for (let index = first; index < steps.length; index++) {
     const step = steps[index] as Step;
     if (step.node.kind === 'link' && step.volume.move === undefined && index > first) {

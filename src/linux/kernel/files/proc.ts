@@ -122,7 +122,7 @@ function processFolder(viewer: System, process: Process | undefined): FileSystem
   return createGeneratedFolder(() => [...Object.keys(files), 'root'], get, 0o555, process.startedAtMs);
 }
 
-/** For a process that only hostPID shows. Its files and variables stay hidden, because they would bypass folder trust. */
+/** For a process that only hostPID shows. Its files and variables stay hidden. */
 function outsideProcessFolder(process: ListedProcess | undefined): FileSystemNode | undefined {
   if (process === undefined) return undefined;
   const files = commandFiles(process);

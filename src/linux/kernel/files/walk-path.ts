@@ -28,8 +28,6 @@ export interface Step {
   readonly isMountPoint: boolean;
   /** The mounts of the container that the node belongs to, by their paths as seen from here. */
   readonly mounts: ReadonlyMap<string, MountPoint>;
-  /** At a root: the file system's `beforeRootChange`. */
-  readonly beforeChange?: (() => void) | undefined;
 }
 
 /** All steps from the root to a path, through mounts and links. Undefined if a part is missing. Throws FileError. */
@@ -91,11 +89,7 @@ export function lastStep(steps: readonly Step[]): Step {
 }
 
 /** The step into the root, for somebody who finds it at `path`. */
-function rootStep(
-  { rootVolume: root, mounts: own, beforeRootChange: beforeChange }: FileSystem,
-  name: string,
-  path: string,
-): Step {
+function rootStep({ rootVolume: root, mounts: own }: FileSystem, name: string, path: string): Step {
   const mounts = path === '/' ? own : new Map([...own].map(([at, mount]) => [path + at, mount]));
   return {
     node: root.root,
@@ -105,6 +99,5 @@ function rootStep(
     readOnly: root.readOnly,
     isMountPoint: true,
     mounts,
-    beforeChange,
   };
 }

@@ -41,15 +41,6 @@ export class ProcessKilled extends Error {
  */
 export type Program = (process: Process) => Promise<number> | number | 'resident';
 
-/** Says if a process and its children may run Node.js programs. */
-export interface ProcessTrust {
-  isGiven(): boolean;
-  /** True if the pod is not trusted, and may run only because it leaves an image of the lab as it is. */
-  isOnlyForImage?(): boolean;
-  /** Called after a program was refused. */
-  onRefused?(): void;
-}
-
 export interface ProcessSpec {
   /** The arguments, starting with the program's name. */
   readonly args: readonly string[];
@@ -61,8 +52,8 @@ export interface ProcessSpec {
   readonly parent?: Process;
   /** The process group, which gets the signal of Ctrl-C. Default: a new group. */
   readonly group?: number;
-  /** Default: the trust of the parent. */
-  readonly trust?: ProcessTrust | undefined;
+  /** Called when a program begins to wait until the user trusts the lab. Default: the parent's. */
+  readonly onHeld?: (() => void) | undefined;
 }
 
 /** One process in a container. A program acts only through this class, so that it can be stopped at any time. */
@@ -74,8 +65,7 @@ export class Process {
   readonly nodePid: number;
   readonly parent: Process | undefined;
   readonly group: number;
-  /** Undefined: it may run everything. */
-  readonly trust: ProcessTrust | undefined;
+  readonly onHeld: (() => void) | undefined;
   readonly startedAtMs: number;
   /** Shared with the parent, if it is in the same group. */
   readonly throttle: Throttle;
@@ -109,7 +99,7 @@ export class Process {
     this.group = spec.group ?? pid;
     const isExempt = system.spec.profile.limits !== 'cgroup' || system.spec.isBuildStep === true;
     this.throttle = spec.parent?.group === this.group ? spec.parent.throttle : new Throttle(system.clock, isExempt);
-    this.trust = spec.trust ?? spec.parent?.trust;
+    this.onHeld = spec.onHeld ?? spec.parent?.onHeld;
     this.args = spec.args;
     this.variables = spec.environment;
     this.workingFolder = spec.workingFolder;

@@ -1,14 +1,17 @@
-import { serverText } from '../../../base/index.ts';
+import { serverText, type TrustHold, trustHoldText } from '../../../base/index.ts';
 import type { Process, Program } from './process.ts';
 
-/** Learners read this text when a Node.js program waits for trust. */
-export const untrustedText: string = serverText('Your own programs run once you trust this folder');
-
-/** Tells the learner and the container that a program waits for trust. Returns the exit code. */
-export async function refuseUntrusted(process: Process, program: string): Promise<number> {
-  await process.complain(`${program}: ${untrustedText}`);
-  process.trust?.onRefused?.();
-  return 126;
+/** A program that does not start while the hold is on. It waits if its process has `onHeld`, and else fails. */
+export function withTrustHold(program: Program, hold: TrustHold): Program {
+  const runLater = async (process: Process): Promise<number> => {
+    await process.complain(`${process.args[0]}: ${trustHoldText}`);
+    if (process.onHeld === undefined) return 126;
+    process.onHeld();
+    await process.block(hold.released());
+    const result = program(process);
+    return result === 'resident' ? process.exited : result;
+  };
+  return Object.assign((process: Process) => (hold.isOn ? runLater(process) : program(process)), program);
 }
 
 /** Why a lab that was started with --untrusted refuses a program. */

@@ -9,8 +9,6 @@ export const diskBytesMax = 256 * 1024 * 1024;
 const allDisksBytesMax = 512 * 1024 * 1024;
 /** What an empty disk counts, so that their number is limited too. */
 const emptyDiskBytes = 16 * 1024;
-/** With more notes than this, new ones are about the whole disk. */
-const notesMax = 256;
 
 /** Whose disk it is: that of a claim by its volumeHandle, of a node by its name, or of an NFS server by its address. */
 export type DiskKind = 'claim' | 'node' | 'nfs';
@@ -19,31 +17,17 @@ export type DiskKind = 'claim' | 'node' | 'nfs';
 export class LabDisk {
   readonly volume: Volume;
   readonly journal: Journal | undefined;
-  /**
-   * Each is the name of a folder that was not trusted, a space, and the path where its pod could write. Or it is a
-   * label: `=NAME VERSION VALUE`, which matches no path.
-   */
+  /** Saved with the files. A label is `=NAME VERSION VALUE`. */
   private readonly notes = new Set<string>();
-  private onChange: (() => void) | undefined;
 
   constructor(file: string, pool: VolumePool, place: JournalPlace | undefined) {
     this.volume = new Volume(undefined, { bytesMax: diskBytesMax, pool });
     this.journal = place && new Journal(this.volume, file, place, this.notes);
   }
 
-  /** Notes that pods from these folders can write at a path. The note is saved no later than their files. */
-  noteWriters(path: string, folders: readonly string[]): void {
-    const before = this.notes.size;
-    for (const folder of folders) this.notes.add(`${folder} ${before < notesMax ? asFolder(path) : '/'}`);
-    if (this.notes.size === before) return;
-    this.journal?.changed();
-    this.onChange?.();
-  }
-
-  /** Calls the one listener in the middle of each change of the files or their writers. It must only schedule work. It gets the file if only a content has changed. */
+  /** Calls the one listener in the middle of each change of the files. It must only schedule work. It gets the file if only a content has changed. */
   watch(listener: (file?: object) => void): Disposable {
     const { watcher } = this.volume;
-    this.onChange = listener;
     this.volume.watcher = {
       nodeChanged(node, name) {
         watcher?.nodeChanged(node, name);
@@ -55,7 +39,6 @@ export class LabDisk {
       },
     };
     return toDisposable(() => {
-      this.onChange = undefined;
       this.volume.watcher = watcher;
     });
   }
@@ -78,18 +61,7 @@ export class LabDisk {
   private labelNotes(name: string): readonly string[] {
     return [...this.notes].filter((note) => note.startsWith(`=${name} `));
   }
-
-  /** The folders whose pods may have written files at or below a path. */
-  writersAt(path: string): readonly string[] {
-    return [...this.notes].flatMap((note) => {
-      const space = note.indexOf(' ');
-      const [there, here] = [note.slice(space + 1), asFolder(path)];
-      return there.startsWith(here) || here.startsWith(there) ? [note.slice(0, space)] : [];
-    });
-  }
 }
-
-const asFolder = (path: string) => (path.endsWith('/') ? path : `${path}/`);
 
 /** The storage of the lab, which all nodes can reach. It reads nothing before the first disk is used. */
 export class Disks {
@@ -112,7 +84,7 @@ export class Disks {
   /** Returns a disk. A new one is empty. Rejects with FileError ENOSPC if the lab's storage is full, or DiskError. */
   async open(kind: DiskKind, name: string): Promise<LabDisk> {
     await this.load();
-    const file = fileOf(kind, name);
+    const file = diskFileOf(kind, name);
     this.titles.set(file, `${kind === 'claim' ? 'volume' : kind} ${name}`);
     const known = this.byFile.get(file);
     if (known !== undefined) return known;
@@ -123,7 +95,7 @@ export class Disks {
   /** Deletes a disk with its files, if it exists. */
   async remove(kind: DiskKind, name: string): Promise<void> {
     await this.loading?.catch(() => undefined); // open() reports it
-    const file = fileOf(kind, name);
+    const file = diskFileOf(kind, name);
     const disk = this.byFile.get(file);
     this.byFile.delete(file);
     this.titles.delete(file);
@@ -174,4 +146,5 @@ export class Disks {
 const fileEnd = '.journal';
 
 /** Users choose the names, so a name never becomes a path of the machine. */
-const fileOf = (kind: DiskKind, name: string) => `${kind}-${sha256(encodeText(name)).slice(0, 32)}${fileEnd}`;
+export const diskFileOf = (kind: DiskKind, name: string): string =>
+  `${kind}-${sha256(encodeText(name)).slice(0, 32)}${fileEnd}`;

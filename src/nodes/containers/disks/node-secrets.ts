@@ -3,15 +3,11 @@ import { type Disk, sha256, type TlsIdentity } from '../../../platform/index.ts'
 
 const file = 'node-secrets';
 
-/**
- * The keys that the lab puts on the nodes' disks, and the untrusted folders that could read any of these disks. Both are
- * in one file with a checksum, so no key stays valid when the list of its readers is lost.
- */
+/** The keys that the lab puts on the nodes' disks, in one file with a checksum. */
 export class NodeSecrets {
   private readonly disk: Disk | undefined;
   private readonly onDamage: ((text: string) => void) | undefined;
   private readonly pairs = new Map<string, TlsIdentity>();
-  private readonly folders = new Set<string>();
   private readonly mutex = createMutex();
   private isLoaded = false;
   private isSaved = true;
@@ -22,19 +18,11 @@ export class NodeSecrets {
     this.onDamage = onDamage;
   }
 
-  /** Wait for this before these folders can read a node's files. It rejects if they can't be saved, but they count at once. */
-  async noteReaders(folders: readonly string[]): Promise<void> {
-    if (folders.length === 0) return;
-    if (folders.some((folder) => !this.folders.has(folder))) this.isSaved = false;
-    for (const folder of folders) this.folders.add(folder);
-    await this.update(async () => undefined);
-  }
-
-  /** The keys by name, and their readers. */
-  read(): Promise<{ readonly pairs: ReadonlyMap<string, TlsIdentity>; readonly readers: readonly string[] }> {
+  /** The keys by name. */
+  read(): Promise<{ readonly pairs: ReadonlyMap<string, TlsIdentity> }> {
     return this.mutex(async () => {
       await this.load();
-      return { pairs: this.pairs, readers: [...this.folders] };
+      return { pairs: this.pairs };
     });
   }
 
@@ -52,7 +40,7 @@ export class NodeSecrets {
     });
   }
 
-  /** Makes all keys invalid. Their readers stay noted, because files of theirs may still be on the nodes. */
+  /** Makes all keys invalid. */
   forgetKeys(): Promise<void> {
     return this.update(async () => {
       this.pairs.clear();
@@ -72,15 +60,14 @@ export class NodeSecrets {
     const [checksum, json = ''] = decodeText(bytes).split('\n');
     if (checksum !== sha256(encodeText(json)))
       return this.onDamage?.(`${file} is damaged. To give the nodes new certificates, run: drydock repair-nodes`);
-    const saved = JSON.parse(json) as { readers: string[]; pairs: [string, TlsIdentity][] };
-    for (const folder of saved.readers) this.folders.add(folder);
+    const saved = JSON.parse(json) as { pairs: [string, TlsIdentity][] };
     for (const [name, pair] of saved.pairs) this.pairs.set(name, pair);
   }
 
   private async save(): Promise<void> {
-    const readers = [...this.folders];
-    const json = JSON.stringify({ readers, pairs: [...this.pairs] });
+    // Releases up to 0.8 can't read the file without `readers`.
+    const json = JSON.stringify({ readers: [], pairs: [...this.pairs] });
     await this.disk?.writeAtomic(file, encodeText(`${sha256(encodeText(json))}\n${json}\n`));
-    this.isSaved = readers.length === this.folders.size;
+    this.isSaved = true;
   }
 }

@@ -39,8 +39,6 @@ export interface NodeAccess extends RuntimeAccess {
   shellAt(
     ip: string,
   ): ((command: string | Program, io: ExecStreams, signal: AbortSignal) => Promise<number>) | undefined;
-  /** True if all these folders are trusted. */
-  isTrusted(folders: readonly string[]): boolean;
 }
 
 /** The kernel that all sessions of a node share. */

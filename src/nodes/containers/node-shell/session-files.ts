@@ -35,7 +35,7 @@ const accounts = {
 };
 
 /** The node's disk, which hostPath volumes share, with commands, devices and logs mounted on it. */
-export function sessionFiles(node: NodeAccess, system: System, folders: readonly string[]): FileSystem {
+export function sessionFiles(node: NodeAccess, system: System): FileSystem {
   const { disk, kernel } = node;
   const commands = readOnlyMount(system.spec.imageRoot, 'overlay', 'usr/bin');
   const logs = node.openLogs().root;
@@ -56,8 +56,6 @@ export function sessionFiles(node: NodeAccess, system: System, folders: readonly
     unlessFileError(() => files.find(path, false) ?? files.writeFile(path, encodeText(text)));
   unlessFileError(() => addOwnName(files, `${system.network.ip}\t${node.nodeName}\n`));
   files.user = system.spec.user;
-  // As for a pod that mounts /: the shell can copy or link any file of the node to any other path.
-  files.beforeRootChange = () => disk.noteWriters('/', [...new Set([...folders, ...disk.writersAt('/')])]);
   return files;
 }
 

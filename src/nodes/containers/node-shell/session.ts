@@ -19,31 +19,29 @@ import { whereis } from './whereis.ts';
 const searchPath = '/usr/bin:/bin:/usr/local/sbin:/usr/local/bin';
 
 /**
- * Runs a program, a command line, or else an interactive shell, as root on a node. All its processes end with it. `folders` are the
- * untrusted folders that the user acts for. Resolves with the exit code.
+ * Runs a program, a command line, or else an interactive shell, as root on a node. All its processes end with it.
+ * Resolves with the exit code.
  */
 export async function runSession(
   node: NodeAccess,
   command: string | Program,
-  folders: readonly string[],
   io: ExecStreams,
   language?: string,
 ): Promise<number> {
-  const system = createSystem(node, folders);
+  const system = createSystem(node);
   const variables = { PATH: searchPath, HOME: '/root', USER: 'root', LOGNAME: 'root', SHELL: '/bin/bash' };
   const environment = new Map(
     Object.entries({ ...variables, HOSTNAME: node.kernel.hostname, ...(io.tty && { TERM: 'xterm' }) }),
   );
   if (io.tty && language === 'ko') environment.set('DRYDOCK_LANGUAGE', language); // for the hints of the node's tools
   const args = typeof command !== 'string' ? ['sshd'] : command === '' ? ['bash'] : ['bash', '-c', command];
-  const trust = { isGiven: () => node.isTrusted([...folders, ...node.disk.writersAt('/')]) };
   node.processes.shells.add(system);
   try {
     const workingFolder = system.files.find('/root', false)?.node.kind === 'folder' ? '/root' : '/';
     return await runWithStreams(
       system,
       typeof command === 'string' ? (programs.get('bash') as Program) : command,
-      { args, environment, workingFolder, trust },
+      { args, environment, workingFolder },
       io,
     );
   } finally {
@@ -70,7 +68,7 @@ export function nodePrograms(node: NodeAccess): ReadonlyMap<string, Program> {
   ]);
 }
 
-function createSystem(node: NodeAccess, folders: readonly string[]): System {
+function createSystem(node: NodeAccess): System {
   const id = node.host.random.uuid();
   const own = new Map([...nodePrograms(node), ...partlySimulatedPrograms(node), ...node.commands]);
   const identity = { namespace: '', name: node.nodeName, uid: id, labels: {} };
@@ -87,7 +85,7 @@ function createSystem(node: NodeAccess, folders: readonly string[]): System {
     hostPid: true,
     coresMax: host.machine().cpus,
     imageRoot: commandsRoot(node),
-    makeFiles: (system) => sessionFiles(node, system, folders),
+    makeFiles: (system) => sessionFiles(node, system),
     missingCommandHint,
   });
 }

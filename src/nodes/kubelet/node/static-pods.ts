@@ -27,8 +27,8 @@ export interface StaticPod {
   /** More for its mirror pod to show, such as mounts and volumes. */
   readonly container?: Partial<Container>;
   readonly spec?: Partial<PodSpec>;
-  /** Runs a command for a user who acts for these folders. Without it, `kubectl exec` is refused. */
-  readonly exec?: (command: readonly string[], io: ExecStreams, folders: readonly string[]) => Promise<number>;
+  /** Runs a command. Without it, `kubectl exec` is refused. */
+  readonly exec?: (command: readonly string[], io: ExecStreams) => Promise<number>;
   /** What to do instead of `kubectl exec`. */
   readonly execHint?: string | undefined;
   /** Reads the component's own log. Follows options such as follow and tailLines as far as it can. */

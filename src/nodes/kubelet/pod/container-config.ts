@@ -7,7 +7,6 @@ import { AccessLog, needsAccessLog } from './access-log.ts';
 import { buildEnvironment, environmentRecord, expand } from './environment.ts';
 import { labDifferences } from './lab-differences.ts';
 import type { DrivenPod } from './node-context.ts';
-import { ownPrograms } from './own-programs.ts';
 import { placeholderCommand } from './placeholder-command.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 import { limitsIn } from './resize.ts';
@@ -27,9 +26,6 @@ export async function containerConfig(
 ): Promise<ContainerConfig> {
   const { pod, context } = owner;
   const { namespace = '' } = pod.metadata;
-  volumes.noteWriters();
-  await volumes.noteNodeReaders();
-  await context.folderTrust.known(volumes.folders());
   const variables = await context.serviceVariables(pod);
   const environment = buildEnvironment({
     pod,
@@ -89,7 +85,7 @@ export async function containerConfig(
     ...(privileges === undefined ? {} : { privileges }),
     ...(targetId === undefined ? {} : { targetId }),
     ...strictInitIn(pod.metadata.annotations),
-    trust: { isGiven: () => volumes.isTrusted(), ...ownPrograms(spec) },
+    endsWhenHeld: true,
     ...limitsIn(owner.worker.allocated, spec.name),
   };
 }

@@ -12,7 +12,7 @@ import {
   terminatedState,
 } from './pod-facts.ts';
 
-/** The reason of a container that waits because its programs came from a folder that is not trusted. */
+/** The reason of a container that waits until the user trusts the lab. */
 const waitingForTrust = 'WaitingForTrust';
 
 interface PodState {

@@ -29,7 +29,7 @@ export type PodInput =
       readonly run?: ContainerRun;
     }
   | { readonly type: 'exited'; readonly container: string; readonly run: ContainerRun }
-  /** The container waits, because its programs came from a folder that is not trusted. */
+  /** The container waits until the user trusts the lab. */
   | { readonly type: 'heldBack'; readonly container: string; readonly message: string }
   /** Programs that had to wait may run now. */
   | { readonly type: 'trustChanged' }

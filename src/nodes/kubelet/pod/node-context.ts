@@ -1,5 +1,6 @@
+import type { TrustHold } from '../../../base/index.ts';
 import type { ConfigMap, Pod, Secret } from '../../../kubernetes/api/index.ts';
-import type { ClusterDialer, EventRecorder, FolderTrust } from '../../../kubernetes/client/index.ts';
+import type { ClusterDialer, EventRecorder } from '../../../kubernetes/client/index.ts';
 import type { RuntimeService } from '../../containers/index.ts';
 import type { Clock, Processes, Tls } from '../../../platform/index.ts';
 import type { ImageManager } from '../image-manager.ts';
@@ -25,7 +26,7 @@ export interface NodeContext {
   readonly configMaps: ObjectCache<ConfigMap>;
   readonly secrets: ObjectCache<Secret>;
   readonly tokens: TokenManager;
-  readonly folderTrust: FolderTrust;
+  readonly trustHold?: TrustHold | undefined;
   readonly storage: NodeStorage;
   readonly nodeName: string;
   readonly hostIp: string;

@@ -1,6 +1,6 @@
-import { addOnHeldReason, createDeferred, messageOf } from '../../../base/index.ts';
+import { addOnHeldReason, createDeferred, messageOf, trustHoldText } from '../../../base/index.ts';
 import type { Container } from '../../../kubernetes/api/index.ts';
-import { type ContainerState, RuntimeError } from '../../containers/index.ts';
+import type { ContainerState } from '../../containers/index.ts';
 import { runHook } from '../probes/lifecycle-hook.ts';
 import { syncBackoffMs } from './crash-and-pull-backoff.ts';
 import { ContainerConfigError } from './config-error.ts';
@@ -77,7 +77,6 @@ export class PodContainers {
       reason = 'CreateContainerError';
       containerId = await runtime.createContainer(this.owner.sandboxId, config);
     } catch (error) {
-      if (error instanceof RuntimeError && error.code === 'Untrusted') return this.holdBack(name, error.message);
       if (reason === 'CreateContainerConfigError' && !(error instanceof ContainerConfigError)) throw error;
       tell('Warning', 'Failed', `Error: ${messageOf(error)}`);
       return fail(reason, messageOf(error), clock.nowMs() + syncBackoffMs);
@@ -234,14 +233,9 @@ export class PodContainers {
     if (state?.reason !== 'Untrusted') return false;
     this.owner.follow(state.id, false);
     void this.owner.context.runtime.removeContainer(state.id).catch(() => undefined); // it has already been removed
-    this.holdBack(state.name, state.message ?? '');
+    this.owner.input({ type: 'heldBack', container: state.name, message: trustHoldText });
+    void this.owner.context.trustHold?.released().then(() => this.owner.input({ type: 'trustChanged' }));
     return true;
-  }
-
-  /** The message names the folders, because all VS Code windows show it. */
-  private holdBack(container: string, message: string): void {
-    const places = this.owner.context.folderTrust.untrusted(this.volumes.folders()).join(', ');
-    this.owner.input({ type: 'heldBack', container, message: `${message}: ${places}` });
   }
 
   private tellExit(state: ContainerState): Promise<void> {

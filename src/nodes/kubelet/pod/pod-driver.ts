@@ -62,7 +62,6 @@ export class PodDriver implements DrivenPod {
     if (this.backlog !== undefined) return; // resume() does the rest
     if (hasNewSpec) this.context.onNewSpec(this);
     if (metadataChanged && volumesShowMetadata(pod)) this.volumes.refresh();
-    if (metadataChanged) this.volumes.trustChanged();
   }
 
   /** The status to write. Returns undefined if the API server has it already, or a newer one is about to follow. */
@@ -117,7 +116,6 @@ export class PodDriver implements DrivenPod {
     for (const input of backlog) this.input(input);
     for (const id of this.containerIds) this.containers.exited(id);
     this.input({ type: 'woken' });
-    this.volumes.trustChanged();
     context.onNewSpec(this);
     context.onStatus(this);
   }

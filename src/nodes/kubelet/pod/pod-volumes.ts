@@ -1,5 +1,5 @@
 import { type Disposable, messageOf, serverText } from '../../../base/index.ts';
-import { foldersOf, quantityValue, type Volume, type VolumeMount } from '../../../kubernetes/api/index.ts';
+import { quantityValue, type Volume, type VolumeMount } from '../../../kubernetes/api/index.ts';
 import type { Mount } from '../../../linux/kernel/index.ts';
 import { objectReferences } from '../volumes/object-references.ts';
 import { fileMode, volumeFiles, type VolumeSources } from '../volumes/projected-volumes.ts';
@@ -18,7 +18,7 @@ import { resolveSubPath } from './sub-path.ts';
 const mountBackoffMsInitial = 500;
 const mountBackoffMsMax = 122_000;
 
-/** The volumes of one pod, and the folders that their files came from. Kubernetes: kubelet/volumemanager. */
+/** The volumes of one pod. Kubernetes: kubelet/volumemanager. */
 export class PodVolumes {
   /** By container name. Undefined if no container uses a ConfigMap or a Secret. */
   startInputs: Map<string, StartInputs> | undefined;
@@ -33,8 +33,6 @@ export class PodVolumes {
   private stored: Map<string, StoredVolume> | undefined;
   /** The stored volumes that an earlier kubelet mounted. */
   private needsRemount: Set<string> | undefined;
-  /** Containers outlive a stopped kubelet and its caches, and must not become trusted by that. */
-  private foldersAtRelease: readonly string[] | undefined;
   private mountBackoffMs = mountBackoffMsInitial;
   private holds: readonly Disposable[] | undefined;
   private readonly onSourceChanged = () => this.refresh();
@@ -69,13 +67,11 @@ export class PodVolumes {
   async reload(): Promise<void> {
     this.needsRemount = new Set(this.stored?.keys());
     await this.loadSources();
-    await this.owner.context.folderTrust.known(this.folders());
   }
 
   /** Gets the files of all volumes, and tells the worker the result. */
   async mount(): Promise<void> {
     const problem = await this.loadSources();
-    if (problem === undefined && this.holds !== undefined) this.foldersAtRelease = undefined;
     const failed: string[] = [];
     for (const volume of this.owner.pod.spec.volumes ?? []) {
       if (volume.image !== undefined) continue; // it is pulled with the container that mounts it
@@ -149,7 +145,6 @@ export class PodVolumes {
         if (!(error instanceof VolumeError)) throw error;
       }
     }
-    this.trustChanged();
   }
 
   private showsUpdates(volume: Volume): boolean {
@@ -189,54 +184,6 @@ export class PodVolumes {
     };
   }
 
-  /** True if programs from the pod, or from its volumes and variables, may run. */
-  isTrusted(): boolean {
-    return this.owner.context.folderTrust.isTrusted(this.folders());
-  }
-
-  /**
-   * The folders that the pod, its files and its variables came from, if these folders were not trusted at that time.
-   */
-  folders(): readonly string[] {
-    const { configMaps, secrets } = this.owner.context;
-    const { namespace = '' } = this.owner.pod.metadata;
-    const references = objectReferences(this.owner.pod);
-    const sources = [
-      this.owner.pod,
-      ...[...references.configMaps].map((name) => configMaps.peek(namespace, name)),
-      ...[...references.secrets].map((name) => secrets.peek(namespace, name)),
-    ];
-    const writers = [...(this.stored?.values() ?? [])].flatMap(({ disk, path }) => disk.writersAt(path));
-    return [
-      ...sources.flatMap((object) => (object === undefined ? [] : foldersOf(object))),
-      ...writers,
-      ...(this.foldersAtRelease ?? []),
-    ];
-  }
-
-  /** What the pod writes into its volumes comes from the pod's folders, so pods that read it must trust them too. */
-  noteWriters(): void {
-    if (this.stored === undefined) return;
-    const folders = this.folders();
-    for (const { name, readOnly } of containersOf(this.owner.pod).flatMap(({ spec }) => spec.volumeMounts ?? [])) {
-      const stored = this.stored.get(name);
-      if (stored !== undefined && !stored.readOnly && !readOnly) stored.disk.noteWriters(stored.path, folders);
-    }
-  }
-
-  /** Whoever controls a pod with a hostPath, even a read-only one, may find the nodes' keys. Wait for this before it runs. */
-  async noteNodeReaders(visitors: readonly string[] = []): Promise<void> {
-    if ([...(this.stored?.values() ?? [])].some(({ isOfNode }) => isOfNode))
-      await this.owner.context.storage.disks.nodeSecrets.noteReaders([...this.folders(), ...visitors]);
-  }
-
-  /** Call this when the folders may have changed. */
-  trustChanged(): void {
-    this.noteWriters();
-    this.noteNodeReaders().catch(() => undefined); // the next note saves them
-    this.owner.input({ type: 'trustChanged' });
-  }
-
   /** Resolves when the files of stored volumes are on disk. If that fails, the journal tries again. */
   async sync(): Promise<void> {
     for (const { disk } of this.stored?.values() ?? []) await disk.volume.sync?.().catch(() => undefined);
@@ -244,7 +191,6 @@ export class PodVolumes {
 
   /** Stops following ConfigMaps and Secrets. */
   release(): void {
-    if (this.holds?.length) this.foldersAtRelease = [...new Set(this.folders())];
     for (const hold of this.holds ?? []) hold.dispose();
     this.holds = undefined;
   }

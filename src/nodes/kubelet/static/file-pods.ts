@@ -1,5 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
-import { foldersOf, formatMicroTime, type Pod, uidOnNode, withFolders } from '../../../kubernetes/api/index.ts';
+import { formatMicroTime, type Pod, uidOnNode } from '../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../kubernetes/client/index.ts';
 import { createPodManager, type PodManagerSources } from '../pod-manager.ts';
 import type { NodeContext } from '../pod/node-context.ts';
@@ -7,7 +7,7 @@ import type { PodDriver } from '../pod/pod-driver.ts';
 import { rejectedPrefix } from '../pod/pod-status.ts';
 import { type Mirrored, seenAnnotation } from './mirror-pods.ts';
 
-/** A static pod from a manifest. Its uid is the manifest's hash, and its annotations name the folders that it came from. */
+/** A static pod from a manifest. Its uid is the manifest's hash. */
 export interface FilePod {
   /** A path on the node, or a URL. */
   readonly file: string;
@@ -21,7 +21,7 @@ export interface FilePodSources
   readonly onChange: (key: string) => void;
 }
 
-/** How long a container's start waits for the Services and Folders of an API server that may be down. */
+/** How long a container's start waits for the Services of an API server that may be down. */
 const apiWaitMs = 500;
 
 /**
@@ -70,12 +70,6 @@ export class FilePods implements Disposable {
     return mirror && driver?.pod.metadata.uid === uidOnNode(mirror) ? driver : undefined;
   }
 
-  /** The API server notes on the mirror pod who has run commands in it. That counts for the static pod. */
-  noteMirror(mirror: Pod): void {
-    const driver = this.behind(mirror);
-    if (driver !== undefined) update(driver, withFolders(driver.pod, foldersOf(mirror)));
-  }
-
   mirrored(key: string): Mirrored | undefined {
     const pod = this.drivers.get(key)?.pod;
     if (pod === undefined) return undefined;
@@ -85,10 +79,7 @@ export class FilePods implements Disposable {
       manifest: () => ({ apiVersion: 'v1', kind: 'Pod', metadata, spec: pod.spec }),
       // Admission may have given the mirror pod other resources, and its class can't change.
       status: ({ status }) => ({ ...pod.status, ...(status?.qosClass && { qosClass: status.qosClass }) }),
-      // The API server must know all folders: it decides by them who may type into the pod.
-      isOutdated: (mirror) =>
-        mirror.metadata.annotations?.[seenAnnotation] !== metadata.annotations?.[seenAnnotation] ||
-        withFolders(mirror, foldersOf(pod)) !== mirror,
+      isOutdated: (mirror) => mirror.metadata.annotations?.[seenAnnotation] !== metadata.annotations?.[seenAnnotation],
     };
   }
 
@@ -105,8 +96,7 @@ export class FilePods implements Disposable {
     const old = drivers.get(key);
     if (old !== undefined) {
       const { uid } = old.pod.metadata;
-      if (pod?.metadata.uid === uid && manager.drivers.has(uid)) update(old, withFolders(old.pod, foldersOf(pod)));
-      else {
+      if (pod?.metadata.uid !== uid || !manager.drivers.has(uid)) {
         manager.remove(old.pod);
         if (old.worker.isFinished) drivers.delete(key);
       }
@@ -141,10 +131,10 @@ export class FilePods implements Disposable {
 
 function update(driver: PodDriver, pod: Pod): void {
   const resourceVersion = String(Number(pod.metadata.resourceVersion) + 1);
-  if (pod !== driver.pod) driver.update({ ...pod, metadata: { ...pod.metadata, resourceVersion } });
+  driver.update({ ...pod, metadata: { ...pod.metadata, resourceVersion } });
 }
 
-/** Without an answer from the API server, a pod gets no variables for Services, and no folder is trusted. */
+/** Without an answer from the API server, a pod gets no variables for Services. */
 function withoutApiServer(node: NodeContext): NodeContext {
   const briefly = async <T>(answer: Promise<T> | undefined): Promise<T | undefined> => {
     const over = new AbortController();
@@ -154,7 +144,6 @@ function withoutApiServer(node: NodeContext): NodeContext {
   };
   return {
     ...node,
-    folderTrust: { ...node.folderTrust, known: (names) => briefly(node.folderTrust.known(names)) },
     serviceVariables: async (pod) => (await briefly(node.serviceVariables(pod))) ?? new Map(),
   };
 }

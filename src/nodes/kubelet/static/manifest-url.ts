@@ -7,7 +7,6 @@ import {
   toDisposable,
 } from '../../../base/index.ts';
 import { parseWithHint } from '../../../formats/index.ts';
-import { unknownFolder, withFolders } from '../../../kubernetes/api/index.ts';
 import { encodeHead, hangUp, hostOf, HttpReader, parseUrl } from '../../../linux/lib/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import {
@@ -63,7 +62,6 @@ async function poll(source: ManifestUrl, signal: AbortSignal): Promise<void> {
   }
 }
 
-/** Nobody knows who wrote what a server answers, so such a pod is never trusted. */
 function decodePods(text: string, { url, nodeName }: ManifestUrl): readonly FilePod[] {
   const object = parseManifest(text);
   const items = object['kind'] === 'PodList' ? (object['items'] ?? []) : [object];
@@ -71,7 +69,7 @@ function decodePods(text: string, { url, nodeName }: ManifestUrl): readonly File
     throw new Error(`invalid pods list: items must be a list of at most ${manifestsMax} pods`);
   return items.map((item: object) => {
     const pod = toStaticPod(decodePod({ apiVersion: 'v1', kind: 'Pod', ...item }), nodeName, 'http', url);
-    return { file: url, pod: withFolders(pod, [unknownFolder]) };
+    return { file: url, pod };
   });
 }
 

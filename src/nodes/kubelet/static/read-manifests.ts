@@ -1,6 +1,6 @@
 import { messageOf, serverText } from '../../../base/index.ts';
 import { parseWithHint } from '../../../formats/index.ts';
-import { type Pod, withFolders } from '../../../kubernetes/api/index.ts';
+import type { Pod } from '../../../kubernetes/api/index.ts';
 import { objectKey } from '../../../kubernetes/client/index.ts';
 import { type FileSystem, resolvePath } from '../../../linux/kernel/index.ts';
 import { sha256 } from '../../../platform/index.ts';
@@ -22,8 +22,6 @@ interface ManifestFolder {
   /** The kubelet's staticPodPath: a folder, or one file. */
   readonly path: string;
   readonly nodeName: string;
-  /** The untrusted folders that may have written a file. */
-  readonly writersAt: (file: string) => readonly string[];
 }
 
 /** Why a file gives no pod. */
@@ -44,7 +42,7 @@ const tooManyText = serverText(
 const lastParsed = new WeakMap<FileSystem, ReadonlyMap<string, Pod | Error>>();
 
 /** Reads every file whose name does not begin with a dot, whatever its extension. Kubernetes: kubelet/config/file.go. */
-export function readManifests({ files, path, nodeName, writersAt }: ManifestFolder): {
+export function readManifests({ files, path, nodeName }: ManifestFolder): {
   readonly pods: readonly FilePod[];
   readonly problems: readonly ManifestProblem[];
   /** The namespace/name of each valid file's pod, also if another file hides it. */
@@ -73,7 +71,7 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
       break;
     }
     try {
-      const { node, path: target } = files.get(file);
+      const { node } = files.get(file);
       if (node.kind !== 'file') {
         report(file, 'Provided manifest path is a directory, not recursing into manifest path');
         continue;
@@ -89,8 +87,7 @@ export function readManifests({ files, path, nodeName, writersAt }: ManifestFold
       const hidden = pods.get(objectKey(pod))?.file;
       // Upstream keeps the last one too, but says nothing.
       if (hidden) report(hidden, 'Ignoring manifest file', new Error(`${file} has a pod with the same name`));
-      // Any writer of the disk may have made one of the links on the way.
-      pods.set(objectKey(pod), { file, pod: withFolders(pod, [...new Set(writersAt(target === file ? file : '/'))]) });
+      pods.set(objectKey(pod), { file, pod });
     } catch (error) {
       report(file, 'Could not process manifest file', error);
     }

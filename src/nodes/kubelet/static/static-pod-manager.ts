@@ -40,7 +40,6 @@ export class StaticPodManager implements Disposable {
   }
 
   mirrorChanged(mirror: Pod): void {
-    this.files?.noteMirror(mirror);
     this.mirrors?.sync(objectKey(mirror));
   }
 

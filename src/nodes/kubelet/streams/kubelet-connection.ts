@@ -2,14 +2,12 @@ import { type ByteDuplex, type ByteReader, createBytePipe, encodeText, serverTex
 import { newStatusError, parseOptionalTime, type Pod, type StatusError } from '../../../kubernetes/api/index.ts';
 import type {
   ExitResult,
-  FolderTrust,
   KubeletConnection,
   LogOptions,
   PodName,
   ProcessStreams,
 } from '../../../kubernetes/client/index.ts';
 import { type ContainerLogOptions, RuntimeError, type RuntimeService } from '../../containers/index.ts';
-import { untrustedText } from '../../../linux/kernel/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import type { StaticPod } from '../node/static-pods.ts';
 import type { PodDriver } from '../pod/pod-driver.ts';
@@ -18,7 +16,6 @@ import { containerSpec } from '../pod/pod-facts.ts';
 export interface ConnectionOptions {
   readonly runtime: RuntimeService;
   readonly clock: Clock;
-  readonly folderTrust: FolderTrust;
   readonly findPod: (pod: PodName) => PodDriver | undefined;
   readonly findStaticPod: (pod: PodName) => StaticPod | undefined;
   readonly metrics: KubeletConnection['metrics'];
@@ -28,7 +25,6 @@ export interface ConnectionOptions {
 export function createKubeletConnection({
   runtime,
   clock,
-  folderTrust,
   findPod,
   findStaticPod,
   metrics,
@@ -50,7 +46,6 @@ export function createKubeletConnection({
     ...(streams.stdout === undefined ? {} : { stdout: streams.stdout }),
     ...(streams.stderr === undefined ? {} : { stderr: streams.stderr }),
     ...(streams.onResize === undefined ? {} : { onResize: streams.onResize }),
-    isTrusted: () => folderTrust.isTrusted(streams.folders ?? []),
   });
   return {
     metrics,
@@ -70,17 +65,14 @@ export function createKubeletConnection({
         : runtime.readLog(id, logOptions(options, clock.nowMs()));
     },
     async exec(name, containerName, command, streams): Promise<ExitResult> {
-      await folderTrust.known(streams.folders ?? []);
       const own = findStaticPod(name)?.exec;
-      if (own !== undefined) return { exitCode: await own(command, io(streams), streams.folders ?? []) };
+      if (own !== undefined) return { exitCode: await own(command, io(streams)) };
       refuseStatic(findStaticPod(name), 'exec into');
       const id = runningContainer(name, containerName);
-      await findPod(name)?.volumes.noteNodeReaders(streams.folders);
       try {
         return { exitCode: await runtime.exec(id, command, io(streams)) };
       } catch (error) {
         if (!(error instanceof RuntimeError)) throw error;
-        if (error.code === 'Untrusted') throw newStatusError(403, 'Forbidden', error.message);
         throw newStatusError(
           500,
           'InternalError',
@@ -93,19 +85,6 @@ export function createKubeletConnection({
       // Upstream uses other words here than for exec.
       const missing = `container ${containerName} not found in pod ${name.name}_${name.namespace}`;
       const id = runningContainer(name, containerName, missing);
-      await folderTrust.known(streams.folders ?? []);
-      await findPod(name)?.volumes.noteNodeReaders(streams.folders);
-      // The input may contain a program, and this container would run it.
-      if (
-        streams.stdin !== undefined &&
-        !folderTrust.isTrusted(streams.folders ?? []) &&
-        findPod(name)?.volumes.isTrusted()
-      )
-        throw newStatusError(
-          403,
-          'Forbidden',
-          serverText('{0}: until then nothing can be typed into this container', untrustedText),
-        );
       return { exitCode: await runtime.attach(id, io(streams)) };
     },
     async portForward(name, port): Promise<ByteDuplex> {

@@ -1,6 +1,5 @@
 import {
   claimNameOf,
-  foldersOf,
   foreignClaimText,
   labDriver,
   nodes,
@@ -30,8 +29,6 @@ export interface StoredVolume {
   readonly readOnly: boolean;
   /** What `df` shows. */
   readonly source: string;
-  /** True if it is a part of a node's own file system. */
-  readonly isOfNode?: true;
 }
 
 /** A node's folder with a note for an event, or what mount.nfs says if the node refuses. */
@@ -57,7 +54,6 @@ export interface NodeStorage {
 
 /** The node's disk, as `mount` and `df` name it. */
 export const nodeDevice = '/dev/sda1';
-const ofNode = { source: nodeDevice, isOfNode: true } as const;
 
 /** True for the kinds of volumes that mountStored handles. */
 export const isStored = (volume: Volume): boolean =>
@@ -80,8 +76,6 @@ export async function mountStored(
   const stored = await openBound(pod, bound, claim, storage, hasEnded).catch((error: unknown) => {
     throw MountFailure.of(bound.metadata.name, error);
   });
-  // Whoever wrote the volume or the claim chose which of the node's files the pod serves.
-  if (stored.isOfNode) await storage.disks.nodeSecrets.noteReaders([...foldersOf(bound), ...foldersOf(claim)]);
   const readOnly = stored.readOnly || volume.persistentVolumeClaim?.readOnly === true;
   const { fsGroup, fsGroupChangePolicy } = pod.spec.securityContext ?? {};
   // As upstream, fsGroup changes nothing on a hostPath or on NFS.
@@ -127,7 +121,7 @@ async function openBound(
     const { disk, files } = await openNodeDisk(storage, local.path);
     const path = files.find(resolvePath('/', local.path))?.path;
     if (path === undefined) throw failure('NewMounter initialization', `path "${local.path}" does not exist`);
-    return { disk, path, readOnly: false, ...ofNode };
+    return { disk, path, readOnly: false, source: nodeDevice };
   }
   if (csi === undefined) return openPlace(pod, volume.spec, storage);
   if (csi.driver !== labDriver) {
@@ -148,7 +142,7 @@ async function openPlace(
   const { hostPath, nfs } = source;
   if (hostPath !== undefined) {
     const { disk, files } = await openNodeDisk(storage, hostPath.path);
-    return { disk, path: resolveHostPath(files, hostPath), readOnly: false, ...ofNode };
+    return { disk, path: resolveHostPath(files, hostPath), readOnly: false, source: nodeDevice };
   }
   if (nfs === undefined) throw unavailableError(Object.keys(source).find((key) => !otherFields.has(key)));
   return openNfs(pod, nfs, storage);
@@ -169,7 +163,7 @@ async function openNfs(pod: Pod, nfs: NfsSource, storage: NodeStorage): Promise<
     if ('refusal' in answer)
       throw new VolumeError(`mount failed: exit status 32\nOutput: mount.nfs: ${answer.refusal}`);
     if (answer.note !== undefined) report(answer.note);
-    return { disk: answer.disk, path: answer.path, readOnly: readOnly || answer.readOnly, source, isOfNode: true };
+    return { disk: answer.disk, path: answer.path, readOnly: readOnly || answer.readOnly, source };
   }
 
   if (found === undefined) {

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import { fillPlaceholders } from '../../../../src/base/index.ts';
 import type { ClusterSession } from '../../../../src/editor/extension/cluster/connection/session.ts';
-import { askForTrust, type MissingTrust } from '../../../../src/editor/extension/cluster/lab/folder-trust.ts';
+import { openTrustPage } from '../../../../src/editor/extension/ui/require-trust.ts';
 import { tellOutcomes } from '../../../../src/editor/extension/editing/manifests/apply-outcomes.ts';
 import { pickObject } from '../../../../src/editor/extension/views/objects/pick-object.ts';
 
@@ -42,7 +42,7 @@ it('offers common kinds first, and says nothing if the user cancels', async () =
 });
 
 it('says that a folder is already trusted', async () => {
-  await askForTrust({} as MissingTrust, undefined);
+  await openTrustPage();
   expect(notify.mock.calls).toEqual([['This folder is already trusted.']]);
 });
 

@@ -138,15 +138,3 @@ it('an NFS server shares what /etc/exports allows, and data on the simulated ser
   await first('systemctl stop nfs-kernel-server');
   expect(await withNfs('/srv/rw', 'true')).toBe('Connection refused');
 });
-
-it.each([
-  ['node-1', 'scp note node-2:'],
-  ['node-2', 'ssh node-1 cat note > note'],
-])('a file keeps its untrusted writer when %s runs %s', async (node, line) => {
-  const own = await startNodeLab();
-  await own.ssh('node-1', 'echo {} > note', ['stranger']);
-  expect(await own.ssh('node-2', 'jq -n 1')).not.toMatch(/trust/);
-  await own.ssh(node, line);
-  expect(await own.ssh('node-2', 'jq -n 1')).toMatch(/trust/);
-  await own.stop();
-});

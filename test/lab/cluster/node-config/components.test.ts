@@ -58,9 +58,9 @@ describe('a mistake in a manifest', () => {
     [api, '--service-node-port-range=5-2', 1, 'flag: end port cannot be less than start port: 5-2'],
     [
       api,
-      '--disable-admission-plugins=FolderTrust',
+      '--disable-admission-plugins=ApplicationRights',
       1,
-      'disable-admission-plugins plugin \\"FolderTrust\\" is unknown',
+      'disable-admission-plugins plugin \\"ApplicationRights\\" is unknown',
     ],
     [
       api,

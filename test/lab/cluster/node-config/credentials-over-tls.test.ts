@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { connect } from 'node:tls';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { decodeText, etcdEndpointsFile } from '../../../../src/base/index.ts';
-import { dockerEngines, folderGroup, nodes } from '../../../../src/kubernetes/api/index.ts';
+import { dockerEngines, nodes } from '../../../../src/kubernetes/api/index.ts';
 import { createClient } from '../../../../src/kubernetes/client/index.ts';
 import type { ClusterHost } from '../../../../src/lab/cluster/index.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -24,20 +24,19 @@ beforeAll(async () => {
     openssl x509 -req -in jane.csr -CA ${pki}/ca.crt -CAkey ${pki}/ca.key -CAcreateserial -days 9 -out jane.crt
     openssl req -x509 -key jane.key -subj /CN=kubernetes -out own.crt; cp jane.key own.key`,
   );
-  await ssh('node-1', 'true', ['stranger']);
   return async () => {
     await host.stop();
   };
 });
 
-async function ssh(node: string, commandLine: string, folders: readonly string[] = []): Promise<string> {
+async function ssh(node: string, commandLine: string): Promise<string> {
   let output = '';
   const writer = {
     write: async (bytes: Uint8Array) => void (output += decodeText(bytes)),
     end: () => undefined,
     abort: () => undefined,
   };
-  const streams = { tty: false, stdout: writer, stderr: writer, folders };
+  const streams = { tty: false, stdout: writer, stderr: writer };
   await host.cluster.kubelets.connectShell?.(node)({
     commandLine,
     streams,
@@ -90,13 +89,8 @@ function isAnswered(address: string, pem: string): Promise<boolean> {
   ).finally(() => socket.destroy());
 }
 
-it("accepts a user whom the node's ca.key has signed, for the folders that could read it", async () => {
-  expect(await whoAmI(await nodePair('jane'))).toEqual([
-    'jane',
-    'system:masters',
-    'system:authenticated',
-    folderGroup('stranger'),
-  ]);
+it("accepts a user whom the node's ca.key has signed", async () => {
+  expect(await whoAmI(await nodePair('jane'))).toEqual(['jane', 'system:masters', 'system:authenticated']);
 });
 
 it.each(['own', `${pki}/apiserver`, `${pki}/front-proxy-client`, `${pki}/etcd/peer`])(
@@ -122,10 +116,10 @@ it("opens neither Docker nor etcd's port on the computer with a node's keys", as
     if (name.endsWith('.key')) expect(onNode).not.toContain(await labFile(`pki/${name}`));
 });
 
-it("makes a joined kubelet's certificate act for a folder that reads it later", async () => {
+it("accepts a joined kubelet's certificate", async () => {
   await ssh('node-2', 'kubeadm reset -f');
   await createClient(host.cluster.adminTransport).resource(nodes).delete({ name: 'node-2' });
   await ssh('node-2', await ssh('node-1', 'kubeadm token create --print-join-command'));
-  const pem = await ssh('node-2', 'cat /var/lib/kubelet/pki/kubelet-client-current.pem', ['later']);
-  expect(await whoAmI(pem)).toEqual(expect.arrayContaining(['system:node:node-2', folderGroup('later')]));
+  const pem = await ssh('node-2', 'cat /var/lib/kubelet/pki/kubelet-client-current.pem');
+  expect(await whoAmI(pem)).toContain('system:node:node-2');
 });

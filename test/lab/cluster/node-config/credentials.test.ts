@@ -2,89 +2,25 @@
 import { X509Certificate } from 'node:crypto';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { decodeText, encodeText } from '../../../../src/base/index.ts';
-import { foldersOfGroups, machines, pods, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
-import { DiskError } from '../../../../src/platform/index.ts';
 import { NodeLab, startNodeLab } from './harness.ts';
 
 const printCertificate = "awk '/client-certificate-data/ {print $2}' /root/.kube/config | base64 -d";
 const adminCertificate = async (lab: NodeLab) => new X509Certificate(await lab.ssh('node-1', printCertificate)).raw;
-async function foldersOf(lab: NodeLab, certificate: Uint8Array) {
-  const user = await lab.passUntil(lab.cluster.nodeAuthority.authenticate(certificate));
-  return user === undefined ? 'refused' : foldersOfGroups(user.groups);
-}
+const isAccepted = async (lab: NodeLab, certificate: Uint8Array) =>
+  (await lab.passUntil(lab.cluster.nodeAuthority.authenticate(certificate))) !== undefined;
 
-async function runPod(lab: NodeLab, name: string, folder: string, source: object) {
-  const metadata = { namespace: 'default', name };
-  const volumeMounts = [{ name: 'files', mountPath: '/host', readOnly: true }];
-  const spec = {
-    nodeName: 'node-1',
-    containers: [{ name: 'main', image: 'nginx', volumeMounts }],
-    volumes: [{ name: 'files', ...source }],
-  };
-  const client = folder ? lab.clientFor(folder) : lab.client;
-  await lab.passUntil(client.resource(pods).create({ metadata, spec }));
-  await lab.advance(8000);
-  return metadata;
-}
-
-it("a node's certificate acts for each folder that could read a node, after the reader is gone and the lab has restarted", async () => {
-  const lab = await startNodeLab({ nodes: 1 });
-  await lab.passUntil(lab.client.resource(machines).create({ metadata: { name: 'node-2' } }));
-  await lab.advance(2000);
-  const certificate = await adminCertificate(lab);
-  const hostPath = { hostPath: { path: '/etc/kubernetes' } };
-  await runPod(lab, 'plain', 'bystander', { emptyDir: {} });
-  const trusted = await runPod(lab, 'trusted', '', hostPath);
-  expect(await foldersOf(lab, certificate)).toEqual([]);
-
-  await lab.ssh('node-2', 'true', ['shell']);
-  const reader = await runPod(lab, 'reader', 'mount', hostPath);
-  const kubelet = lab.cluster.kubelets.connect('node-1');
-  await lab.passUntil(Promise.resolve(kubelet?.exec(trusted, 'main', ['true'], { tty: false, folders: ['exec'] })));
-  expect(await foldersOf(lab, certificate)).toEqual(['shell', 'mount', 'exec']);
-
-  await lab.passUntil(lab.client.resource(pods).delete(reader, { gracePeriodSeconds: 0 }));
-  await lab.passUntil(lab.client.resource(machines).delete({ name: 'node-2' }));
-  await lab.repair('node-1');
-  await lab.restart();
-  expect(await foldersOf(lab, certificate)).toEqual(['shell', 'mount', 'exec']);
-  await lab.stop();
-});
-
-it("counts a folder as a reader if its volume or claim leads a trusted pod to a node's files", async () => {
-  const lab = await startNodeLab({ nodes: 1 });
-  const both = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
-  const size = { storage: '1Gi' };
-  const volume = {
-    metadata: { name: 'keys' },
-    spec: { ...both, capacity: size, hostPath: { path: '/etc/kubernetes' } },
-  };
-  const claim = { metadata: { namespace: 'default', name: 'pages' }, spec: { ...both, resources: { requests: size } } };
-  await lab.passUntil(lab.clientFor('volume').resource(resourceRefs.PersistentVolume).create(volume));
-  await lab.passUntil(lab.clientFor('claim').resource(resourceRefs.PersistentVolumeClaim).create(claim));
-  await runPod(lab, 'trusted', '', { persistentVolumeClaim: { claimName: 'pages' } });
-  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual(['volume', 'claim']);
-  await lab.stop();
-});
-
-it('opens no shell for a reader that it cannot save, and ends the keys if their readers are damaged', async () => {
+it('makes new keys if their file is damaged', async () => {
   const lab = new NodeLab({ nodes: 1 });
   const { disk } = lab.world;
-  const write = vi.spyOn(disk, 'writeAtomic');
   await lab.start();
   const certificate = await adminCertificate(lab);
-  write.mockRejectedValue(new DiskError('ENOSPC', 'the disk is full'));
-  for (const line of ['echo first', 'echo again'])
-    await expect(lab.ssh('node-1', line, ['stranger'])).rejects.toThrow('the disk is full');
-  write.mockRestore();
-  await lab.ssh('node-1', 'true', ['stranger']);
   await lab.stop();
   const file = 'volumes/node-secrets';
   const saved = decodeText((await disk.read(file)) ?? new Uint8Array());
-  await disk.writeAtomic(file, encodeText(saved.replace('"stranger"', '')));
+  await disk.writeAtomic(file, encodeText(saved.replace('"pairs"', '"pears"')));
   await lab.start();
-  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual([]);
-  expect(await foldersOf(lab, certificate)).toBe('refused');
+  expect(await isAccepted(lab, await adminCertificate(lab))).toBe(true);
+  expect(await isAccepted(lab, certificate)).toBe(false);
   await lab.stop();
 });
 
@@ -94,8 +30,8 @@ it.each([2, 11])('a lab that is %d years old still runs, and renews its certific
   await lab.ssh('node-1', "echo '# mine' >> /var/lib/kubelet/pki/kubelet-client-current.pem");
   vi.spyOn(lab.world.tls, 'nowMs').mockReturnValue(lab.world.tls.nowMs() + years * 365 * 86_400_000);
   await lab.restart();
-  expect(await foldersOf(lab, old)).toBe('refused');
-  expect(await foldersOf(lab, await adminCertificate(lab))).toEqual([]);
+  expect(await isAccepted(lab, old)).toBe(false);
+  expect(await isAccepted(lab, await adminCertificate(lab))).toBe(true);
   expect((await lab.status('node-1')).kubelet.state).toBe('Running');
   await lab.stop();
 });
@@ -151,7 +87,7 @@ describe('on the control-plane node', () => {
   it("the lab's clock does not end a certificate", async () => {
     const certificate = await adminCertificate(lab);
     lab.cluster.clock.putForwardTo(lab.world.tls.nowMs() + 400 * 86_400_000);
-    expect(await foldersOf(lab, certificate)).toEqual([]);
+    expect(await isAccepted(lab, certificate)).toBe(true);
     expect(await adminCertificate(lab)).toEqual(certificate);
   });
 });

@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../src/control-plane/etcd/backup/index.ts';
-import { configMaps, folders, foldersOf, mutatingWebhookConfigurations } from '../../../../src/kubernetes/api/index.ts';
+import { configMaps } from '../../../../src/kubernetes/api/index.ts';
 import { parseEtcdFlags } from '../../../../src/lab/cluster/node-config/etcd/etcd-flags.ts';
 import { fileOf } from '../../../control-plane/etcd/backup-samples.ts';
 import { type NodeLab, startNodeLab } from './harness.ts';
@@ -104,44 +104,6 @@ it('does not start without its folder after a restart of the lab', async () => {
   expect((await etcdStatus())?.message).toContain('has no data of etcd');
   await lab.repair('node-1');
   expect(await has('survivor')).toBe(true);
-});
-
-it('marks what a snapshot brings if an untrusted folder could have written it', async () => {
-  await create('brought');
-  await restoreTo('/tmp/theirs');
-  await remove('brought');
-  await lab.ssh('node-1', 'rm -r /var/lib/etcd; mv /tmp/theirs /var/lib/etcd', ['download']);
-  await lab.advance(10_000);
-  expect(foldersOf(await get('brought'))).toEqual(['download']);
-});
-
-it('names the folder that keeps a snapshot out, and loads it once that folder is trusted', async () => {
-  const hooks = lab.client.resource(mutatingWebhookConfigurations);
-  const metadata = { name: 'download' };
-  await lab.passUntil(lab.client.resource(folders).create({ metadata, spec: { path: '/home/shop' } }));
-  await lab.ssh('node-1', 'true', ['download']);
-  await lab.passUntil(hooks.create({ metadata }));
-  await restoreTo('/var/lib/hooks');
-  await lab.passUntil(hooks.delete(metadata));
-  const edit = `sed -i 's#path: /var/lib/etcd#path: /var/lib/hooks#' ${manifest}; sleep 10`;
-  await lab.ssh('node-1', edit);
-  expect((await etcdStatus())?.message).toContain('Not trusted: /home/shop');
-  await lab.repair('node-1');
-  await lab.passUntil(lab.client.resource(folders).patch(metadata, { spec: { trusted: true } }));
-  await lab.ssh('node-1', edit);
-  expect((await hooks.list()).items).toHaveLength(1);
-});
-
-it("starts no unconfined etcdctl in etcd's pod after an untrusted folder was there", async () => {
-  vi.spyOn(lab.world.processes, 'confinement').mockResolvedValue('none');
-  await lab.advance(5000);
-  const pod = { namespace: 'kube-system', name: 'etcd-node-1' };
-  const exec = (command: string, folders: string[]) =>
-    lab.passUntil(
-      lab.cluster.kubelets.connect('node-1')!.exec(pod, 'etcd', ['sh', '-c', command], { tty: false, folders }),
-    );
-  await exec('echo etcdctl version > /tmp/script', ['visitor']);
-  expect(await exec('. /tmp/script', [])).toEqual({ exitCode: 126 });
 });
 
 it.each([

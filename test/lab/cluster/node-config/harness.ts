@@ -1,7 +1,7 @@
 import { decodeText } from '../../../../src/base/index.ts';
 import { reviveStoredValue } from '../../../../src/control-plane/apiserver/index.ts';
 import { openDiskStore, type Store } from '../../../../src/control-plane/etcd/index.ts';
-import { folderGroup, type NodeConfig, nodeConfigs } from '../../../../src/kubernetes/api/index.ts';
+import { type NodeConfig, nodeConfigs } from '../../../../src/kubernetes/api/index.ts';
 import { type Client, createClient } from '../../../../src/kubernetes/client/index.ts';
 import type { ClusterSpec } from '../../../../src/lab/cluster/cluster-spec.ts';
 import type { Cluster } from '../../../../src/lab/cluster/index.ts';
@@ -25,12 +25,6 @@ export class NodeLab {
     this.spec = spec;
   }
 
-  /** The administrator of a window whose folder is not trusted. */
-  clientFor(folder: string): Client {
-    const groups = ['system:masters', 'system:authenticated', folderGroup(folder)];
-    return createClient(this.cluster.apiServer.transportFor({ name: 'window', groups }));
-  }
-
   advance(ms: number): Promise<void> {
     return this.world.clock.advance(ms);
   }
@@ -40,12 +34,12 @@ export class NodeLab {
     return passUntil(this.world.clock, promise, 600_000);
   }
 
-  /** Runs a command line for these untrusted folders. Resolves with stdout and stderr. */
-  async ssh(node: string, commandLine: string, folders: readonly string[] = []): Promise<string> {
+  /** Runs a command line. Resolves with stdout and stderr. */
+  async ssh(node: string, commandLine: string): Promise<string> {
     let text = '';
     const write = async (bytes: Uint8Array) => void (text += decodeText(bytes));
     const writer = { write, end: () => undefined, abort: () => undefined };
-    const streams = { tty: false, stdout: writer, stderr: writer, folders };
+    const streams = { tty: false, stdout: writer, stderr: writer };
     const request = { commandLine, streams, signal: new AbortController().signal, language: undefined };
     await this.passUntil(Promise.resolve(this.cluster.kubelets.connectShell?.(node)(request)));
     return text;

@@ -189,16 +189,6 @@ it('leaves a deleted node out after a restart if it has not joined', async () =>
   await expectRepairs('node-2');
 });
 
-it("starts no program of an untrusted folder's manifest, even after a repair and a restart", async () => {
-  await lab.ssh('node-2', `echo '${podYaml('image: "node:22", command: [node, -e, "1"]')}' > ${manifests}/own.yaml`, [
-    'stranger',
-  ]);
-  await lab.repair('node-2');
-  await lab.restart();
-  await lab.advance(30_000);
-  expect((await lab.status('node-2')).staticPods).toMatchObject([{ message: expect.stringMatching('trust') }]);
-});
-
 it("moves copies of a component's manifest away, which would hide the restored one", async () => {
   await lab.ssh('node-1', `cd ${manifests}; cp etcd.yaml etcd.yaml.bak; cp etcd.yaml old; sleep 2`);
   expect((await lab.status('node-1')).changedFiles).toEqual([`${manifests}/etcd.yaml.bak`, `${manifests}/old`]);

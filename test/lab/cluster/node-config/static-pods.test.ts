@@ -2,7 +2,6 @@
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { type ByteReader, createBytePipe, decodeText, encodeText } from '../../../../src/base/index.ts';
 import {
-  foldersOf,
   namespaces,
   networkPolicies,
   type Pod,
@@ -57,7 +56,7 @@ it('a static pod follows its file, and outlives its mirror pod and its container
   await save(manifest());
   await setFlags('--pod-manifest-path=/etc/kubernetes/manifests/');
   const first = await getMirror();
-  expect([first.metadata.labels, foldersOf(first)]).toEqual([{ app: 'shop' }, []]);
+  expect(first.metadata.labels).toEqual({ app: 'shop' });
   await lab.passUntil(lab.client.resource(pods).delete(mirror));
   await lab.advance(400);
   expect((await getMirror()).metadata.uid).not.toBe(first.metadata.uid);
@@ -157,7 +156,7 @@ it('a static pod can come from a web server, and stays while that fails', async 
   volumes: [{name: v, hostPath: {path: /srv}}]`;
   await save(manifest(server, 'kube-public'));
   await setFlags('--manifest-url=http://localhost/pod.yaml');
-  expect(foldersOf(await getMirror())).toEqual(['unknown']);
+  expect((await getMirror()).metadata.labels).toEqual({ app: 'shop' });
   const ids = await ssh('crictl ps -q');
   expect(await ssh('systemctl restart kubelet; sleep 5; crictl ps -q')).toBe(ids);
   expect(await ssh("rm /srv/pod.yaml; sleep 45; journalctl -u kubelet | grep -o '\"Failed to read pods.*'")).toBe(

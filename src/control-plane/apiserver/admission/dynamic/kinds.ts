@@ -27,7 +27,7 @@ const exemptKinds: ReadonlySet<string> = new Set([
 
 /** Admission does not check its own configuration. Kubernetes: rules.IsExemptAdmissionConfigurationResource. */
 export function isExempt({ group, kind }: ResourceDefinition): boolean {
-  // Without these, a window could not open the lab, and a backup could not replace a broken rule.
-  if (group === 'lab.drydock.dev') return kind === 'Folder' || kind === 'Restore';
+  // Without this, a backup could not replace a broken rule.
+  if (group === 'lab.drydock.dev') return kind === 'Restore';
   return group === 'admissionregistration.k8s.io' && exemptKinds.has(kind);
 }

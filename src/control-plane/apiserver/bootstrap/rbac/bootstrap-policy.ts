@@ -49,8 +49,6 @@ const labRoleBindings: readonly (readonly [role: string, rules: readonly PolicyR
     [rule('create', 'lab.drydock.dev', 'accessexplanations')],
     group('system:authenticated'),
   ],
-  // Kubelets read folders to find out which programs they must hold back.
-  ['system:lab.drydock.dev:node', [rule(read, 'lab.drydock.dev', 'folders')], group('system:nodes')],
   // The agent that enforces NetworkPolicies.
   [
     'system:lab.drydock.dev:network-policy',

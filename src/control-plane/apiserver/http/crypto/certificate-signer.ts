@@ -8,15 +8,9 @@ import type * as X509 from './x509.ts';
 /** Signs certificate requests with the cluster's authority. */
 export interface AuthoritySigner {
   /**
-   * Returns a certificate (PEM) for the request's subject, names and key. The given groups are added to those of the
-   * subject. Rejects if the authority has expired.
+   * Returns a certificate (PEM) for the request's subject, names and key. Rejects if the authority has expired.
    */
-  sign(
-    request: CertificateRequest,
-    usages: readonly string[],
-    durationMs: number,
-    groups: readonly string[],
-  ): Promise<string>;
+  sign(request: CertificateRequest, usages: readonly string[], durationMs: number): Promise<string>;
 }
 
 const minuteMs = 60_000;
@@ -61,7 +55,7 @@ export function createCertificateSigner(
   port: { readonly clock: Clock; readonly random: Random },
 ): AuthoritySigner {
   return {
-    async sign(request, usages, durationMs, groups) {
+    async sign(request, usages, durationMs) {
       const x509 = await import('./x509.ts');
       const issuer = new x509.X509Certificate(authority.certificatePem);
       const key = await webcrypto.subtle.importKey(
@@ -73,7 +67,7 @@ export function createCertificateSigner(
       );
       const certificate = await x509.X509CertificateGenerator.create({
         serialNumber: serialNumber(port.random),
-        subject: subjectOf(x509, request, groups),
+        subject: subjectOf(x509, request),
         issuer: issuer.subjectName,
         ...validity(port.clock.nowMs(), durationMs, issuer.notAfter.getTime()),
         signingKey: key,
@@ -88,15 +82,14 @@ export function createCertificateSigner(
 
 /** The attributes that Go keeps of a subject, in its order: C, ST, L, street, postal code, O, OU, CN, serial number. */
 const subjectAttributes = [6, 8, 7, 9, 17, 10, 11, 3, 5].map((last) => `2.5.4.${last}`);
-const organization = '2.5.4.10';
 /** Of the common name and the serial number, only the last value counts. */
 const singleAttributes = new Set(['2.5.4.3', '2.5.4.5']);
 
 /** Go: pkix.Name, ToRDNSequence. Several values of one attribute are written one after the other, not as a set. */
-function subjectOf(x509: typeof X509, request: CertificateRequest, groups: readonly string[]): X509.Name {
+function subjectOf(x509: typeof X509, request: CertificateRequest): X509.Name {
   return new x509.Name(
     subjectAttributes.flatMap((type) => {
-      const values = [...(request.subjectNames.get(type) ?? []), ...(type === organization ? groups : [])];
+      const values = request.subjectNames.get(type) ?? [];
       const kept = singleAttributes.has(type) ? values.slice(-1).filter((value) => value !== '') : values;
       // With the type of string given, the library takes a value as it is, even with quotes or a leading #.
       return kept.map((value) => ({

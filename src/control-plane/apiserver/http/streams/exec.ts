@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { checkParameter } from '../../../../formats/index.ts';
-import { foldersOfGroups, StatusError } from '../../../../kubernetes/api/index.ts';
+import { StatusError } from '../../../../kubernetes/api/index.ts';
 import { newBadRequest, newUnknownResource } from '../../errors.ts';
 import { authorizeOrThrow } from '../authorization.ts';
 import type { HttpDeps } from '../deps.ts';
@@ -19,7 +19,7 @@ import type { RemoteStreams, StreamOptions } from './remote-streams.ts';
 /** Serves pods/exec and pods/attach. The caller has checked the permission. */
 export async function serveRemoteCommand(
   deps: HttpDeps,
-  { exchange, namespace, name, parameters, user: { groups } }: HttpCall,
+  { exchange, namespace, name, parameters }: HttpCall,
   verb: 'exec' | 'attach',
 ): Promise<void> {
   const options = streamOptions(parameters);
@@ -35,7 +35,6 @@ export async function serveRemoteCommand(
   const streams = createLateStreams(options);
   const process = {
     ...streams.process,
-    folders: foldersOfGroups(groups),
     isCheck: booleanParameter(parameters, checkParameter),
   };
   // Only exec carries an exit code. An attach succeeds, however the container ends. Kubernetes: ServeAttach.
@@ -64,7 +63,7 @@ export async function serveRemoteCommand(
 
 /** Serves machines/exec, a shell on a node. The caller has checked the permission. */
 export async function serveNodeShell(deps: HttpDeps, call: HttpCall): Promise<void> {
-  const { name, parameters, user } = call;
+  const { name, parameters } = call;
   const { upgrade } = call.exchange;
   const options = streamOptions(parameters);
   if (upgrade === undefined) throw newBadRequest('Upgrade request required');
@@ -80,7 +79,6 @@ export async function serveNodeShell(deps: HttpDeps, call: HttpCall): Promise<vo
     language: textParameter(parameters, 'language'),
     streams: {
       ...streams.process,
-      folders: foldersOfGroups(user.groups),
       isCheck: booleanParameter(parameters, checkParameter),
     },
     signal: disconnected.signal,

@@ -3,7 +3,6 @@ import {
   type AuthenticationV1TokenRequest,
   type BoundObjectReference,
   defaultTokenRequest,
-  foldersOfGroups,
   formatTime,
   invalid,
   type KubernetesObject,
@@ -11,13 +10,7 @@ import {
   type Pod,
   validateTokenRequest,
 } from '../../../../kubernetes/api/index.ts';
-import {
-  foldersClaim,
-  type ObjectClaim,
-  type PrivateClaims,
-  type TokenClaims,
-  type TokenSigner,
-} from '../../authentication/index.ts';
+import type { ObjectClaim, PrivateClaims, TokenClaims, TokenSigner } from '../../authentication/index.ts';
 import type { Call } from '../../call.ts';
 import { newBadRequest, newConflict, newNotFound } from '../../errors.ts';
 import type { ResourceCache } from '../../watchcache/index.ts';
@@ -129,7 +122,6 @@ function tokenAnswer(
     serviceaccount: { name, uid },
     ...(extended ? { warnafter: nowSeconds + seconds } : {}),
   };
-  const folders = foldersOfGroups(call.user.groups);
   const jti = deps.random.uuid();
   const claims = {
     aud: audiences,
@@ -138,7 +130,6 @@ function tokenAnswer(
     iss: sources.signer.issuer,
     jti,
     'kubernetes.io': own,
-    ...(folders.length === 0 ? {} : { [foldersClaim]: folders }),
     nbf: nowSeconds,
     sub: `system:serviceaccount:${call.namespace}:${name}`,
   };

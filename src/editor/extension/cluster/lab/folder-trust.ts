@@ -1,115 +1,137 @@
-import { createHash } from 'node:crypto';
 import path from 'node:path';
 import * as vscode from 'vscode';
+import {
+  decodeText,
+  type Disposable,
+  DisposableStore,
+  Emitter,
+  encodeText,
+  type Listen,
+  toDisposable,
+} from '../../../../base/index.ts';
+import {
+  type HeldFolder,
+  parseTrustRecord,
+  type TrustRecord,
+  trustRecordFile,
+  withTrusted,
+} from '../../../../formats/index.ts';
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { type Disposable, DisposableStore, Emitter, type Listen } from '../../../../base/index.ts';
-import type { Client } from '../../../../kubernetes/client/index.ts';
-import { untrustedFoldersOf } from '../../../../kubernetes/health/index.ts';
+import type { Disk } from '../../../../platform/index.ts';
+import { createRealWorld } from '../../../../platform/real/index.ts';
 import type { TrustNotice } from '../../../protocol/index.ts';
-import { type Followed, followResources } from '../connection/follow-session.ts';
+import { followResources } from '../connection/follow-session.ts';
+import type { LabSession } from '../connection/session.ts';
+import type { Cluster } from './cluster-lifecycle.ts';
+import { ask } from '../../ui/ask.ts';
+import { editorColumn } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
-import { fileUri } from '../../ui/local-files.ts';
-import { isAvailable } from '../../runtime/runtime.ts';
-import { sayDesktopOnly } from '../../ui/desktop-only.ts';
+import type { Texts } from '../../ui/read-only-texts.ts';
 
-/**
- * This window's folder, as the lab knows it. A workspace with several folders counts as one, as in VS Code's own trust.
- */
-function windowFolder(): { readonly name: string; readonly path: string } {
-  const { workspaceFile, workspaceFolders = [] } = vscode.workspace;
-  const places = workspaceFile === undefined ? workspaceFolders.map(({ uri }) => uri) : [workspaceFile];
-  const identity = createHash('sha256').update(places.map(String).join('\n')).digest('hex').slice(0, 16);
-  const word = path.posix
-    .basename(places[0]?.path ?? 'window')
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-');
-  return {
-    name: `${word.slice(0, 40)}-${identity}`.replace(/^-+/, ''),
-    path: places[0]?.fsPath ?? '',
-  };
-}
+/** How often a window reads the record of a lab on hold. Another window may change it. */
+const lookMs = 1000;
+const listedMax = 12;
 
-/** The folder that programs are waiting for. It may belong to another window. */
+type Lab = Pick<LabSession, 'kubeconfigPath'>;
+
+/** Says whether the window's lab waits until the user trusts the objects that untrusted folders have left there. */
 export interface MissingTrust extends Disposable {
-  /** Undefined: no program is waiting. */
+  /** Undefined: nothing waits. */
   readonly notice: TrustNotice | undefined;
-  /** True if it is this window's folder. */
-  readonly isHere: boolean;
   readonly onDidChange: Listen<void>;
 }
 
-/** Checks the pods of all windows. If programs wait for several folders, this window's folder comes first. */
-export function watchMissingTrust(cluster: Followed): MissingTrust {
+/**
+ * Follows the record of the running lab, and asks once about each folder. This window's own folder needs no question,
+ * once VS Code trusts it.
+ */
+export function watchMissingTrust(cluster: Pick<Cluster, 'session' | 'onDidChange'>): MissingTrust {
   const disposables = new DisposableStore();
   const changes = disposables.add(new Emitter<void>());
+  const asked = new Set<string>();
+  let isHeld = false;
+  let timer: NodeJS.Timeout | undefined;
+  const look = async () => {
+    const lab = cluster.session;
+    const held = lab === undefined ? [] : await readHeldFolders(lab);
+    const own = held.filter(isTrustedByWindow);
+    if (lab !== undefined && own.length > 0) await trustFolders(lab, own).catch(() => undefined); // the next look tries again
+    if (lab !== cluster.session || disposables.isDisposed) return;
+    clearTimeout(timer);
+    if (held.length > 0) timer = setTimeout(look, lookMs);
 
-  let missing: string | undefined;
-  const isHere = (names: string | undefined) => {
-    const { name, path: place } = windowFolder();
-    return `, ${names}, `.includes(`, ${place || name}, `);
-  };
-  const look = () => {
-    const waiting = [...(cluster.session?.objects.informer(resourceRefs.Pod).lister.list() ?? [])]
-      .map(untrustedFoldersOf)
-      .filter((names) => names !== undefined);
-    const next = waiting.find(isHere) ?? waiting[0];
-    if (next === missing) return;
-    missing = next;
+    const keys = held.filter((folder) => !own.includes(folder)).map(({ name }) => `${lab?.kubeconfigPath} ${name}`);
+    if (keys.some((key) => !asked.has(key))) void vscode.commands.executeCommand('drydock.trustLab');
+    for (const key of keys) asked.add(key);
+    if (isHeld === keys.length > 0) return;
+    isHeld = !isHeld;
     changes.fire();
   };
-  disposables.add(followResources(cluster, [resourceRefs.Pod], look));
+  disposables.add(followResources(cluster, [resourceRefs.Restore], () => void look()));
+  disposables.add(toDisposable(() => clearTimeout(timer)));
   return {
     get notice() {
-      if (missing === undefined) return undefined;
-      return isHere(missing)
-        ? { text: t('Your own programs run once you trust this folder'), button: t('Trust this folder') }
-        : { text: t('Programs from {0} run once you trust that folder', missing), button: t('Open that folder') };
-    },
-    get isHere() {
-      return isHere(missing);
+      if (!isHeld) return undefined;
+      const text = t('This lab has objects from an untrusted folder. Programs wait until you trust them.');
+      return { text, button: t('Review…') };
     },
     onDidChange: changes.event,
     dispose: () => disposables.dispose(),
   };
 }
 
-/**
- * Helps the user to trust the folder that programs are waiting for: opens VS Code's own page, in that folder's window.
- */
-export async function askForTrust(missing: MissingTrust, client: Client | undefined): Promise<void> {
-  if (!vscode.workspace.isTrusted && (missing.isHere || missing.notice === undefined)) {
-    const granted = vscode.workspace.onDidGrantWorkspaceTrust(() => {
-      granted.dispose();
-      // Returns to the pods. If VS Code shows this page as a tab, it does not know the command.
-      void vscode.commands.executeCommand('workbench.action.closeModalEditor').then(undefined, () => undefined);
-    });
-    return void (await vscode.commands.executeCommand('workbench.trust.manage'));
-  }
-  const own = windowFolder().name;
-  const waiting = ((await client?.resource(resourceRefs.Folder).list())?.items ?? []).filter(
-    ({ metadata, spec }) => spec.trusted !== true && metadata.name !== own,
-  );
-  if (waiting.length === 0 && vscode.workspace.isTrusted)
-    return void showInformation(t('This folder is already trusted.'));
-  if (!isAvailable('folders')) return void showInformation(sayDesktopOnly());
-  const picked =
-    waiting.length < 2
-      ? waiting[0]?.spec.path
-      : await vscode.window.showQuickPick(waiting.map(({ spec }) => spec.path ?? ''));
-  if (picked !== undefined && picked !== '')
-    await vscode.commands.executeCommand('vscode.openFolder', fileUri(picked), { forceNewWindow: true });
-}
+/** Lists what untrusted folders have left in a lab, and offers to trust it. */
+export async function offerTrust(lab: Lab, texts: Texts): Promise<void> {
+  const held = await readHeldFolders(lab);
+  if (held.length === 0) return void showInformation(t('Nothing in this lab waits for trust.'));
 
-/** Offers once to trust this window's folder, when programs wait for it. */
-export function offerMissingTrust(trust: MissingTrust): Disposable {
-  let hasAsked = false;
-  return trust.onDidChange(() => {
-    const { notice } = trust;
-    if (notice === undefined || !trust.isHere || hasAsked) return;
-    hasAsked = true;
-    void showInformation(notice.text, notice.button).then((choice) => {
-      if (choice !== undefined) void vscode.commands.executeCommand('drydock.trustFolder');
-    });
+  const trust = t('Trust');
+  const showAll = t('Show All');
+  const objects = [...new Set(held.flatMap((folder) => folder.objects))];
+  const isCut = objects.length > listedMax;
+  const detail = [
+    t(
+      'If you trust them, their programs run on your computer. Until then, Node.js, Python, PostgreSQL, load balancers and Applications wait in the whole lab.',
+    ),
+    `${held.map((folder) => folder.path).join(', ')}:\n${objects.slice(0, listedMax).join(', ')}${isCut ? ', …' : ''}`,
+  ].join('\n\n');
+  const answer = await ask({
+    message: t('Do you trust these objects from an untrusted folder?'),
+    detail,
+    choices: isCut ? [trust, showAll] : [trust],
+    cancel: t('Not now'),
+  });
+  if (answer === trust) await trustFolders(lab, held);
+  if (answer !== showAll) return;
+  const content = held.map((folder) => [folder.path, ...folder.objects].join('\n  ')).join('\n\n');
+  await vscode.window.showTextDocument(texts.show('untrusted-objects.txt', content), {
+    viewColumn: editorColumn(),
   });
 }
+
+/** The folders for whose trust a lab waits. */
+export async function readHeldFolders(lab: Lab): Promise<readonly HeldFolder[]> {
+  return (await readRecord(lab))?.held ?? [];
+}
+
+/** A workspace with several folders counts as one, as in VS Code's own trust. */
+function isTrustedByWindow(folder: HeldFolder): boolean {
+  const { isTrusted, workspaceFile, workspaceFolders } = vscode.workspace;
+  return isTrusted && folder.path === (workspaceFile ?? workspaceFolders?.[0]?.uri)?.fsPath;
+}
+
+async function trustFolders(lab: Lab, folders: readonly HeldFolder[]): Promise<void> {
+  const record = await readRecord(lab);
+  if (record === undefined) return; // the lab was reset meanwhile
+  await diskOf(lab).writeAtomic(trustRecordFile, encodeText(JSON.stringify(withTrusted(record, folders), null, 2)));
+}
+
+async function readRecord(lab: Lab): Promise<TrustRecord | undefined> {
+  const bytes = await diskOf(lab)
+    .read(trustRecordFile)
+    .catch(() => undefined);
+  return bytes && parseTrustRecord(decodeText(bytes));
+}
+
+const diskOf = ({ kubeconfigPath }: Lab): Disk => createRealWorld(path.dirname(kubeconfigPath)).disk;

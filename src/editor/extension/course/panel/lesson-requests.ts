@@ -36,8 +36,8 @@ export async function answerWindowRequest(
   switch (message.type) {
     case 'startCluster':
       return void vscode.commands.executeCommand('drydock.startCluster');
-    case 'trustFolder':
-      return void vscode.commands.executeCommand('drydock.trustFolder');
+    case 'trustLab':
+      return void vscode.commands.executeCommand('drydock.trustLab');
     case 'runCommand':
       return runStepCommand(tools, state, message.command, column);
     case 'openTerminal':

@@ -215,8 +215,8 @@ export class GraphHost {
         return executeCommand('drydock.chooseLab');
       case 'openInBrowser':
         return executeCommand('drydock.openInBrowser');
-      case 'trustFolder':
-        return executeCommand('drydock.trustFolder');
+      case 'trustLab':
+        return executeCommand('drydock.trustLab');
       case 'begin':
         return executeCommand(`drydock.${message.with}`);
       case 'learn':

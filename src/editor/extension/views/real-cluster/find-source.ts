@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
-import { foldersOf, type KubernetesObject, type ObjectRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { unlessGone } from '../../../../kubernetes/client/index.ts';
+import { type KubernetesObject, type ObjectRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { labelsAt, valueAt } from '../../../graph/index.ts';
-import type { ClusterSession } from '../../cluster/connection/session.ts';
+import type { ClusterSession, LabSession } from '../../cluster/connection/session.ts';
 import { appliedFileOf } from '../../editing/manifests/applied-files.ts';
 import { findPossibleManifests } from '../../editing/manifests/find-manifest.ts';
 import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
@@ -11,6 +10,7 @@ import { readManifests } from '../../editing/manifests/read-manifests.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { t } from '../../ui/l10n.ts';
 import { findProject, type Project } from './find-project.ts';
+import { readHeldFolders } from '../../cluster/lab/folder-trust.ts';
 import { containerImagesOf, manifestOfLive, podTemplateOf } from '../../cluster/apply/portable-object.ts';
 import { isInLesson, listProjectFiles, type ProjectFile, parseProjectFile } from './project-files.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
@@ -123,9 +123,10 @@ async function pickFile(
 }
 
 /** Copies a workload and the Services that select its pods into a read-only document, where errors can be shown. */
-async function copyFromLab({ language, texts }: Tools, lab: ClusterSession, live: KubernetesObject): Promise<Source> {
+async function copyFromLab({ language, texts }: Tools, lab: LabSession, live: KubernetesObject): Promise<Source> {
+  if ((await readHeldFolders(lab)).length > 0)
+    throw new Error(t('This lab has objects from an untrusted folder. Trust them before you copy from it.'));
   const objects = [live, ...(await servicesOf(lab, live))];
-  for (const object of objects) await checkFolderTrust(lab, object);
   const documents = await Promise.all(objects.map((object) => language.stringify(manifestOfLive(object))));
   const text = documents.join('---\n');
   const uri = texts.show(`${live.metadata.name}.yaml`, text);
@@ -145,16 +146,4 @@ async function servicesOf(
       return selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
     })
     .map((service) => ({ ...service, apiVersion: 'v1', kind: 'Service' }));
-}
-
-/** All windows share the lab, so a trusted window also sees the objects of untrusted folders. */
-async function checkFolderTrust({ client }: ClusterSession, object: KubernetesObject): Promise<void> {
-  for (const name of foldersOf(object)) {
-    const folder = await unlessGone(client.resource(resourceRefs.Folder).get({ name }));
-    if (folder?.spec.trusted === true) continue;
-    const title = `${object.kind} ${object.metadata.name}`;
-    throw new Error(
-      t('{0} comes from the untrusted folder {1}. Trust that folder first.', title, folder?.spec.path ?? name),
-    );
-  }
 }

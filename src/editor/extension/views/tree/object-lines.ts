@@ -6,7 +6,7 @@ import {
   type Pod,
   refKey,
 } from '../../../../kubernetes/api/index.ts';
-import { outsideAddresses, stateOf, untrustedFoldersOf } from '../../../../kubernetes/health/index.ts';
+import { outsideAddresses, stateOf, waitsForTrust } from '../../../../kubernetes/health/index.ts';
 import { menuWords } from '../../../protocol/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { sayAll, sayState } from '../../ui/translate-health.ts';
@@ -76,7 +76,7 @@ export function objectLine(
   const words = [
     ...menuWords(kind),
     ...(isBrowsable ? ['browsable'] : []),
-    ...(kind === 'Pod' && untrustedFoldersOf(object as Pod) !== undefined ? ['waitsForTrust'] : []),
+    ...(kind === 'Pod' && waitsForTrust(object as Pod) ? ['waitsForTrust'] : []),
   ];
   return {
     ...leaf(`${parent}/${refKey(ref)}`, name, description, reason?.health ?? state.health, words.join(' ')),

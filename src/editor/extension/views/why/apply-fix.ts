@@ -68,7 +68,7 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
     case 'application':
       return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
     case 'trust':
-      return void (await vscode.commands.executeCommand('drydock.trustFolder'));
+      return void (await vscode.commands.executeCommand('drydock.trustLab'));
     case 'realCluster':
       return vscode.commands.executeCommand('drydock.runOnRealCluster', fix.object);
     case 'open':

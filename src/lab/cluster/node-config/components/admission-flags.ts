@@ -3,7 +3,7 @@ import { words } from '../../../../linux/lib/index.ts';
 import { itemsOf } from './flags.ts';
 import { log, type Run } from './run.ts';
 
-/** The lab's own plugins, such as FolderTrust, are not among them, so no flag can name one. */
+/** The lab's own plugins, such as ApplicationRights, are not among them, so no flag can name one. */
 const implemented = words(`CertificateApproval CertificateSigning CertificateSubjectRestriction DefaultIngressClass
   DefaultStorageClass DefaultTolerationSeconds LimitRanger MutatingAdmissionPolicy MutatingAdmissionWebhook
   NamespaceLifecycle NodeRestriction PersistentVolumeClaimResize PodResizeValidator PodSecurity PodTopologyLabels Priority

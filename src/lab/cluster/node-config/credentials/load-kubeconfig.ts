@@ -1,12 +1,12 @@
 import { messageOf, identityErrors } from '../../../../base/index.ts';
 import { verifyClientCertificate } from '../../../../control-plane/apiserver/http/index.ts';
-import { speakingFor, type UserInfo } from '../../../../control-plane/apiserver/index.ts';
+import type { UserInfo } from '../../../../control-plane/apiserver/index.ts';
 import { certificatePublicKey, readPem } from '../../../../kubernetes/api/index.ts';
 import { sha256 } from '../../../../platform/index.ts';
 import { authorityIdOf } from '../../authority-id.ts';
 import { apiAddress, controlPlaneNode } from '../../node-settings.ts';
 import type { ClusterAccess, NodeIdentity } from '../types.ts';
-import { nodeCertificateUser, readerFolders } from './node-users.ts';
+import { nodeCertificateUser } from './node-users.ts';
 import { type ClientSettings, readClientSettings, type ReadFile } from './read-kubeconfig.ts';
 
 /** What happens to a program that uses a kubeconfig. Messages are client-go's. */
@@ -43,7 +43,7 @@ export async function loadKubeconfig(
   const user = message === undefined ? await authenticate(cluster, settings) : undefined;
   return user === undefined
     ? { kind: 'connectionError', server, message: message ?? unauthorized }
-    : { kind: 'user', server, user: speakingFor(user, await readerFolders(cluster)) };
+    : { kind: 'user', server, user };
 }
 
 /** How client-go reports a connectionError for one request, such as `Get` of `/api/v1/nodes`. */

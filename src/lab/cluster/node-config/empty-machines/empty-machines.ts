@@ -81,7 +81,7 @@ class SavedMachines implements EmptyMachines {
     await planes.replace(async (store) => {
       const source = { revision: 0, items: [], hasSecrets: true };
       const lab = labFactsOf({ ...spec, encryption: keyring });
-      const job = { store, source, lab, folders: [], pause: () => machineClock.sleep(0) };
+      const job = { store, source, lab, pause: () => machineClock.sleep(0) };
       const { changes } = await planRestore(job);
       await writeChanges(
         job,

@@ -1,9 +1,8 @@
 import { decodeText, encodeBase64, encodeText, messageOf, serverText } from '../../../../base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../control-plane/etcd/backup/index.ts';
-import { folderGroup, type Restore, restoredOnLabel } from '../../../../kubernetes/api/index.ts';
+import { type Restore, restoredOnLabel } from '../../../../kubernetes/api/index.ts';
 import { FileError, type FileSystem, unlessFileError } from '../../../../linux/kernel/index.ts';
 import type { ClusterAccess, ConfiguredNode, NodeFile } from '../types.ts';
-import { foldersWithAccess } from './folder-trust.ts';
 import { StartError } from './start-error.ts';
 
 /** etcd's data folder on the node, as with kubeadm. */
@@ -56,7 +55,7 @@ async function restore(
   folder: string,
 ): Promise<string> {
   const spec = { snapshot: encodeBase64(files.readFile(`${folder}/${databasePath}`)) };
-  const groups = ['system:masters', ...(await foldersWithAccess(cluster, node)).map(folderGroup)];
+  const groups = ['system:masters'];
   const metadata: Partial<Restore['metadata']> = { labels: { [restoredOnLabel]: node.name } };
   const request = { apiVersion: 'lab.drydock.dev/v1alpha1', kind: 'Restore', metadata, spec } as Restore;
   const { status } = (await cluster.restores.create(request, false, { name: 'system:etcd', groups })) as Restore;

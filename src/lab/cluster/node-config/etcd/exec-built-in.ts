@@ -13,13 +13,12 @@ import {
 } from '../../../../linux/kernel/index.ts';
 import { type ExecStreams, type RuntimeAccess, runWithStreams } from '../../../../nodes/containers/index.ts';
 import { componentManifest } from '../../component-manifests.ts';
-import type { ClusterAccess, ConfiguredNode } from '../types.ts';
+import type { ConfiguredNode } from '../types.ts';
 
 /** The node on which the built-in etcd is shown. */
 export interface ExecPlace {
   readonly node: ConfiguredNode;
   readonly runtime: RuntimeAccess;
-  readonly cluster: ClusterAccess;
 }
 
 const { containers, volumes } = componentManifest('etcd', 1).spec;
@@ -30,32 +29,24 @@ const layers = new WeakMap<RuntimeAccess, Volume>();
 
 /**
  * `kubectl exec` into the built-in etcd, which has no container: runs the command with the image and the mounts of the
- * default manifest. `folders` are the untrusted folders that the user acts for. Resolves with the exit code.
+ * default manifest. Resolves with the exit code.
  */
 export async function execInBuiltInEtcd(
-  { node, runtime, cluster }: ExecPlace,
+  { node, runtime }: ExecPlace,
   command: readonly string[],
   io: ExecStreams,
-  folders: readonly string[],
 ): Promise<number> {
-  await cluster.disks.nodeSecrets.noteReaders(folders);
   const failure = (reason: string) =>
     newStatusError(500, 'InternalError', `Internal error occurred: error executing command in container: ${reason}`);
   const { shells, shellsMax } = runtime.processes;
   if (shells.size >= shellsMax) throw failure(`a node takes at most ${shellsMax} sessions`);
-  const system = createSystem(node, runtime, folders);
+  const system = createSystem(node, runtime);
   const environment = new Map(Object.entries({ ...image.config.environment, HOSTNAME: node.name, HOME: '/root' }));
   shells.add(system);
   try {
     const found = system.findExecutable(command, environment.get('PATH'), '/');
     if ('error' in found) throw failure(`exec: "${command[0]}": executable file not found in $PATH`);
-    const trust = { isGiven: () => io.isTrusted?.() === true };
-    return await runWithStreams(
-      system,
-      found.program,
-      { args: found.args, environment, workingFolder: '/', trust },
-      io,
-    );
+    return await runWithStreams(system, found.program, { args: found.args, environment, workingFolder: '/' }, io);
   } finally {
     shells.delete(system);
     runtime.cni.remove(system.spec.id);
@@ -63,14 +54,13 @@ export async function execInBuiltInEtcd(
   }
 }
 
-function createSystem(node: ConfiguredNode, runtime: RuntimeAccess, folders: readonly string[]): System {
+function createSystem(node: ConfiguredNode, runtime: RuntimeAccess): System {
   const layer = layers.get(runtime) ?? newLayer();
   layers.set(runtime, layer);
   const mounts = new Map<string, MountPoint>([['/dev', deviceMount]]);
   for (const path of hostPaths) {
     const found = unlessFileError(() => node.files.find(path));
     if (found === undefined) continue;
-    node.disk.noteWriters(found.path, folders);
     mounts.set(path, { ...found, source: '/dev/vda1' });
   }
   const id = runtime.host.random.uuid();

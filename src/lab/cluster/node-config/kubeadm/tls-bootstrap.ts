@@ -13,7 +13,7 @@ const approvalWaitMs = 5 * 60 * 1000;
 
 /**
  * Gets the kubelet's certificate with a CertificateSigningRequest. Upstream, the kubelet does this, from a file with the
- * token. Here the token never reaches the node's disk, where an untrusted folder could read it later.
+ * token. Here the token never reaches the node's disk.
  */
 export async function requestKubeletCertificate(host: KubeadmHost, process: Process, client: Client): Promise<KeyPair> {
   const { cluster } = host;

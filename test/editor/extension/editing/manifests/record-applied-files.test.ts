@@ -15,7 +15,7 @@ const outcomes: readonly ApplyOutcome[] = [
   { name: 'Service/b', result: 'failed', uri, message: 'no ports' },
 ];
 
-/** What a lab has after an untrusted window has applied two of three objects. */
+/** What a lab has after a window has applied two of three objects. */
 async function record(text: string, other?: object): Promise<AppliedFiles> {
   const lab = new AppliedFiles();
   const session = {
@@ -23,24 +23,21 @@ async function record(text: string, other?: object): Promise<AppliedFiles> {
     credentials: { namespace: 'shop' },
     discovery: { ofKind: () => undefined },
     clock: { nowMs: () => 1.5 },
-    transport: { post: async (_: string, body: unknown) => lab.receive('mine', JSON.parse(JSON.stringify(body))) },
+    transport: { post: async (_: string, body: unknown) => lab.receive(JSON.parse(JSON.stringify(body))) },
   } as unknown as ClusterSession;
   const manifests = ['a', 'b', 'c'].map((name) => ({ uri, text, manifest: { header: { kind: 'Service', name } } }));
   await recordAppliedFiles(session, manifests as unknown as ManifestInFile[], outcomes);
   return lab;
 }
 
-it('gives the lab the text, the objects that were tried and the error, and shows them to no other folder', async () => {
+it('gives the lab the text, the objects that were tried and the error', async () => {
   const lab = await record('the text');
   const objects = ['a', 'b'].map((name) => ({ kind: 'Service', name, namespace: 'shop' }));
-  expect(lab.list('mine')).toMatchObject([
-    { name: 'app.yaml', text: 'the text', objects, error: 'Service/b: no ports' },
-  ]);
-  expect(lab.list('another')).toEqual([]);
+  expect(lab.list()).toMatchObject([{ name: 'app.yaml', text: 'the text', objects, error: 'Service/b: no ports' }]);
 });
 
 it('leaves out a text that is too long or has NULs, and sends nothing to another cluster', async () => {
   for (const text of ['a'.repeat(70_000), 'k\0i\0n\0d\0'])
-    expect((await record(text)).list('')).toMatchObject([{ name: 'app.yaml', text: undefined }]);
-  expect((await record('the text', { name: 'work' })).list('')).toEqual([]);
+    expect((await record(text)).list()).toMatchObject([{ name: 'app.yaml', text: undefined }]);
+  expect((await record('the text', { name: 'work' })).list()).toEqual([]);
 });

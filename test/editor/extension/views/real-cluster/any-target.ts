@@ -1,3 +1,4 @@
+import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { stringify } from 'yaml';
@@ -11,6 +12,7 @@ import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.
 import { createTexts } from '../../../../../src/editor/extension/ui/read-only-texts.ts';
 import { loadApiSchema } from '../../../../../src/editor/language/schema/api-schema.ts';
 import { createLanguageWorkspace } from '../../../../../src/editor/language/workspace.ts';
+import { trustRecordFile } from '../../../../../src/formats/index.ts';
 import { type Deployment, type Pod, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import { freePorts } from '../../../../long/etcd-members.ts';
 import { runHere } from '../../../../support/run-here.ts';
@@ -290,9 +292,11 @@ This is not the lab. It changes the cluster kind-study at https://127.0.0.1:PORT
       await expect(run('file:/broken.yaml')).rejects.toThrow('broken.yaml: ');
       setFolderNamespace('/lesson', () => 'lesson');
       await expect(run(writeFile('lesson/a.yaml', deployment('a')))).rejects.toThrow('lesson stay in the lab');
-      await lab.client.resource(resourceRefs.Folder).create({ metadata: { name: 'f' }, spec: { path: '/downloads' } });
-      await apply(lab, deployment('foreign', {}, { annotations: { 'lab.drydock.dev/folders': 'f' } }));
-      await expect(run(refOf('foreign'))).rejects.toThrow('untrusted folder /downloads');
+      await apply(lab, deployment('foreign'));
+      const record = path.join(path.dirname(lab.kubeconfigPath), trustRecordFile);
+      writeFileSync(record, JSON.stringify({ held: [{ name: 'f', path: '/downloads', objects: [] }], trusted: [] }));
+      await expect(run(refOf('foreign'))).rejects.toThrow('objects from an untrusted folder');
+      rmSync(record);
       workspace.isTrusted = false;
       await expect(run(writeFile('a.yaml', deployment('a')))).rejects.toThrow('In Restricted Mode');
       expect([asked, screen.lists]).toEqual([[], []]);

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { recordedFile } from '../releases/releases.ts';
+import { it } from '../support/window/fixture.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { partsOf, startVsCode } from '../support/window/walk.ts';
+
+/** A user who reads Korean opens the lab that 0.8 has stored, to which an untrusted folder has written. */
+it('a lab with objects from an untrusted folder waits until the user trusts them', async ({ walk }) => {
+  const { scratch, step } = walk;
+  const code = await startVsCode(walk, 'marks', { settings: { 'drydock.language': 'ko' } });
+  const storage = path.dirname(code.lab);
+  mkdirSync(storage, { recursive: true });
+  const input = readFileSync(recordedFile('3a4ebb62', 'untrusted-marks.tar.gz'));
+  execFileSync('tar', ['-x', '-z', '-f', '-'], { cwd: storage, input });
+  const page = await code.open(path.join(scratch, 'work'));
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { picture } = partsOf(page);
+  const dialog = page.locator('.monaco-dialog-box');
+  const answer = (name: string) => dialog.getByRole('button', { name: t(name), exact: true }).click();
+  const notice = async () => (await webviewWith(page, '.time-toggle')).locator('.notice.trust');
+  await webviewWith(page, 'button.start');
+
+  await step('the question lists the objects', async () => {
+    await runCommand(page, 'Drydock: Start Cluster');
+    await dialog.filter({ hasText: t('Do you trust these objects from an untrusted folder?') }).waitFor();
+    await picture('marks-question');
+    assert.match(await dialog.innerText(), /\/home\/kim\/stranger:\s.*Job default\/once.*Node node-2.*DockerVolume/);
+  });
+  await step('after Not now, the lab still waits, also after a restart', async () => {
+    await answer('Not now');
+    await runCommand(page, 'Drydock: Restart Cluster');
+    await runCommand(page, 'Drydock: Open Graph');
+    await (await webviewWith(page, '.time-toggle')).getByText(t('waits for you')).first().waitFor();
+    await (await notice()).waitFor();
+    await picture('marks-waiting');
+  });
+  await step("the graph's notice leads to the question, and Trust starts what has waited", async () => {
+    await (await notice()).getByRole('button').click();
+    await answer('Trust');
+    await (await notice()).waitFor({ state: 'hidden' });
+    await (await webviewWith(page, '.time-toggle')).getByText(t('waits for you')).first().waitFor({ state: 'hidden' });
+    await picture('marks-trusted');
+  });
+});
