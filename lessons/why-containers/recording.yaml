@@ -61,7 +61,7 @@ steps:
   shell:
     - run: docker run --name box -d alpine sleep infinity
       output: |
-        | 57588cfa52b1ca1b5537ff92905328761e9c9764d1ea8f1c873d7f708c31886b
+        | 13b40954ecb5ee9436cf8f3146c0b456a52d94a13118ac097b6b90ef22c0aab0
     - run: docker exec -it box sh
     - run: ps
       prompt: "/ #"
@@ -76,6 +76,7 @@ steps:
   copy:
     - run: docker stop box
       output: |
+        | hint: box: The quick end is simulated. PID 1 has no handler for the signal, so real Docker would wait, then kill it.
         | box
     - run: docker cp box:/etc/os-release files/copy.txt
       output: |

@@ -6,14 +6,14 @@ import { createPackages, createRepoServer } from '../../src/platform/real/index.
 import type { Program } from '../../test/support/program.ts';
 import { startLabInProcess } from '../../test/support/in-process-lab.ts';
 import { learnerEnvironment } from './terminal.ts';
-import type { LabCluster } from './lab.ts';
+import type { LabCluster, LabOptions } from './lab.ts';
 
 /** Starts what `drydock up` starts, in this process. Without a dataFolder, the state stays in memory. */
 export async function startClusterInProcess(
   { cliPath }: Program,
   home: string,
   dataFolder: string | undefined,
-  emptyMachines = false,
+  { emptyMachines = false, strictInit = false }: Pick<LabOptions, 'emptyMachines' | 'strictInit'> = {},
 ): Promise<LabCluster> {
   const bundles = path.dirname(cliPath);
   Object.assign(globalThis, { __dirname: bundles }); // where the product looks for the programs that it starts
@@ -25,7 +25,7 @@ export async function startClusterInProcess(
   process.env = learnerEnvironment(home);
   const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
   const host = await startLabInProcess(folder, {
-    ...{ nodes, port, unknownImages, folder, emptyMachines },
+    ...{ nodes, port, unknownImages, folder, emptyMachines, strictInit },
     persistent: dataFolder !== undefined,
     preloadPath: path.join(bundles, 'pod-preload.js'),
     jq: createJq(),

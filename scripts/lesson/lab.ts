@@ -16,6 +16,8 @@ export interface LabOptions {
   /** True if its state has to survive a restart. */
   readonly isOnDisk: boolean;
   readonly emptyMachines?: boolean;
+  /** True for a lab like the user's, in which only what is a lesson's has the quick end. */
+  readonly strictInit?: boolean;
   /** Starts the process of a lab in real time. */
   readonly start?: typeof spawnLab;
 }
@@ -48,7 +50,7 @@ export async function withLab<T>(options: LabOptions, play: (lab: Lab) => Promis
     return withProgress(() => runLab((...places) => startProcess(options, ...places), options, play));
   const { startClusterInProcess } = await import('./cluster-in-process.ts'); // it loads most of src
   return inVirtualTime(() =>
-    runLab((...places) => startClusterInProcess(options.program, ...places, options.emptyMachines), options, play),
+    runLab((...places) => startClusterInProcess(options.program, ...places, options), options, play),
   );
 }
 
@@ -90,12 +92,15 @@ async function connect({ kubeconfig }: LabCluster, { time }: LabOptions): Promis
 }
 
 async function startProcess(
-  { program, start = spawnLab, emptyMachines }: LabOptions,
+  { program, start = spawnLab, emptyMachines, strictInit }: LabOptions,
   home: string,
   dataFolder: string | undefined,
 ): Promise<LabCluster> {
-  const args = dataFolder === undefined ? undefined : ['--data-dir', dataFolder];
-  const running = await start(program, home, emptyMachines ? [...(args ?? ['--memory']), '--empty-machines'] : args);
+  const running = await start(program, home, [
+    ...(dataFolder === undefined ? ['--memory'] : ['--data-dir', dataFolder]),
+    ...(emptyMachines ? ['--empty-machines'] : []),
+    strictInit ? '--strict-init' : '--no-strict-init',
+  ]);
   // A cluster in memory keeps its certificates in a temporary folder.
   const temporary = (await readdir(home)).find((name) => name.startsWith('drydock-run-')) ?? '';
   return {

@@ -109,10 +109,11 @@ export async function playLesson(folder: string, options: PlayOptions): Promise<
   const mayBeVirtual = isLab && options.start === undefined && !(await needsRealTime(source));
   const time = options.time ?? (mayBeVirtual ? 'virtual' : 'real');
   await addRuntimesOfLesson(options.program, source);
-  const { emptyMachines = false } = await readLessonAt(source, 'en');
+  const { emptyMachines = false, ownLab = false } = await readLessonAt(source, 'en');
+  const strictInit = !emptyMachines && !ownLab;
   // The terminal needs the lab's folder, and another starter may keep its temporary one anywhere.
   const isOnDisk = options.start !== undefined || options.reloads !== undefined || killsTheCluster(source);
-  await withLab({ ...options, time, isOnDisk, emptyMachines }, async (lab) => {
+  await withLab({ ...options, time, isOnDisk, emptyMachines, strictInit }, async (lab) => {
     const terminals = isLab ? new PlayerTerminals(await shellOptionsOf(lab, options.program)) : undefined;
     const before = emptyMachines ? undefined : await restingContents(lab.session);
     await takeLesson(source, { lab, terminals }, options).finally(() => terminals?.stop());

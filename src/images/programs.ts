@@ -5,6 +5,7 @@ import { agnhost } from './agnhost/agnhost.ts';
 import { bootcamp, echoserver, helloApp, httpEcho, whoamiServer } from './apps/demo-servers.ts';
 import { etcdHealth } from './apps/grpc-health-server.ts';
 import { pause, placeholder } from './apps/pause.ts';
+import { goProgram } from './apps/stop-handlers.ts';
 import { deferredProgram } from './deferred-program.ts';
 import { monitoringProgram } from './prometheus/container/monitoring.ts';
 import { nginxEntrypoint } from './nginx/entrypoint.ts';
@@ -24,15 +25,15 @@ const software = new Map<string, Program>([
   ...['httpd', 'apachectl', 'apache2ctl'].map(
     (name) => [name, lazyProgram(async () => (await import('./httpd/httpd.ts')).httpd)] as const,
   ),
-  ['http-echo', deferredProgram(() => httpEcho)],
+  ['http-echo', deferredProgram(() => goProgram(httpEcho))],
   ['bootcamp', deferredProgram(() => bootcamp)],
-  ['hello-app', deferredProgram(() => helloApp)],
-  ['whoami-server', deferredProgram(() => whoamiServer)],
+  ['hello-app', deferredProgram(() => goProgram(helloApp))],
+  ['whoami-server', deferredProgram(() => goProgram(whoamiServer))],
   ['echoserver', deferredProgram(() => echoserver)],
   ['etcd', deferredProgram(() => etcdHealth)],
   ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((name) => [name, onlyStatic] as const),
   ...['coredns', 'kube-proxy'].map((name) => [name, onlyInCluster] as const),
-  ['agnhost', deferredProgram(() => agnhost)],
+  ['agnhost', deferredProgram(() => goProgram(agnhost))],
   ['redis-server', lazyProgram(async () => (await import('./redis/redis-server.ts')).redisServer)],
   ['redis-cli', lazyProgram(async () => (await import('./redis/redis-cli.ts')).redisCli)],
   ['prometheus', monitoringProgram((all) => all.prometheus)],
@@ -47,6 +48,7 @@ const software = new Map<string, Program>([
   ['workflow-call', lazyProgram(async () => (await import('./workflow/workflow-agent.ts')).workflowCall)],
   ['workflow-forward', lazyProgram(async () => (await import('./workflow/workflow-forward.ts')).workflowForward)],
   ['course-app', lazyProgram(async () => (await import('./apps/course-apps.ts')).courseApp)],
+  ['go-stress', deferredProgram(() => goProgram(commands.get('stress') as Program))],
   ['hello-world', lazyProgram(async () => (await import('./apps/hello-world.ts')).helloWorld)],
   ['named-placeholder', lazyProgram(async () => (await import('./apps/named-placeholder.ts')).namedPlaceholder)],
   ['placeholder-server', lazyProgram(async () => (await import('./apps/placeholder-server.ts')).placeholderServer)],

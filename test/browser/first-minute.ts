@@ -19,7 +19,7 @@ export async function takeFirstMinute(walk: Walk): Promise<void> {
   for (const folder of [bin, workspace]) mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(workspace, 'typed.yaml'), '');
   const code = await startVsCode(walk, 'first', {
-    settings: { 'drydock.lessonButtons': 'all' },
+    settings: { 'drydock.lessonButtons': 'all', 'drydock.strictInit': undefined },
     environment: { HOME: home, PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
   const page = await code.open(workspace);

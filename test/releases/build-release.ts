@@ -29,7 +29,7 @@ export function buildRelease(release: Release): Program & { readonly checkout: s
     execFileSync(process.execPath, ['scripts/build.ts'], { cwd: checkout });
     writeFileSync(mark, '');
   }
-  return { checkout, cliPath: path.join(checkout, 'dist', 'cli.js') };
+  return { checkout, cliPath: path.join(checkout, 'dist', 'cli.js'), isRelease: true };
 }
 
 /** Builds the site of `firstSite` like a release, and resolves with its folder. */

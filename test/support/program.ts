@@ -13,6 +13,8 @@ export interface Program {
   readonly cliPath: string;
   /** A stand-in for Electron that runs it. Default: this Node.js. */
   readonly executable?: string;
+  /** True for an earlier release, which may lack today's flags. */
+  readonly isRelease?: boolean;
 }
 
 /** The bundles of buildProgram. */

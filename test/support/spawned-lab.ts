@@ -24,7 +24,7 @@ export interface LabProcess {
 
 /**
  * Starts `drydock up` in a folder, and waits for the line that says it is ready. Rejects with its stderr if it ends before.
- * It stops with the test file at the latest. A script has to stop it.
+ * It stops with the test file at the latest. A script has to stop it. Without `--strict-init`, it has the quick end.
  */
 export function spawnLab(
   program: Program,
@@ -33,9 +33,10 @@ export function spawnLab(
   environment: NodeJS.ProcessEnv = { DRYDOCK_DOWNLOADS: 'off', XDG_CACHE_HOME: sharedCacheFolder },
 ): Promise<LabProcess> {
   const kubeconfig = path.join(folder, 'kubeconfig');
+  const quickEnd = program.isRelease || args.includes('--strict-init') ? [] : ['--no-strict-init'];
   const child = spawn(
     program.executable ?? process.execPath,
-    [program.cliPath, 'up', '--kubeconfig', kubeconfig, ...args],
+    [program.cliPath, 'up', '--kubeconfig', kubeconfig, ...quickEnd, ...args],
     {
       cwd: folder,
       // The last two are as in the extension.

@@ -1,4 +1,4 @@
-import { areOtherUids, isPlaceholderNote, ReasonIndex } from '../../src/kubernetes/health/index.ts';
+import { areOtherUids, isPlaceholderNote, ReasonIndex, isStopWait } from '../../src/kubernetes/health/index.ts';
 import { type App, type Census, kindsInGraph, type PodItem, workloadKinds } from '../../src/editor/graph/index.ts';
 import type { GraphReason, GraphReasons, ObjectRef } from '../../src/editor/protocol/index.ts';
 import { objectKey } from './object-key.ts';
@@ -43,7 +43,8 @@ export class Reasons {
     this.byKey.clear();
     for (const reason of this.all) this.byKey.set(keyOf(reason), reason);
 
-    const ofPods = [...this.advice.filter(isPlaceholderNote), ...this.all].filter(isAboutPod).toReversed();
+    const notes = this.advice.filter((reason) => isPlaceholderNote(reason) || isStopWait(reason));
+    const ofPods = [...notes, ...this.all].filter(isAboutPod).toReversed();
     this.byPod = new ReasonIndex(ofPods.flatMap((reason) => objectsOf(reason).map((pod) => [pod, reason] as const)));
   }
 

@@ -52,7 +52,7 @@ export function readSettings(): Settings {
     dataDir: typeof dataDir === 'string' ? dataDir : '',
     unknownImages: oneOf('unknownImages', ['error', 'placeholder']),
     binPacking: oneOf('binPacking', [false, true]),
-    strictInit: oneOf('strictInit', [false, true]),
+    strictInit: oneOf('strictInit', [true, false]),
     downloads: oneOf('downloads', [true, false]),
     language: oneOf('language', ['auto', 'en', 'ko']),
     terminal: oneOf('terminal', ['auto', 'lab', 'system']),

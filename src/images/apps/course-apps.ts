@@ -1,8 +1,9 @@
 import { escapeHtml, messageOf, serverText } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
 import { digitsMax, pi } from '../../linux/commands/index.ts';
-import { defineCommand, defineSubcommand, doWork, flag, warnOfFlag } from '../../linux/lib/index.ts';
+import { defineCommand, defineSubcommand, doWork, flag, warnOfFlag, commandOf } from '../../linux/lib/index.ts';
 import { countingShop } from './counting-shop.ts';
+import { handleStop, stopHandlerFile, stopHandlers } from './stop-handlers.ts';
 import { countVotes, storingApps } from './storing-apps.ts';
 import { askServer, templatePage as page } from './template-page.ts';
 import { todoApp } from './todo-app.ts';
@@ -32,6 +33,14 @@ const pet: App =
     return text(`Data stored on pod ${hostname}\n`);
   };
 
+/** For the lab's own apps, which end with 0 at the stop signal. */
+const stoppingCleanly =
+  (app: App): App =>
+  (process) => {
+    handleStop(process, 'clean');
+    return app(process);
+  };
+
 const petData = (process: Process) => readText(process, petFile) ?? 'No data posted yet';
 
 /** Pi with so many decimal places, or with as many as the lab computes. */
@@ -50,7 +59,7 @@ const apps = new Map(
     ...storingApps,
     page,
     todo: todoApp,
-    shop: countingShop,
+    shop: stoppingCleanly(countingShop),
     placeholder: (process) => {
       process.post(1, readText(process, '/pages/index') ?? '');
       return page(process);
@@ -101,7 +110,7 @@ const apps = new Map(
         );
       };
     },
-    welcome: welcomeApp,
+    welcome: stoppingCleanly(welcomeApp),
     // For the example on liveness probes: after five answers it fails.
     unhealthy: (process) => {
       let left = 5;
@@ -210,7 +219,18 @@ const colorApp = defineSubcommand(
   }),
 );
 
-export const courseApp = defineCommand(
+/** Sets the handlers that the image names, before any app starts. */
+export const courseApp: Program = Object.assign(
+  (process: Process) => {
+    const named = readText(process, stopHandlerFile);
+    const handler = stopHandlers.find((each) => each === named);
+    if (handler !== undefined) handleStop(process, handler);
+    return command(process);
+  },
+  { describe: () => commandOf(command) },
+);
+
+const command = defineCommand(
   lenient({
     summary: 'Run the app of a book or a course',
     usage: 'APP PORT',

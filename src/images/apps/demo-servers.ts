@@ -25,7 +25,6 @@ export const httpEcho = defineCommand(
         return text(`${body}\n`, status);
       };
       return serve(process, port, answer, {
-        stopsCleanly: true,
         address: /^(.*):/.exec(listen ?? '')?.[1],
       });
     },

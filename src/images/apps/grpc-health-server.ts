@@ -14,6 +14,7 @@ import {
 import type { Process } from '../../linux/kernel/index.ts';
 import { acceptConnections, defineCommand, flag, printResult } from '../../linux/lib/index.ts';
 import { lenient } from './lenient-command.ts';
+import { handleStop } from './stop-handlers.ts';
 
 /**
  * Serves grpc.health.v1 until the process ends. It takes every call for Check, and knows one service besides the whole
@@ -50,6 +51,7 @@ export const etcdHealth = defineCommand(
       if (showsVersion) return printResult(process, 'etcd Version: 3.6.5 (built into Drydock, not the real etcd)');
       const port = Number(/:(\d+)$/.exec(clientUrls ?? '')?.[1] ?? 2379);
       serveGrpcHealth(process, port, '', () => true);
+      handleStop(process, 'clean');
       await process.print(
         serverText("This is not etcd. The lab's stand-in only answers gRPC health checks, on port {0}.\n", port),
       );

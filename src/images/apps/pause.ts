@@ -1,14 +1,13 @@
 import { serverText } from '../../base/index.ts';
 import type { Process, Program } from '../../linux/kernel/index.ts';
+import { handleStop } from './stop-handlers.ts';
 
 /**
  * registry.k8s.io/pause: keeps the pod's namespaces and waits for a signal. Like the original, it ends with 0 on TERM
  * and INT.
  */
 export function pause(process: Process): 'resident' {
-  const end = () => process.finish(0);
-  process.handle('TERM', end);
-  process.handle('INT', end);
+  handleStop(process, 'clean');
   return 'resident';
 }
 

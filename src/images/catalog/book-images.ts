@@ -1,7 +1,7 @@
 // Stand-ins for the apps of four books. They have the originals' names, ports and settings; programs and texts are ours.
 import type { ImageSpec } from '../image.ts';
 import { commandsIn, script } from './base-layers.ts';
-import { app, heading, image, loop, ownVersion, page, placeholder, site } from './course-parts.ts';
+import { app, heading, image, loop, ownVersion, page, placeholder, site, stops } from './course-parts.ts';
 
 const stress = { '/bin/stress': { program: 'stress' } };
 
@@ -18,6 +18,9 @@ Node agent: {@NODE_AGENT_URL}
 /** Each version takes what it needs from the pod's variables, so they differ only in their number. */
 const kiada = (tag: string, names = `luksa/kiada:${tag}`) =>
   app(names, 'kiada', 8080, { '/pages/index': kiadaPage(tag), '/pages/healthz/ready': 'Ready\n' });
+
+const k8sBook = (tag: string): ImageSpec =>
+  page(`nigelpoulton/k8sbook:${tag}`, 8080, heading(`Version ${tag}, in the pod {hostname}`));
 
 const tlsProxyConfig = `daemon off;
 events {}
@@ -43,14 +46,15 @@ exec nginx -c /tls-proxy.conf`;
 
 export const bookImages: readonly ImageSpec[] = [
   // Kubernetes in Action, second edition
-  ...['0.1', '0.1-slim', '0.2', '0.3', '0.4', '0.5', '0.5.1', '0.6', '0.7', '0.8', '0.9'].map((tag) => kiada(tag)),
+  ...['0.1', '0.1-slim', '0.2'].map((tag) => kiada(tag)),
+  ...['0.3', '0.4', '0.5', '0.5.1', '0.6', '0.7', '0.8', '0.9'].map((tag) => stops('clean', kiada(tag))),
   kiada('0.1', 'luksa/kiada'),
   loop(
     'luksa/quote-writer:0.1',
-    `trap exit TERM; ${ownVersion}; while fortune > /var/local/output/quote; do sleep 60 & wait; done`,
+    `trap exit INT; ${ownVersion}; while fortune > /var/local/output/quote; do sleep 60 & wait; done`,
     { '/bin/fortune': { program: 'fortune' }, '/var/local/output/': '' },
   ),
-  placeholder('luksa/quiz-api:0.1 luksa/quiz-api:0.2', 'the quiz', 'It needs MongoDB.', 8080),
+  stops('go', placeholder('luksa/quiz-api:0.1 luksa/quiz-api:0.2', 'the quiz', 'It needs MongoDB.', 8080)),
   loop(
     'luksa/quiz-initdb-script-installer:0.1',
     `echo "// This is a placeholder: the lab does not have the quiz." | tee /initdb.d/insert-questions.js`,
@@ -67,25 +71,31 @@ export const bookImages: readonly ImageSpec[] = [
       '/tls-proxy.conf': tlsProxyConfig,
     },
   ),
-  page('luksa/node-agent:0.1', 80, 'Agent {hostname}\nNode: {$NODE_NAME}\n'),
-  app('luksa/static-http-server:0.1', 'static', 8080),
+  stops('go', page('luksa/node-agent:0.1', 80, 'Agent {hostname}\nNode: {$NODE_NAME}\n')),
+  stops('go', app('luksa/static-http-server:0.1', 'static', 8080)),
 
   // Learn Kubernetes in a Month of Lunches
   site('kiamol/ch02-hello-kiamol', { 'index.html': heading('Hello!') }),
-  page('kiamol/ch02-whoami', 80, 'This is {hostname}\n'),
-  app('kiamol/ch03-numbers-api', 'numbers', 80),
-  app(
-    'kiamol/ch03-numbers-web kiamol/ch03-numbers-web:v2',
-    'page',
-    80,
-    { '/pages/index': 'Your number: {@RngApi__Url}\nFrom {hostname}\n' },
-    { RngApi__Url: 'http://numbers-api/rng' },
+  stops('clean', page('kiamol/ch02-whoami', 80, 'This is {hostname}\n')),
+  stops('clean', app('kiamol/ch03-numbers-api', 'numbers', 80)),
+  stops(
+    'clean',
+    app(
+      'kiamol/ch03-numbers-web kiamol/ch03-numbers-web:v2',
+      'page',
+      80,
+      { '/pages/index': 'Your number: {@RngApi__Url}\nFrom {hostname}\n' },
+      { RngApi__Url: 'http://numbers-api/rng' },
+    ),
   ),
-  app('kiamol/ch04-todo-list', 'todo', 80, { '/app/': '' }),
-  image(
-    'kiamol/ch05-pi',
-    { command: ['dotnet', 'Pi.Web.dll'], exposedPorts: ['80/tcp'] },
-    { '/course-app': { program: 'course-app' }, '/usr/bin/dotnet': script('exec /course-app pi 80 "$@"') },
+  stops('clean', app('kiamol/ch04-todo-list', 'todo', 80, { '/app/': '' })),
+  stops(
+    'clean',
+    image(
+      'kiamol/ch05-pi',
+      { command: ['dotnet', 'Pi.Web.dll'], exposedPorts: ['80/tcp'] },
+      { '/course-app': { program: 'course-app' }, '/usr/bin/dotnet': script('exec /course-app pi 80 "$@"') },
+    ),
   ),
   loop(
     'kiamol/ch07-timecheck',
@@ -96,34 +106,42 @@ export const bookImages: readonly ImageSpec[] = [
   loop('kiamol/ch09-vweb:v3', `${ownVersion}; echo "This version is broken on purpose." >&2; exit 1`),
   loop(
     'kiamol/ch12-memory-allocator',
-    `${ownVersion}; size=10; while stress --vm 1 --vm-bytes \${size}M --timeout 5 > /dev/null; do echo "Has $size MiB"; size=$((size + 10)); done`,
+    `trap 'exit 2' TERM INT; ${ownVersion}; size=10; while stress --vm 1 --vm-bytes \${size}M --timeout 5 > /dev/null & wait $!; do echo "Has $size MiB"; size=$((size + 10)); done`,
     stress,
   ),
-  page(
-    'kiamol/ch14-image-of-the-day',
-    80,
-    '{"url":"","caption":"The lab has no picture of the day.","copyright":""}\n',
+  stops(
+    'signal',
+    page(
+      'kiamol/ch14-image-of-the-day',
+      80,
+      '{"url":"","caption":"The lab has no picture of the day.","copyright":""}\n',
+    ),
   ),
   placeholder('kiamol/ch14-access-log', 'the counter of visits', 'It counts nothing.', 80),
-  app(
-    'kiamol/ch14-image-gallery',
-    'page',
-    80,
-    { '/pages/index': 'Picture of the day: {@IMAGE_API_URL}\nFrom {hostname}\n' },
-    { IMAGE_API_URL: 'http://apod-api/image' },
+  stops(
+    'go',
+    app(
+      'kiamol/ch14-image-gallery',
+      'page',
+      80,
+      { '/pages/index': 'Picture of the day: {@IMAGE_API_URL}\nFrom {hostname}\n' },
+      { IMAGE_API_URL: 'http://apod-api/image' },
+    ),
   ),
   loop('kiamol/ch19-stress', `${ownVersion}; exec stress --vm 1 --vm-bytes \${MEMORY_STRESS_MB:-100}M`, stress),
 
   // The Kubernetes Book
-  ...['1.0', '2.0', 'latest', 'text-dev', 'text-prod', 'shield-01', 'shield-ingress', 'hydra-ingress'].map((tag) =>
-    page(`nigelpoulton/k8sbook:${tag}`, 8080, heading(`Version ${tag}, in the pod {hostname}`)),
-  ),
+  ...['1.0', '2.0', 'latest', 'shield-01', 'shield-ingress', 'hydra-ingress'].map(k8sBook),
+  ...['text-dev', 'text-prod'].map((tag) => stops('go', k8sBook(tag))),
   page('nigelpoulton/k8s-deep-dive:0.1 nigelpoulton/web-app:1.0', 8080, heading('The pod {hostname}')),
 
   // 쿠버네티스 입문
   ...['latest', 'v0.1', 'v0.2'].map((tag) =>
-    app(`arisu1000/simple-container-app:${tag}`, 'inspector', 8080, {
-      '/pages/index': `Version ${tag}, in the pod {hostname}\n`,
-    }),
+    stops(
+      'go',
+      app(`arisu1000/simple-container-app:${tag}`, 'inspector', 8080, {
+        '/pages/index': `Version ${tag}, in the pod {hostname}\n`,
+      }),
+    ),
   ),
 ];

@@ -2,7 +2,7 @@
 import type { ImageSpec } from '../image.ts';
 import { words } from '../../linux/lib/index.ts';
 import { alpineLayer, commandsIn, script } from './base-layers.ts';
-import { app, image, loop, page, placeholder } from './course-parts.ts';
+import { app, image, loop, page, placeholder, stops } from './course-parts.ts';
 import { redisFamily } from './databases.ts';
 import { nginxFamily } from './nginx.ts';
 
@@ -75,11 +75,11 @@ export const courseImages: readonly ImageSpec[] = [
     config: { command: ['/hello'] },
     layers: [{ '/hello': { program: 'hello-world' } }],
   },
-  votingPart('vote', 80),
-  votingPart('worker', 0),
-  votingPart('result', 80),
-  app(`${samples}/gb-frontend:v5 gcr.io/google-samples/gb-frontend:v5`, 'guestbook', 80),
-  app('gcr.io/google-samples/gb-frontend:v4 gcr.io/google-samples/gb-frontend:v3', 'old-guestbook', 80),
+  stops('clean', votingPart('vote', 80)),
+  stops('signal', votingPart('worker', 0)),
+  stops('signal', votingPart('result', 80)),
+  stops('clean', app(`${samples}/gb-frontend:v5 gcr.io/google-samples/gb-frontend:v5`, 'guestbook', 80)),
+  stops('clean', app('gcr.io/google-samples/gb-frontend:v4 gcr.io/google-samples/gb-frontend:v3', 'old-guestbook', 80)),
   redis(`${samples}/gb-redis-follower:v2 gcr.io/google-samples/gb-redis-follower:v2`, '--replicaof redis-leader 6379'),
   redis(
     'gcr.io/google-samples/gb-redisslave:v1 gcr.io/google-samples/gb-redisslave:v3',
@@ -90,17 +90,17 @@ export const courseImages: readonly ImageSpec[] = [
   ),
   redis('redislabs/redismod'), // without its modules, which Docker's sample does not use
   page('gcr.io/google-samples/node-hello:1.0', 8080, 'Hello Kubernetes!'),
-  page('gcr.io/google-samples/hello-go-gke:1.0', 80, '{"message":"Hello"}\n'),
+  stops('go', page('gcr.io/google-samples/hello-go-gke:1.0', 80, '{"message":"Hello"}\n')),
   nginxWith(
     'gcr.io/google-samples/hello-frontend:1.0',
     `upstream Backend {\n    server hello;\n}\n${server(80, 'proxy_pass http://Backend')}`,
   ),
   nginxWith('bprashanth/nginxhttps:1.0', httpsServer),
   standIn('registry.k8s.io/test-webserver', server(80, 'root /', 'autoindex on')),
-  placeholder('registry.k8s.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080),
-  page('registry.k8s.io/serve_hostname', 9376, '{hostname}\n'),
+  stops('go', placeholder('registry.k8s.io/goproxy:0.1', 'goproxy', 'It only answers on its port.', 8080)),
+  stops('clean', page('registry.k8s.io/serve_hostname', 9376, '{hostname}\n')),
   app('lab.drydock.dev/hello', 'welcome', 8080),
-  app('registry.k8s.io/hpa-example', 'hpa-example', 80),
+  stops('clean', app('registry.k8s.io/hpa-example', 'hpa-example', 80)),
   app('lab.drydock.dev/shop', 'shop', 8080),
   image(
     'registry.k8s.io/liveness',
@@ -128,11 +128,14 @@ export const courseImages: readonly ImageSpec[] = [
     'Fluent Bit',
     'It collects no logs.',
   ),
-  placeholder(
-    'registry.k8s.io/volume-nfs:0.8 arisu1000/nfs-server',
-    'an NFS server',
-    'Volumes of the kind nfs work without one, with any address.',
-    2049,
+  stops(
+    'clean',
+    placeholder(
+      'registry.k8s.io/volume-nfs:0.8 arisu1000/nfs-server',
+      'an NFS server',
+      'Volumes of the kind nfs work without one, with any address.',
+      2049,
+    ),
   ),
   nginxAnswering('nginxdemos/hello:plain-text nginxdemos/hello', nginxDemoText),
   standInAnswering('nginxdemos/nginx-hello:plain-text nginxdemos/nginx-hello', nginxDemoText, 8080),
@@ -218,16 +221,19 @@ export const courseImages: readonly ImageSpec[] = [
     { command: ['/bin/bash'] },
     { ...networkTools, ...commandsIn('/usr/bin', ['zsh']) },
   ),
-  image(
-    ['praqma', 'wbitt']
-      .flatMap((owner) => ['latest', 'alpine-extra', 'extra'].map((tag) => `${owner}/network-multitool:${tag}`))
-      .join(' '),
-    { command: ['/bin/sh', '-c', 'exec /course-app page "$HTTP_PORT"'], environment: { HTTP_PORT: '80' } },
-    {
-      ...networkTools,
-      '/course-app': { program: 'course-app' },
-      '/pages/index': 'Network MultiTool - {hostname} - HTTP: {$HTTP_PORT}\n',
-    },
+  stops(
+    'clean',
+    image(
+      ['praqma', 'wbitt']
+        .flatMap((owner) => ['latest', 'alpine-extra', 'extra'].map((tag) => `${owner}/network-multitool:${tag}`))
+        .join(' '),
+      { command: ['/bin/sh', '-c', 'exec /course-app page "$HTTP_PORT"'], environment: { HTTP_PORT: '80' } },
+      {
+        ...networkTools,
+        '/course-app': { program: 'course-app' },
+        '/pages/index': 'Network MultiTool - {hostname} - HTTP: {$HTTP_PORT}\n',
+      },
+    ),
   ),
   standIn('ahmet/app-on-two-ports', answering(8000, 'Hello from $hostname') + answering(5000, 'lab_up 1')),
   standInAnswering(

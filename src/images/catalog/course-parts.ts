@@ -1,5 +1,6 @@
 // What the images of courses are made of. `names` has spaces or line breaks between them.
 import { serverText } from '../../base/index.ts';
+import { type StopHandler, stopHandlerFile } from '../apps/stop-handlers.ts';
 import type { ImageConfig, ImageSpec, Layer } from '../image.ts';
 import { words } from '../../linux/lib/index.ts';
 import { busyboxLayer, commandsIn, debianLayer } from './base-layers.ts';
@@ -17,6 +18,12 @@ export function app(names: string, name: string, port: number, files: Layer = {}
   const exposedPorts = port === 0 ? [] : [`${port}/tcp`];
   const config = { entrypoint: ['/course-app', name, `${port}`], exposedPorts, environment };
   return image(names, config, { '/course-app': { program: 'course-app' }, ...files });
+}
+
+/** An image of `course-app` whose original handles its stop signal. */
+export function stops(handler: StopHandler, spec: ImageSpec): ImageSpec {
+  const top = { ...spec.layers.at(-1), [stopHandlerFile]: handler };
+  return { ...spec, layers: [...spec.layers.slice(0, -1), top] };
 }
 
 /** An app that gives the same answer to all paths. apps/template-page.ts says what the text may have. */

@@ -84,7 +84,7 @@ export const demoImages: readonly ImageSpec[] = [
     layers: [
       busyboxLayer,
       {
-        '/bin/stress': { program: 'stress' },
+        '/bin/stress': { program: 'go-stress' },
         '/stress': script(`while [ $# -gt 0 ]; do
   case $1 in -cpus) hogs="$hogs --cpu $2" ;; -mem-total) hogs="$hogs --vm 1 --vm-bytes \${2%i}" ;;
     -logtostderr) ;; -*) echo "stress: warning: $1 has no effect in this lab" >&2 ;; esac

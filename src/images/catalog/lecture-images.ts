@@ -3,7 +3,7 @@
 import type { ImageSpec } from '../image.ts';
 import { words } from '../../linux/lib/index.ts';
 import { alpineLayer, script } from './base-layers.ts';
-import { app, heading, image, ownVersion, page, site } from './course-parts.ts';
+import { app, heading, image, ownVersion, page, site, stops } from './course-parts.ts';
 
 /** The workshop installs its tools with apk. */
 function onAlpine(spec: ImageSpec): ImageSpec {
@@ -47,9 +47,11 @@ const plainSite = (name: string) => site(`smlinux/${name}`, { 'index.html': head
 
 export const lectureImages: readonly ImageSpec[] = [
   // subicura/workshop-k8s-basic
-  ...['1', '2'].map((tag) => onAlpine(page(`subicura/whoami:${tag}`, 4567, `{hostname} (version ${tag})\n`))),
-  onAlpine(app('subicura/whoami-redis:1', 'counter', 4567)),
-  onAlpine(page('subicura/docker-workshop-app:1', 4567, '{hostname}\n')),
+  ...['1', '2'].map((tag) =>
+    onAlpine(stops('clean', page(`subicura/whoami:${tag}`, 4567, `{hostname} (version ${tag})\n`))),
+  ),
+  onAlpine(stops('clean', app('subicura/whoami-redis:1', 'counter', 4567))),
+  onAlpine(stops('clean', page('subicura/docker-workshop-app:1', 4567, '{hostname}\n'))),
   guestbookPart('frontend'),
   guestbookPart('backend'),
 
@@ -60,7 +62,7 @@ export const lectureImages: readonly ImageSpec[] = [
   page('smlinux/pay', 8080, 'Payment page, in the pod {hostname}\n'),
   app('smlinux/unhealthy', 'unhealthy', 8080, { '/pages/index': 'Container Hostname: {hostname}\n' }),
   app('smlinux/app-store smlinux/app-pet', 'kubia-pet', 8080, { '/var/data/': '' }),
-  app('smlinux/hpa-example', 'hpa-example', 80),
+  stops('clean', app('smlinux/hpa-example', 'hpa-example', 80)),
   ...['marvel', 'marvel-collection', 'thor'].map(plainSite),
   pageWriter('smlinux/genid:env', '/webdata', 'echo "Made-up ID: $RANDOM"; echo "OPTION: $OPTION"', {
     OPTION: 'stone',

@@ -181,7 +181,7 @@ export class ChildRun {
       terminals: [0, 1, 2].filter((descriptor) => process.file(descriptor)?.terminal !== undefined),
       socketPrefix: folder.socketPrefix,
       token: this.token,
-      ignoresSignals: system.ignoresSignalsAtInit && process.pid === 1,
+      ignoresSignals: process.ignoresUnhandledSignals,
       memoryBytesMax,
     });
     const [exit] = await process.block(Promise.all([child.exited, output]));
@@ -204,7 +204,6 @@ export class ChildRun {
       this.process.system.noteOutOfMemory(this.process);
       return 137;
     }
-    if (this.endedBy === 'TERM' || exit.signal === 'SIGTERM') this.process.noteUnhandledTerm();
     if (this.endedBy !== undefined) return 128 + signalNumbers[this.endedBy];
     if (exit.code !== undefined) return exit.code;
     return 128 + (signalNumbers[(exit.signal ?? 'SIGKILL').slice(3) as SignalName] ?? 9);
@@ -213,8 +212,10 @@ export class ChildRun {
   private forwardSignals(child: ChildProcess): void {
     for (const name of forwardedSignals) {
       this.process.handle(name, () => {
+        const isHandled = this.handledSignals.has(`SIG${name}`);
+        if (!isHandled && this.process.survivesUnhandled(name)) return;
         if (child.kill(`SIG${name}`)) return;
-        if (this.handledSignals.has(`SIG${name}`)) this.send({ type: 'signal', name: `SIG${name}` });
+        if (isHandled) this.send({ type: 'signal', name: `SIG${name}` });
         else {
           this.endedBy = name;
           child.kill('SIGKILL');

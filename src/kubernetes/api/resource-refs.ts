@@ -32,6 +32,7 @@ import type {
   Ingress,
   IngressClass,
   Job,
+  Lease,
   MutatingWebhookConfiguration,
   Namespace,
   NetworkPolicy,
@@ -94,6 +95,7 @@ export const resourceRefs = {
   Ingress: ref<Ingress>('networking.k8s.io/v1', 'Ingress', 'ingresses'),
   IngressClass: ref<IngressClass>('networking.k8s.io/v1', 'IngressClass', 'ingressclasses', false),
   Job: ref<Job>('batch/v1', 'Job', 'jobs'),
+  Lease: ref<Lease>('coordination.k8s.io/v1', 'Lease', 'leases'),
   Machine: ref<Machine>(lab, 'Machine', 'machines', false),
   Moment: ref<Moment>(lab, 'Moment', 'moments', false),
   MutatingWebhookConfiguration: ref<MutatingWebhookConfiguration>(

@@ -10,6 +10,8 @@ export const labelServiceName = 'kubernetes.io/service-name';
 export const labelHelper = 'lab.drydock.dev/helper';
 /** With a container's name, the type of a pod's condition. Its message is the program that the lab can't run. */
 export const placeholderConditionPrefix = 'placeholder.lab.drydock.dev/';
+/** With a container's name, the type of a pod's condition while that container's PID 1 ignores its stop signal. */
+export const ignoredStopConditionPrefix = 'ignores-stop.lab.drydock.dev/';
 export const labelEndpointSliceManagedBy = 'endpointslice.kubernetes.io/managed-by';
 export const labelHeadlessService = 'service.kubernetes.io/headless';
 export const labelControllerRevisionHash = 'controller-revision-hash';

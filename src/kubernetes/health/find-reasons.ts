@@ -1,5 +1,5 @@
 import { addTo } from '../../base/index.ts';
-import { controllerOf, type KubernetesObject, type ObjectRef, resourceRefs } from '../api/index.ts';
+import { controllerOf, type KubernetesObject, type ObjectRef, resourceRefs, type Pod } from '../api/index.ts';
 import { withBlamedField } from './blamed-field.ts';
 import { causeChain, causesFirst } from './causes-first.ts';
 import { unreadyPodsOf } from './dependencies.ts';
@@ -10,6 +10,7 @@ import type { Rule } from './rule.ts';
 import { clusterRules, rules } from './rule-table.ts';
 import { deletionReason } from './rules/deletion.ts';
 import { withNewlineHint } from './rules/secret-newline.ts';
+import { stopWaitReason } from './rules/stop-wait.ts';
 import { stateOf } from './state.ts';
 import { type HealthView, refOf, type ViewedKinds } from './viewed-objects.ts';
 
@@ -47,8 +48,10 @@ export function needsLook(object: KubernetesObject, kind: ExplainedKind): boolea
 /** Why an object is not as it should be. Undefined: nothing is wrong, or it is still on its way. */
 export function reasonOf(object: KubernetesObject, kind: ExplainedKind, view: HealthView): Reason | undefined {
   let reason: Reason | undefined;
-  if (object.metadata.deletionTimestamp !== undefined) reason = deletionReason(object, kind, view);
-  else for (const rule of rulesByKind.get(kind) ?? []) reason ??= rule.find(object, view, kind);
+  if (object.metadata.deletionTimestamp === undefined)
+    for (const rule of rulesByKind.get(kind) ?? []) reason ??= rule.find(object, view, kind);
+  else
+    reason = (kind === 'Pod' ? stopWaitReason(object as Pod, view) : undefined) ?? deletionReason(object, kind, view);
   if (reason === undefined) return undefined;
   return withFacts(withBlamedField(withStaticPodFile(withNewlineHint(reason, object, kind, view), view), view), view);
 }

@@ -25,6 +25,7 @@ import { evictedRule } from './rules/pressure.ts';
 import { probeRule } from './rules/probe.ts';
 import { slowHookRule } from './rules/slow-hook.ts';
 import { slowPullRule } from './rules/slow-pull.ts';
+import { ignoredStopRule, stopWaitReason } from './rules/stop-wait.ts';
 import { heldAddOnRule } from './rules/held-add-on.ts';
 import { trustRule } from './rules/trust.ts';
 import { unknownRule } from './rules/unknown-reason.ts';
@@ -42,6 +43,7 @@ export const podRules: readonly Rule<'Pod'>[] = [
   configRule,
   podNetworkRule,
   probeRule,
+  ignoredStopRule,
   leftShellRule,
   crashRule,
   sidecarRule,
@@ -72,7 +74,9 @@ export function podReason(pod: Pod, view: HealthView): Reason | undefined {
     const next = outdatedJobAdvice(job, view);
     // A fix would change the CronJob, which does not help this pod.
     const outdated = next && { next, fixes: found.fixes.filter(({ kind }) => kind !== 'change') };
-    const reason = maskSecrets({ ...found, ...outdated }, pod, view);
+    // A failed probe stops the container too.
+    const wait = rule === probeRule ? stopWaitReason(pod, view) : undefined;
+    const reason = maskSecrets({ ...(wait && { next: wait.sentence }), ...found, ...outdated }, pod, view);
     const source = sourceOf(pod, view);
     if (source === undefined || source.object === pod) return reason;
     const owned = { ...reason, ...cause, writtenAs: source.ref };

@@ -200,3 +200,7 @@ export function withoutFactsIn(hidden: readonly string[], reason: Reason): Reaso
 /** True for the note about a placeholder. Unlike other advice, every view shows it in place of a healthy state. */
 export const isPlaceholderNote = (reason: Pick<Reason, 'id' | 'health'> | undefined): boolean =>
   reason?.id === 'placeholder' && reason.health === 'none';
+
+/** True if a reason says why a container still runs after it was asked to stop. Views show it on a terminating pod too. */
+export const isStopWait = (reason: Pick<Reason, 'id'> | undefined): boolean =>
+  reason?.id === 'stop-ignored' || reason?.id === 'stop-slow';

@@ -66,7 +66,7 @@ export const usage = `Usage:
 
 drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig FILE]
            [--control-planes 1|3|5] [--wait] [--salvage] [--restore FILE] [--no-downloads]
-           [--unknown-images error|placeholder] [--bin-packing] [--strict-init]
+           [--unknown-images error|placeholder] [--bin-packing] [--no-strict-init]
            [--untrusted | --trust] [--audit-policy-file FILE [--audit-log-path FILE]]
            [--token-auth-file FILE] [--authentication-config FILE]
            [--encryption-provider-config FILE] [--empty-machines]
@@ -95,7 +95,9 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
   --bin-packing       the scheduler prefers the fullest node (MostAllocated),
                       not the emptiest
   --strict-init       PID 1 of a container ignores signals that it does not handle,
-                      as in Linux (default: it ends at once)
+                      as in Linux (the default)
+  --no-strict-init    such a signal ends PID 1 at once, so that no pod waits for
+                      its grace period. This is simulated
   --untrusted         start no programs of containers as processes of this machine:
                       no Node.js, Python, PostgreSQL, kubectl or helm
   --trust             trust the objects that untrusted folders have left in a lab or
@@ -195,6 +197,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     'unknown-images': { type: 'string' },
     'bin-packing': { type: 'boolean' },
     'strict-init': { type: 'boolean' },
+    'no-strict-init': { type: 'boolean' },
     untrusted: { type: 'boolean' },
     trust: { type: 'boolean' },
     'audit-policy-file': { type: 'string' },
@@ -204,6 +207,8 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     throw new UsageError('--memory and --data-dir exclude each other');
   if (values.untrusted === true && values.trust === true)
     throw new UsageError('--untrusted and --trust exclude each other');
+  if (values['strict-init'] === true && values['no-strict-init'] === true)
+    throw new UsageError('--strict-init and --no-strict-init exclude each other');
   if (values['audit-log-path'] !== undefined && values['audit-policy-file'] === undefined)
     throw new UsageError('--audit-log-path needs --audit-policy-file');
   const unknownImages = values['unknown-images'] ?? 'error';
@@ -241,7 +246,7 @@ export function parseUpOptions(args: readonly string[]): UpOptions {
     downloads: values['no-downloads'] !== true && process.env['DRYDOCK_DOWNLOADS'] !== 'off',
     unknownImages,
     binPacking: values['bin-packing'] === true,
-    strictInit: values['strict-init'] === true,
+    strictInit: values['no-strict-init'] !== true,
     untrusted: values.untrusted === true,
     trust: values.trust === true,
     auditPolicyFile: fileOf(values['audit-policy-file']),

@@ -63,6 +63,8 @@ export interface Cluster {
   readonly kubelets: KubeletConnector;
   /** Connects to the API server as the administrator, in this process. */
   readonly adminTransport: Transport;
+  /** The same for the lab's own parts. It works while the user has broken the API servers. */
+  readonly labTransport: Transport;
   /** Resolves when all nodes are Ready and the system's pods run, or when the user's changes may keep them from it. */
   readonly ready: Promise<void>;
   /**
@@ -224,6 +226,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     network,
     kubelets: machines.kubelets,
     adminTransport: apiServer.transportFor(admin),
+    labTransport,
     ready,
     stopNode: machines.stop,
     startNode: machines.start,

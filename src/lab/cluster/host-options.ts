@@ -22,7 +22,7 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly controlPlanes?: number | undefined;
   /** Whether the default scheduler prefers the fullest node. Default: the emptiest. */
   readonly binPacking?: boolean;
-  /** Whether PID 1 ignores signals that it does not handle. */
+  /** Whether PID 1 ignores signals that it does not handle. Default: true. */
   readonly strictInit?: boolean;
   /** If true, no program of a container starts as a process of this machine. */
   readonly untrusted?: boolean;

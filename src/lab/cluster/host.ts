@@ -31,6 +31,7 @@ import { type LabDocker, type LabDockerOptions, startLabDocker } from './lab-doc
 import { folderCertificateRefusal } from './migrations/folder-certificates.ts';
 import { listOpenPorts } from './open-ports.ts';
 import { hasEmptyMachines } from './lab-kind.ts';
+import { LessonContainers } from './lesson-containers.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { AppliedFiles } from './applied-files.ts';
 import { RecentCommands } from './recent-commands.ts';
@@ -85,7 +86,8 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const outerEtcd = await connectOuterEtcd(start);
   const trustHold = new LabTrustHold(options);
   onOpen(() => trustHold.dispose());
-  const runtime = { ...runtimeOptions(options), trustHold };
+  const lessons = new LessonContainers(world.clock);
+  const runtime = { ...runtimeOptions(options, lessons), trustHold };
   const started = createDeferred<Cluster>();
   const https: HttpsParts = {};
   const docker = await startDocker(start, { runtime, https, computerPorts }, started.promise);
@@ -103,6 +105,8 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   };
   const cluster = await startKubernetes(start, foundation).catch(diskWatch.explain);
   started.resolve(cluster);
+  onOpen(() => lessons.dispose());
+  if (options.strictInit !== false) lessons.watch(cluster.labTransport);
   onOpen(docker.stopContainers);
   onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log }));
   https.port = await serveHttps(start, cluster, foundation);
@@ -175,13 +179,14 @@ export async function connectOuterEtcd({
 }
 
 /** Docker and the nodes run their containers in the same way. */
-function runtimeOptions(options: HostOptions): Foundation['runtime'] {
+function runtimeOptions(options: HostOptions, lessons: LessonContainers): Foundation['runtime'] {
   const { unknownImages, preloadPath, programsFolder: rootFolder, packages, log } = options;
   const onUnconfined = sayOnce(log, unconfinedText);
   const notes = { onVersionNote: log, onUnconfined, onAddonsAllowed: sayOnce(log, addonsAllowedText) };
   return {
     unknownImages,
-    strictInit: options.strictInit === true,
+    strictInit: options.strictInit !== false,
+    isOfLesson: (owner) => lessons.includes(owner),
     ...(options.untrusted === true
       ? { untrusted: true }
       : { processFiles: { preloadPath, rootFolder, packages, jq: options.jq, ...notes } }),

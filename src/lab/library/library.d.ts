@@ -3,6 +3,11 @@ export interface ClusterOptions {
   readonly nodes?: number;
   /** A folder in which the cluster keeps its data for a later start. Default: it keeps nothing. */
   readonly dataDir?: string;
+  /**
+   * As in Linux, a container's PID 1 ignores a signal that it has no handler for, and is killed after the grace period.
+   * With false, such a signal ends it at once, which is simulated. Default: true.
+   */
+  readonly strictInit?: boolean;
 }
 
 export interface Cluster {

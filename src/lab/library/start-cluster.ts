@@ -4,12 +4,20 @@ import { parseClusterHostMessage, stopRequest } from '../../formats/messages/ind
 import type * as library from './library.d.ts';
 
 /** library.d.ts describes it. */
-export const startCluster: typeof library.startCluster = async ({ nodes = 3, dataDir, ...others } = {}) => {
+export const startCluster: typeof library.startCluster = async ({
+  nodes = 3,
+  dataDir,
+  strictInit = true,
+  ...others
+} = {}) => {
   const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw new TypeError(`startCluster has no option ${unknown}. It has nodes and dataDir`);
+  if (unknown !== undefined)
+    throw new TypeError(`startCluster has no option ${unknown}. It has nodes, dataDir and strictInit`);
   if (dataDir !== undefined && typeof dataDir !== 'string')
     throw new TypeError('dataDir has to be a path, as a string');
+  if (typeof strictInit !== 'boolean') throw new TypeError('strictInit has to be true or false');
   const flags = [`--nodes=${nodes}`, dataDir === undefined ? '--memory' : `--data-dir=${dataDir}`];
+  if (!strictInit) flags.push('--no-strict-init');
   const child = spawn(process.execPath, ['--', path.join(__dirname, 'cli.js'), 'up', ...flags], {
     // Test runners put their loaders, coverage and debuggers into these.
     env: { ...process.env, NODE_OPTIONS: undefined, NODE_V8_COVERAGE: '' },

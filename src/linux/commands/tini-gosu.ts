@@ -1,10 +1,10 @@
 /** Programs that only start another one. Dockerfiles put them in front of their command. */
 import type { User } from '../kernel/process/capabilities.ts';
-import type { Process } from '../kernel/process/process.ts';
+import type { Process, Program } from '../kernel/process/process.ts';
 import { runChild } from '../kernel/process/run-child.ts';
 import { may, namedUser } from '../kernel/process/user.ts';
 import { programName } from '../lib/error-messages.ts';
-import { findCommand } from '../lib/other-commands.ts';
+import { findCommand, becomeProgram } from '../lib/other-commands.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
 
 /** tini and dumb-init. */
@@ -39,9 +39,12 @@ export const switchUser = defineCommand({
   },
 });
 
-function runCommand(process: Process, command: readonly string[], user?: User): Promise<number> {
+function runCommand(process: Process, command: readonly string[], user?: User): ReturnType<Program> {
   const found = findCommand(process, command);
-  return 'error' in found
-    ? process.complain(`${programName(process)}: exec ${command[0] ?? ''} failed: ${found.error}`, 127)
-    : runChild(process, found, user);
+  if ('error' in found)
+    return process.complain(`${programName(process)}: exec ${command[0] ?? ''} failed: ${found.error}`, 127);
+  if (user === undefined) return runChild(process, found);
+  // The command takes the place of gosu, also as PID 1.
+  process.system = process.system.asUser(user);
+  return becomeProgram(process, found);
 }

@@ -4,7 +4,10 @@ import { commandOf, type DescribedProgram } from './command/index.ts';
 /** A program whose code is loaded when it first runs. Loading takes no simulated time. */
 export function lazyProgram(load: () => Promise<Program>): DescribedProgram {
   const program: Program = async (process) => {
+    // PID 1 would lose a signal that comes before the program can set its handlers.
+    const unblock = process.isInit ? process.blockSignals() : undefined;
     const result = (await loaded(process, load()))(process);
+    unblock?.();
     return result === 'resident' ? process.exited : result;
   };
   return Object.assign(program, { describe: () => load().then(commandOf) });

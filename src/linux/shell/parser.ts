@@ -19,14 +19,15 @@ export function* parseLines(
   aliases?: AliasLookup,
   lacks?: Lacks,
   isTyped = false,
-): Generator<{ list: List; text: string }> {
+): Generator<{ list: List; text: string; isLast: boolean }> {
   const lexer = new Lexer(source, parseNested, 0, new AliasExpansion(aliases), lacks);
   if (isTyped) lexer.typedSource = source;
   const parser = new Parser(lexer);
+  const { length } = source.trimEnd();
   for (let from = 0; !parser.isAtEnd(); ) {
     const list = parser.line();
     const to = lexer.source === source ? lexer.position : from; // otherwise it is inside an alias
-    yield { list, text: source.slice(from, to) };
+    yield { list, text: source.slice(from, to), isLast: to >= length };
     from = to;
   }
 }

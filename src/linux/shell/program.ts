@@ -55,8 +55,10 @@ export function shellProgram(flavor: ShellFlavor): Program {
         shell.name = args[index + 1] ?? shell.name;
         shell.positional = args.slice(index + 2);
         lineObserverOf(process)?.startLine(text);
+        // With ash and bash, the last program becomes PID 1 and gets the stop signal. Debian's dash stays in front of it.
+        const execsLast = process.isInit && process.system.spec.isBuildStep !== true && shell.flavor !== 'dash';
         // The command of `drydock shell -c` counts as typed.
-        return shell.runToEnd(() => shell.runText(text, { isTyped: process.parent === undefined }));
+        return shell.runToEnd(() => shell.runText(text, { isTyped: process.parent === undefined, execsLast }));
       }
       shell.positional = args.slice(index);
       const path = shell.options.has('s') ? undefined : args[index];

@@ -26,6 +26,9 @@ export type Builtin = ((shell: Shell, args: readonly string[]) => Promise<number
 
 /** One shell: it runs commands, traps and copies of itself. POSIX: Shell Command Language. */
 export class Shell extends ShellState {
+  /** The command after which this shell has nothing left to do. */
+  finalCommand: Command | undefined;
+
   /** Set while `wait` is waiting, so that a trap can end it. */
   wakeWait: (() => void) | undefined;
   private pendingSignals: SignalName[] = [];
@@ -55,9 +58,10 @@ export class Shell extends ShellState {
     return this.status;
   }
 
-  /** Parses and runs a script in this shell. Throws ShellSyntaxError. */
-  async runText(text: string, { isTyped = false } = {}): Promise<void> {
+  /** Parses and runs a script in this shell. With `execsLast`, its last command may replace the shell. Throws ShellSyntaxError. */
+  async runText(text: string, { isTyped = false, execsLast = false } = {}): Promise<void> {
     for (const line of parseLines(text, this.findAlias, this.lacks, isTyped)) {
+      if (execsLast && line.isLast) this.finalCommand = finalCommandOf(line.list);
       if (this.options.has('v')) await this.echoInput(line.text);
       if (!this.options.has('n') || this.isInteractive) await this.runLine(line.list);
     }
@@ -356,4 +360,12 @@ export class Shell extends ShellState {
   clearInterrupt(): void {
     this.isInterrupted = false;
   }
+}
+
+/** The last command of a list, unless it runs in the background or in a pipeline. */
+function finalCommandOf({ items }: List): Command | undefined {
+  const item = items.at(-1);
+  if (item === undefined || item.isBackground) return undefined;
+  const last = item.command.kind === 'and-or' ? item.command.rest.at(-1)?.command : item.command;
+  return last?.kind === 'pipeline' && last.commands.length === 1 && !last.negated ? last.commands[0] : last;
 }

@@ -4,7 +4,7 @@ import type { Command, Redirection } from './ast.ts';
 import { ShellError, ShellExit, ShellJump } from './errors.ts';
 import { quoteIfNeeded } from './escapes.ts';
 import { expandWords } from './expand.ts';
-import { runExternal } from './external-commands.ts';
+import { runExternal, replaceProcess } from './external-commands.ts';
 import { tryRedirect, withRedirections } from './redirections.ts';
 import type { Shell } from './shell.ts';
 import type { Variable } from './shell-state.ts';
@@ -38,7 +38,7 @@ export async function runSimple(shell: Shell, command: Extract<Command, { kind: 
     if (body !== undefined) await callFunction(shell, body, args);
     else {
       try {
-        shell.status = await (builtin ?? runExternal)(shell, args);
+        shell.status = await (builtin ?? (mayReplaceShell(shell, command) ? replaceProcess : runExternal))(shell, args);
       } catch (error) {
         if (!(error instanceof FileError) || shell.flavor !== 'bash') throw error;
         // A full disk or a closed descriptor fails the builtin, not the script.
@@ -112,4 +112,10 @@ async function callFunction(shell: Shell, body: Command, args: readonly string[]
 
 function trace(shell: Shell, words: readonly string[]): Promise<void> {
   return shell.process.write(2, `${shell.get('PS4') ?? '+ '}${words.map(quoteIfNeeded).join(' ')}\n`);
+}
+
+/** True if a shell saves the fork for its final command. bash does not if there is a job or a redirection. */
+function mayReplaceShell(shell: Shell, command: Extract<Command, { kind: 'simple' }>): boolean {
+  if (command !== shell.finalCommand || [...shell.traps.values()].some((action) => action !== '')) return false;
+  return shell.flavor !== 'bash' || command.redirections.length + shell.jobs.length === 0;
 }

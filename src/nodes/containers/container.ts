@@ -126,6 +126,13 @@ export class Container {
     this.main?.signal(name);
   }
 
+  /** Sends the stop signal, and reports if PID 1 ignores it. */
+  askToStop(name: SignalName): void {
+    this.signal(name);
+    if (this.main?.unhandledSignal !== name || !this.main.ignoresUnhandledSignals) return;
+    this.events.fire({ type: 'ignoredStop', sandboxId: this.sandboxId, containerId: this.id });
+  }
+
   /** Kills the container as the kernel does if its memory is full. */
   endForMemory(): void {
     if (this.main === undefined) return;

@@ -166,6 +166,7 @@ export interface ContainerConfig extends ContainerLimits {
   readonly privileges?: Privileges;
   /** True if PID 1 ignores signals that it does not handle, as in Linux. Default: as the runtime's options say. */
   readonly strictInit?: boolean;
+  readonly owner?: ContainerOwner;
   /** The id of a container whose processes this one sees. */
   readonly targetId?: string;
   /** If true, the container ends as 'Untrusted' at a program that waits for trust. Default: it waits with the program. */
@@ -204,9 +205,19 @@ export interface ContainerState {
   readonly message?: string;
 }
 
+/** The pod or the Docker container that a container is a run of. */
+export interface ContainerOwner {
+  /** Absent for Docker. */
+  readonly namespace?: string | undefined;
+  readonly createdMs: number;
+}
+
 export interface ContainerEvent {
-  /** limited: the container has come to one of the lab's limits for the first time. */
-  readonly type: 'started' | 'exited' | 'limited';
+  /**
+   * limited: the container has come to one of the lab's limits for the first time. ignoredStop: its PID 1 has no handler
+   * for the stop signal.
+   */
+  readonly type: 'started' | 'exited' | 'limited' | 'ignoredStop';
   readonly sandboxId: string;
   readonly containerId: string;
   /** Which limit, in a sentence. */

@@ -50,7 +50,7 @@ export function startMain(container: Container): void {
 export async function stopMain(container: Container, graceMs: number, clock: Clock): Promise<void> {
   const exited = container.exited;
   if (graceMs > 0) {
-    container.signal(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
+    container.askToStop(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
     if (!container.isRunning) return;
     const timer = clock.schedule(graceMs, () => container.signal('KILL'));
     await exited;

@@ -2,6 +2,7 @@ import type { TrustHold } from '../../base/index.ts';
 import type { Cni } from '../network/index.ts';
 import type { World } from '../../platform/index.ts';
 import type { Machine, Program } from '../../linux/kernel/index.ts';
+import type { ContainerOwner } from './cri.ts';
 import type { ImageStore } from './image-service.ts';
 import type { Image, ImageRegistry, ProcessFiles } from '../../images/index.ts';
 import type { ImageReference, OwnImage } from '../../formats/index.ts';
@@ -18,10 +19,10 @@ export interface RuntimeOptions {
   readonly loadedImage?: (reference: ImageReference) => Promise<Image | undefined>;
   /** Lists the user's images, which an error about a missing one may suggest. */
   readonly ownImages?: () => Promise<readonly OwnImage[]>;
-  /**
-   * If true, PID 1 ignores signals that it does not handle, as in Linux. By default it ends, as under an init program.
-   */
+  /** If true, PID 1 ignores signals that it does not handle, as in Linux. Otherwise it ends, as under an init program. */
   readonly strictInit?: boolean;
+  /** Says if a container is a lesson's or an exercise's. `strictInit` does not apply to those. */
+  readonly isOfLesson?: (owner: ContainerOwner) => boolean;
   /** If true, the programs that would run as processes of this machine are refused. */
   readonly untrusted?: boolean;
   /** While it is on, those programs wait. */

@@ -151,6 +151,7 @@ export function createPodManager(sources: PodManagerSources, inherited: readonly
     onContainerEvent(event: ContainerEvent) {
       const { containers } = byContainer.get(event.containerId) ?? {};
       if (event.type === 'exited') containers?.exited(event.containerId);
+      else if (event.type === 'ignoredStop') containers?.ignoredStop(event.containerId);
       else if (event.type === 'limited') containers?.limited(event.containerId, event.message ?? '', event.reason);
     },
     dispose() {

@@ -30,8 +30,9 @@ export async function openPracticeLab(time: LabOptions['time'] = 'virtual'): Pro
       return exercise;
     },
     play: (exercise, run) =>
-      withLab({ program, time, isOnDisk: needsOwnLab(exercise.lesson) }, ({ session, home }) =>
-        attempt(session, exercise, path.join(home, 'attempt'), run),
+      withLab(
+        { program, time, isOnDisk: needsOwnLab(exercise.lesson), strictInit: !needsOwnLab(exercise.lesson) },
+        ({ session, home }) => attempt(session, exercise, path.join(home, 'attempt'), run),
       ),
   };
 }

@@ -813,6 +813,31 @@ describe('a node', () => {
 });
 
 describe('a deletion', () => {
+  const remove = async (script: string): Promise<void> => {
+    await clinic.apply(`
+apiVersion: v1
+kind: Pod
+metadata: {name: app, annotations: {lab.drydock.dev/strict-init: "true"}}
+spec: {containers: [{name: main, image: busybox, command: [sh, -c, '${script}']}]}`);
+    await clinic.lab.advance(5000);
+    await clinic.remove('Pod', 'default', 'app');
+  };
+  it('of a pod whose PID 1 has no handler', async () => {
+    await remove('sleep 1d');
+    expect(tell(await clinic.reason('stop-ignored'))).toMatchInlineSnapshot(`
+      "warning Pod app (ignores stop signal)
+      The container waits to be killed, because its PID 1 has no handler for the stop signal. SIGKILL ends it after the grace period of 30 s. To stop at once, handle SIGTERM in the program, or start it with tini.
+      (Open manifest) manifest of Pod at spec.containers"
+    `);
+  });
+  it('of a pod whose handler takes its time', async () => {
+    await remove('trap "sleep 25; exit" TERM; sleep 1d & wait');
+    expect(tell(await clinic.reason('stop-slow'))).toMatchInlineSnapshot(`
+      "none Pod app (slow to stop)
+      The container was asked to stop, but its program still runs. If it has not ended after the grace period of 30 s, SIGKILL ends it.
+      (Open manifest) manifest of Pod at spec.containers"
+    `);
+  });
   it('that a finalizer holds', async () => {
     await clinic.apply('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept, finalizers: [example.com/backup]}');
     await clinic.remove('ConfigMap', 'default', 'kept');

@@ -19,7 +19,7 @@ async function start(image: string, config: Partial<ContainerConfig>) {
 it.each([
   ['me/app', '', true],
   ['me/app', 'trap "exit 143" TERM;', false],
-  ['alpine', '', false],
+  ['alpine', '', true],
 ])('in %s with "%s", says that PID 1 would ignore SIGTERM: %s', async (image, trap, says) => {
   const { lab, id, told } = await start(image, { command: ['sh', '-c', `${trap} echo up; sleep 99 & wait`] });
   await logHas(lab, id, 'up');

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { LabCluster } from '../../../scripts/lesson/lab.ts';
+import type { LabCluster, LabOptions } from '../../../scripts/lesson/lab.ts';
 import { createLabWorld } from '../../../src/editor/web/lab-world.ts';
 import { parseUpOptions } from '../../../src/lab/cli/options.ts';
 import { createJq } from '../../../src/lab/jq/index.ts';
@@ -12,14 +12,14 @@ export async function startClusterInProcess(
   { cliPath }: Program,
   home: string,
   dataFolder: string | undefined,
-  emptyMachines = false,
+  { emptyMachines = false, strictInit = false }: Pick<LabOptions, 'emptyMachines' | 'strictInit'> = {},
 ): Promise<LabCluster> {
   const scratchFolder = path.join(home, 'scratch');
   const folder = dataFolder ?? scratchFolder;
   for (const each of [scratchFolder, folder]) await mkdir(each, { recursive: true, mode: 0o700 });
   const { nodes, port, unknownImages } = parseUpOptions(['--memory']);
   const host = await startLabInProcess(folder, {
-    ...{ nodes, port, unknownImages, folder, emptyMachines },
+    ...{ nodes, port, unknownImages, folder, emptyMachines, strictInit },
     world: createLabWorld(folder),
     persistent: dataFolder !== undefined,
     preloadPath: path.join(path.dirname(cliPath), 'pod-preload.js'),

@@ -81,7 +81,7 @@ export async function startVsCode(
     userDataFolder,
     extensionsFolder,
     ...(existsSync(extensionsFolder) ? {} : { vsix }),
-    settings: { ...quietSettings, ...profile.settings },
+    settings: { ...quietSettings, 'drydock.strictInit': false, ...profile.settings },
     extraArgs: profile.asksForTrust ? [] : ['--disable-workspace-trust'],
     environment: { HOME: scratch, DRYDOCK_DOWNLOADS: 'off', ...profile.environment },
   };

@@ -1,4 +1,4 @@
-import { isPlaceholderNote } from '../../../src/kubernetes/health/index.ts';
+import { isPlaceholderNote, isStopWait } from '../../../src/kubernetes/health/index.ts';
 import type { ContainerGroup, ContainerSummary, DockerPicture, OwnLayer } from '../../../src/editor/graph/index.ts';
 import type { GraphPanelMessage, GraphReason } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
@@ -44,7 +44,7 @@ export function describeContainer(container: ContainerSummary, { hidden, reasons
     }),
     files: hidden.has('layers') ? undefined : container.ownLayer && fileTexts(container.ownLayer),
     mounts: hidden.has('volumes') ? [] : container.mounts.map((mount) => `${sourceText(mount)} → ${mount.target}`),
-    problem: problem?.sentence,
+    problem: (isStopWait(reason) ? reason : problem)?.sentence,
     links: linksOf(container, tone === 'warning' || reason !== undefined),
   };
 }

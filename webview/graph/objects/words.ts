@@ -1,4 +1,4 @@
-import { isPlaceholderNote } from '../../../src/kubernetes/health/index.ts';
+import { isPlaceholderNote, isStopWait } from '../../../src/kubernetes/health/index.ts';
 import {
   type Box,
   type ContainerItem,
@@ -73,7 +73,7 @@ export function stateOfBox(box: Box, wording: Wording): BoxState {
   if (box.counts !== undefined && reason?.id !== 'placeholder') return stackState(box, reason);
   const { run } = item;
   const isTold = reason !== undefined && (reason.health !== 'none' || isPlaceholderNote(reason));
-  const cause = isTold && run?.state !== 'ending' ? reason : undefined;
+  const cause = (isTold && run?.state !== 'ending') || isStopWait(reason) ? reason : undefined;
   const note = cause?.id === 'hidden-cause' ? undefined : cause?.short;
   if (run !== undefined && box.counts === undefined) {
     const ready = hides('containers', box, wording) ? undefined : run.ready.join('/');

@@ -1,3 +1,4 @@
+import { isStopWait } from '../../../src/kubernetes/health/index.ts';
 import { cpuOf, type Pod, type PodItem, type PodLook } from '../../../src/editor/graph/index.ts';
 import type { GraphReason } from '../../../src/editor/protocol/index.ts';
 import { isHidden } from '../close/pod-words.ts';
@@ -30,7 +31,8 @@ export function podCardOf(pod: Pod, scene: Scene): PodCard {
   const { item } = pod;
   const own = scene.census.lookOf(pod);
   const isThere = own !== 'ending' && own !== 'lost' && own !== 'deleted';
-  const reason = isThere ? scene.reasons.ofPod(item) : undefined;
+  const found = scene.reasons.ofPod(item);
+  const reason = isThere || (own === 'ending' && isStopWait(found)) ? found : undefined;
   const fault = isThere ? scene.census.faultOf(item) : undefined;
   const look = reason === undefined ? own : lookWith(reason.health, own);
 

@@ -98,7 +98,7 @@ export function startClusterProcess(options: ClusterProcessOptions): ClusterProc
     ...(options.downloads === false ? ['--no-downloads'] : []),
     ...(options.emptyMachines === true ? ['--empty-machines'] : []),
     ...(options.binPacking === true ? ['--bin-packing'] : []),
-    ...(options.strictInit === true ? ['--strict-init'] : []),
+    ...(options.strictInit === false ? ['--no-strict-init'] : []),
     ...(options.salvage === true ? ['--salvage'] : []),
   ];
   // The cluster host ends when the message channel closes. This also works if this process crashes, and on Windows,

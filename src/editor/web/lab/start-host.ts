@@ -25,7 +25,7 @@ export async function startTabHost(
   signal: AbortSignal,
 ): Promise<TabHost | undefined> {
   const { dataDir: folder, kubeconfigPath, onLog: log, nodes, unknownImages } = options;
-  const { emptyMachines = false, binPacking = false, strictInit = false, salvage = false } = options;
+  const { emptyMachines = false, binPacking = false, strictInit = true, salvage = false } = options;
   const scratchFolder = await mkdtemp(path.join(tmpdir(), 'drydock-run-'));
   const start = () =>
     startHost({

@@ -42,12 +42,10 @@ export function setUpProcess(start: StartMessage): object {
     memoryUsage: Object.assign(memoryUsage, { rss: () => memoryUsage().rss }),
     emitWarning: (warning: unknown) => stderr.write(`(node:${start.pid}) Warning: ${String(warning)}\n`),
     exit,
-    kill,
+    kill: (pid: number, signal: string | number = 'SIGTERM') => kill(pid, signal, start.ignoresSignals),
   });
 
   reportSignalHandlers();
-  // In Linux, PID 1 ignores signals that it does not handle.
-  if (start.ignoresSignals) for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => undefined);
   return createConsole(stdout, stderr);
 }
 
@@ -94,12 +92,12 @@ function reportSignalHandlers(): void {
   process.on('removeListener', (name: string | symbol) => report(name, process.listenerCount(name) > 0));
 }
 
-function kill(pid: number, signal: string | number = 'SIGTERM'): true {
+function kill(pid: number, signal: string | number, ignoresUnhandled: boolean): true {
   if (pid !== process.pid) refuse('process.kill');
   if (signal === 0) return true;
   const [name, number] = Object.entries(constants.signals).find((each) => each.includes(signal)) ?? [];
   if (name === undefined || number === undefined) throw new TypeError(`Unknown signal: ${signal}`);
-  if (name === 'SIGKILL' || process.listenerCount(name) === 0) closeChannel(128 + number);
+  if (name === 'SIGKILL' || (process.listenerCount(name) === 0 && !ignoresUnhandled)) closeChannel(128 + number);
   else setImmediate(() => process.emit(name, name));
   return true;
 }

@@ -56,6 +56,9 @@ export function patchProcess(message: StartMessage): void {
   const kill = hidden._kill.bind(process);
   hidden._kill = (pid, signal) => {
     if (pid !== 0 && pid !== message.pid) return signalOther(pid, signal);
+    // In Linux, PID 1 ignores signals that it does not handle.
+    const name = (['SIGTERM', 'SIGINT', 'SIGHUP'] as const).find((each) => os.constants.signals[each] === signal);
+    if (message.ignoresSignals && name !== undefined && process.listenerCount(name) === 0) return 0;
     if (signal !== os.constants.signals.SIGUSR1) return kill(realPid, signal);
     process.emit('SIGUSR1', 'SIGUSR1');
     return 0;
@@ -69,9 +72,6 @@ export function patchProcess(message: StartMessage): void {
   };
 
   tellSignalHandlers();
-  // In Linux, PID 1 ignores signals that it does not handle.
-  if (message.ignoresSignals)
-    for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => undefined);
 }
 
 /**

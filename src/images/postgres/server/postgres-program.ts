@@ -10,6 +10,7 @@ import {
   reportStartFailure,
 } from '../../../linux/lib/index.ts';
 import type { Process, Program } from '../../../linux/kernel/index.ts';
+import { handleStop } from '../../apps/stop-handlers.ts';
 import { MessageQueue, packMessage } from '../client/postgres-messages.ts';
 import type { ProcessFiles } from '../../nodejs/child-run.ts';
 import { type EngineEvent, type FirstStart, eventsOfFile, packEvent, unpackEvent } from './engine-events.ts';
@@ -64,6 +65,7 @@ Other settings get a warning.`,
         return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
       locked.add(node);
       process.onExit(() => locked.delete(node));
+      handleStop(process, 'clean'); // until the server runs, and sets its own
       const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
       const child = await startChild(world, processFiles, process, spec);
       const run = new PostgresRun(process, child, data);

@@ -7,6 +7,7 @@ import {
   containerAccessSchema,
 } from './access-report.ts';
 import { type ErrorResponse, observedCallFields, portProblemSchema } from './call-parts.ts';
+import type { StopWait } from './stop-wait.ts';
 
 /** A lookup or connection of a Docker container that has failed, and has not worked since. */
 export interface DockerCall {
@@ -49,6 +50,7 @@ export interface DockerReport {
   readonly placeholder?: string | undefined;
   readonly isOneOff: boolean;
   readonly isStarting: boolean;
+  readonly stopWait?: StopWait;
   readonly endedShells?: number;
   readonly end?:
     | {
@@ -119,6 +121,10 @@ export const dockerReportSchema: ReturnType<typeof objectOf> = objectOf('What Wh
   placeholder: text('The program for which its image is only a placeholder.'),
   isOneOff: flag('True for a command or a shell that was run in the foreground, without published ports.'),
   isStarting: flag('True in the first seconds of a run.'),
+  stopWait: objectOf('Why it still runs after it was asked to stop.', {
+    cause: text('no-handler if its PID 1 ignores the signal, or else slow.'),
+    graceSeconds: int64(),
+  }),
   endedShells: int64('How many commands of docker exec -i have ended since the lab started. Absent for none.'),
   end: objectOf('How it has ended, unless the user or the lab has stopped it.', {
     exitCode: int64(),

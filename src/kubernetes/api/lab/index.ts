@@ -29,3 +29,5 @@ export * from './stale-input.ts';
 export * from './traffic-flow.ts';
 export * from './docker-objects.ts';
 export * from './docker-overview.ts';
+export * from './stop-wait.ts';
+export * from './lesson-lease.ts';

@@ -12,6 +12,7 @@ import { inLog, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';
 import { explainHomePage, explainNginxResponse } from '../rules/proxy-response.ts';
+import { stopWaitFinding } from '../rules/stop-wait.ts';
 import { compareLogin, isComparableLogin, loginImageOf } from '../values/refused-login.ts';
 import type { HealthView } from '../viewed-objects.ts';
 import { callFinding } from './calls.ts';
@@ -54,6 +55,7 @@ export const dockerRule: Rule<'DockerContainer'> = {
 export function containerReason(container: ReportedContainer, view: HealthView): Reason | undefined {
   const { ref, end, state } = container;
   if (end === undefined && state !== 'running') return undefined;
+  if (container.stopWait !== undefined) return toReason(container, stopWaitFinding(container.stopWait));
   const others = reportedContainers(view).filter((other) => other.ref.uid !== ref.uid);
   const port = end ? undefined : portFinding(container);
   const symptom = end

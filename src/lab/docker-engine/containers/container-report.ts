@@ -62,6 +62,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
     placeholder: record.placeholder,
     isOneOff: isForeground(container) && wanted.length === 0 && (hasOwnCommand || config.OpenStdin),
     isStarting: container.run.isStarting,
+    ...(container.task && container.run.stopWait && { stopWait: container.run.stopWait }),
     ...(container.endedShells > 0 && { endedShells: container.endedShells }),
     end: hasEndedAsAsked(container, run) ? undefined : end,
     failedCheck: failedCheck && {

@@ -69,6 +69,7 @@ export async function createTask(
       privileges: privilegesOf(host),
       // Under an init program, the container's own program is not PID 1.
       ...(host.Init === true ? { strictInit: false } : strictInitIn(config.Labels)),
+      owner: { createdMs: record.createdMs },
       ...(host.Memory > 0 ? { memoryLimitBytes: host.Memory } : {}),
       cpuLimitCores: Math.max(0, host.NanoCpus) / 1e9,
     }),

@@ -25,6 +25,7 @@ import {
   type SignalName,
   toMountPoint,
 } from '../../../linux/kernel/index.ts';
+import { type SignalNote, stopQuietMs } from '../../../kubernetes/api/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -50,6 +51,8 @@ const startingMs = 5000;
 
 /** A user's folder refuses some files for good, such as those with a reserved name. The container's log says so. */
 const isWorthRetry = (error: unknown, isBind: boolean): boolean => !isBind || isDiskFull(error);
+
+type OnSignalNote = (note: SignalNote) => void;
 
 type Listener = (stream: LogStream, chunk: Uint8Array) => Promise<void>;
 
@@ -203,7 +206,7 @@ export class DockerContainer {
   }
 
   /** Sends the stop signal, and SIGKILL after graceMs. Resolves when the container has ended. */
-  async stop(graceMs: number, signal?: SignalName): Promise<void> {
+  async stop(graceMs: number, signal?: SignalName, onNote?: OnSignalNote): Promise<void> {
     await this.inTurn(async () => {
       this.record.isStopped = !this.engine.containers.isClosing;
       if (this.record.isStopped) this.record.startsWithLab = false;
@@ -213,27 +216,41 @@ export class DockerContainer {
       await this.changed('die');
     });
     if (this.task === undefined) return;
-    const { task, exited } = this;
-    const timer = this.engine.around.world.clock.schedule(graceMs, () => task.signal('KILL'));
-    task.signal(graceMs === 0 ? 'KILL' : (signal ?? parseSignal(this.record.config.StopSignal) ?? 'TERM'));
+    const { task, exited, run } = this;
+    const { clock } = this.engine.around.world;
+    const sent = graceMs === 0 ? 'KILL' : (signal ?? parseSignal(this.record.config.StopSignal) ?? 'TERM');
+    const isUnhandled = (): boolean => task.main?.unhandledSignal === sent;
+    const explainWait = (): void => {
+      if (!task.isRunning) return;
+      run.stopWait = { cause: isUnhandled() ? 'no-handler' : 'slow', graceSeconds: Math.round(graceMs / 1000) };
+      run.changed();
+      onNote?.({ type: 'waits', wait: run.stopWait });
+    };
+    const timers = [clock.schedule(graceMs, () => task.signal('KILL')), clock.schedule(stopQuietMs, explainWait)];
+    task.signal(sent);
+    const isSimulated = isUnhandled() && task.main?.ignoresUnhandledSignals === false && this.record.host.Init !== true;
+    if (isSimulated) onNote?.({ type: 'simulated' });
     await exited;
-    timer.dispose();
+    for (const timer of timers) timer.dispose();
     this.tell('stop');
   }
 
-  async restart(graceMs: number, signal?: SignalName): Promise<void> {
+  async restart(graceMs: number, signal?: SignalName, onNote?: OnSignalNote): Promise<void> {
     this.isComingBack = true;
-    await this.stop(graceMs, signal);
+    await this.stop(graceMs, signal, onNote);
     this.isComingBack = false;
     await this.start();
     this.tell('restart');
   }
 
-  async kill(signal: SignalName): Promise<void> {
+  async kill(signal: SignalName, onNote?: OnSignalNote): Promise<void> {
     if (!this.isRunning) refuse(409, `cannot kill container: ${this.record.name}: container ${this.id} is not running`);
     this.tell('kill');
     this.run.isInterrupted ||= ['INT', 'TERM', 'QUIT'].includes(signal);
-    return signal === 'KILL' ? this.stop(0) : this.task?.signal(signal);
+    if (signal === 'KILL') return this.stop(0);
+    const main = this.task?.main;
+    main?.signal(signal);
+    if (main?.unhandledSignal === signal && main.ignoresUnhandledSignals) onNote?.({ type: 'ignored', signal });
   }
 
   /** Runs another program in the container. Resolves with its exit code. */

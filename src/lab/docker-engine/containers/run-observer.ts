@@ -32,6 +32,7 @@ export class RunObserver {
   isChecking = false;
   /** True once the user has sent a signal that asks the program to end. */
   isInterrupted = false;
+  stopWait: DockerReport['stopWait'];
   end: DockerReport['end'];
   portProblem: DockerReport['portProblem'];
   private output = '';

@@ -1,4 +1,5 @@
-import { placeholderWarning } from '../../../base/index.ts';
+import { type SignalNote, signalNotesHeader } from '../../../kubernetes/api/index.ts';
+import { placeholderWarning, encodeText } from '../../../base/index.ts';
 import { findPlaceholder } from '../../../images/index.ts';
 import { parseSignal } from '../../../linux/kernel/index.ts';
 import type { DockerContainer } from '../containers/docker-container.ts';
@@ -46,11 +47,14 @@ export const containerRoutes: Routes = {
   },
   'POST /containers/*/stop'({ containers }, call, name) {
     const container = containers.get(name);
-    return container.isRunning ? container.stop(graceMsOf(container, call), signalOf(call)) : call.send(304);
+    return container.isRunning
+      ? container.stop(graceMsOf(container, call), signalOf(call), notesTo(call))
+      : call.send(304);
   },
   'POST /containers/*/restart': ({ containers }, call, name) =>
-    containers.get(name).restart(graceMsOf(containers.get(name), call), signalOf(call)),
-  'POST /containers/*/kill': ({ containers }, call, name) => containers.get(name).kill(signalOf(call) ?? 'KILL'),
+    containers.get(name).restart(graceMsOf(containers.get(name), call), signalOf(call), notesTo(call)),
+  'POST /containers/*/kill': ({ containers }, call, name) =>
+    containers.get(name).kill(signalOf(call) ?? 'KILL', notesTo(call)),
   'POST /containers/*/rename'({ containers }, call, name) {
     const container = containers.get(name);
     containers.checkNewName(call.text('name'));
@@ -141,4 +145,16 @@ function signalOf(call: ApiCall) {
 function graceMsOf({ record }: DockerContainer, call: ApiCall): number {
   const seconds = call.number('t') ?? record.config.StopTimeout ?? graceSeconds.usual;
   return 1000 * (seconds < 0 ? graceSeconds.max : Math.min(seconds, graceSeconds.max));
+}
+
+/** Sends notes to a client that has asked for them. Docker's own clients expect an empty answer. */
+function notesTo(call: ApiCall): (note: SignalNote) => void {
+  return (note) => {
+    if (call.request.headers[signalNotesHeader] === undefined) return;
+    const line = encodeText(`${JSON.stringify({ note })}\n`);
+    call
+      .stream()
+      .write(line)
+      .catch(() => undefined); // the client may have left
+  };
 }

@@ -85,6 +85,9 @@ export class Process {
   cpuMs = 0;
   /** The same for its children that have ended, and for theirs. */
   childrenCpuMs = 0;
+  /** The last signal for which the program had no handler. */
+  unhandledSignal: SignalName | undefined;
+  private blockedSignals: SignalName[] | undefined;
   private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
   private handlers: { [Name in SignalName]?: (() => void) | 'ignore' | undefined } | undefined;
@@ -184,20 +187,46 @@ export class Process {
         return;
       }
       if (!endsProcess(name)) return;
-      if (this.pid === 1 && this.system.ignoresSignalsAtInit) return;
-      if (name === 'TERM') this.noteUnhandledTerm();
+      if (this.blockedSignals !== undefined) {
+        this.blockedSignals.push(name);
+        return;
+      }
+      if (this.survivesUnhandled(name)) return;
     }
     if (name !== 'STOP') this.finish(128 + signalNumbers[name]);
   }
 
-  /** Call this when SIGTERM ends the process for lack of a handler. Only the author of an image can add one. */
-  noteUnhandledTerm(): void {
-    if (this.pid === 1 && this.system.spec.isPushed)
+  /** True for PID 1 of a container. */
+  get isInit(): boolean {
+    const { profile, hostPid } = this.system.spec;
+    return this.pid === 1 && profile.limits === 'cgroup' && hostPid !== true;
+  }
+
+  /** True if signals without a handler have no effect, as for PID 1 in Linux. */
+  get ignoresUnhandledSignals(): boolean {
+    return this.isInit && this.system.ignoresSignalsAtInit;
+  }
+
+  /** Records a signal that the program has no handler for. Returns false if the caller has to end the program. */
+  survivesUnhandled(name: SignalName): boolean {
+    this.unhandledSignal = name;
+    if (this.ignoresUnhandledSignals) return true;
+    if (this.isInit && name === 'TERM')
       this.system.noteDifference(
         serverText(
           'PID 1 has no handler for SIGTERM, and the lab ended it at once. On a real cluster this would take the whole grace period, and end with SIGKILL. Handle the signal, or start the program with tini.',
         ),
       );
+    return false;
+  }
+
+  /** Keeps the signals without a handler until the returned function is called. Linux: sigprocmask. */
+  blockSignals(): () => void {
+    const blocked = (this.blockedSignals ??= []);
+    return () => {
+      this.blockedSignals = undefined;
+      for (const name of blocked.splice(0)) this.signal(name);
+    };
   }
 
   /** Like signal, for a signal that a process sends. Linux protects PID 1 from a KILL of its own container. */

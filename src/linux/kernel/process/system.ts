@@ -96,6 +96,8 @@ export interface SystemSpec {
   readonly privileges?: Privileges | undefined;
   /** Replaces the host's `ignoresSignalsAtInit` for this container. */
   readonly strictInit?: boolean | undefined;
+  /** Returns true if the container is a lesson's. Without `strictInit`, a signal then ends its PID 1 on any host. */
+  readonly isOfLesson?: (() => boolean) | undefined;
   /** The processes of other containers that this one joins. */
   readonly sharedTable?: ProcessTable | undefined;
   /** True if it uses the node's PIDs, and sees all processes of the node. */
@@ -125,8 +127,6 @@ export interface SystemSpec {
   readonly mapReadPath?: (path: string) => string;
   /** True for a RUN of a Dockerfile. Someone waits for it, so it is never throttled. */
   readonly isBuildStep?: boolean | undefined;
-  /** As in Image. */
-  readonly isPushed?: boolean | undefined;
   /** As in Image. */
   readonly isLenient?: boolean | undefined;
   /** Translates the server texts in an error for the screen. A container has none: its client does that. */
@@ -195,7 +195,7 @@ export class System {
   }
 
   get ignoresSignalsAtInit(): boolean {
-    return this.spec.strictInit ?? this.host.ignoresSignalsAtInit ?? false;
+    return this.spec.strictInit ?? (this.host.ignoresSignalsAtInit === true && this.spec.isOfLesson?.() !== true);
   }
 
   /** The container's files. They are made when they are first needed, so that a pause container has none. */

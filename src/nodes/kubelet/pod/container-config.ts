@@ -85,6 +85,7 @@ export async function containerConfig(
     ...(privileges === undefined ? {} : { privileges }),
     ...(targetId === undefined ? {} : { targetId }),
     ...strictInitIn(pod.metadata.annotations),
+    owner: { namespace, createdMs: Date.parse(pod.metadata.creationTimestamp) },
     endsWhenHeld: true,
     ...limitsIn(owner.worker.allocated, spec.name),
   };

@@ -93,6 +93,10 @@ export class ContainerWorker {
       case 'stopped':
         if (container.operation === 'stopping') container.operation = 'none';
         return;
+      case 'ignoredStop':
+        if (container.phase.type !== 'running') return;
+        container.phase = { ...container.phase, ignoresStop: true };
+        return this.effects.tellStatus();
       case 'probed':
         return this.applyProbe(container, input.probe, input.success);
     }

@@ -35,6 +35,8 @@ export type PodInput =
   | { readonly type: 'trustChanged' }
   /** A stop failed, or the container had already ended. */
   | { readonly type: 'stopped'; readonly container: string }
+  /** Its PID 1 has no handler for the stop signal. */
+  | { readonly type: 'ignoredStop'; readonly container: string }
   | { readonly type: 'probed'; readonly container: string; readonly probe: ProbeKind; readonly success: boolean }
   /** The node ends the pod, e.g. with reason Evicted. graceMs: instead of the pod's own. */
   | {

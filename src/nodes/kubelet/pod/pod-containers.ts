@@ -221,6 +221,12 @@ export class PodContainers {
     this.owner.tell('Normal', reason, message, this.owner.context.runtime.containerStatus(containerId)?.name);
   }
 
+  /** Called when the PID 1 of a container has no handler for the stop signal that it has got. */
+  ignoredStop(containerId: string): void {
+    const container = this.owner.context.runtime.containerStatus(containerId)?.name;
+    if (container !== undefined) this.owner.input({ type: 'ignoredStop', container });
+  }
+
   /** The id of the container before the newest one of this name, for its log. */
   previousId(name: string): string | undefined {
     return this.previousIds?.get(name);

@@ -32,7 +32,7 @@ export interface ContainerRun {
 
 export type ContainerPhase =
   | { readonly type: 'waiting'; readonly reason?: string; readonly message?: string }
-  | { readonly type: 'running'; readonly run: ContainerRun }
+  | { readonly type: 'running'; readonly run: ContainerRun; readonly ignoresStop?: true }
   | { readonly type: 'exited'; readonly run: ContainerRun };
 
 /** What the worker knows of one container. Only the worker changes it. */

@@ -4,6 +4,7 @@ import {
   type ContainerState,
   type ContainerStatus,
   formatTime,
+  ignoredStopConditionPrefix,
   type Pod,
   type PodCondition,
   type PodStatus,
@@ -25,6 +26,8 @@ const ownConditions = new Set([
   'PodScheduled',
   'PodResizePending',
 ]);
+
+const ownPrefixes = [placeholderConditionPrefix, ignoredStopConditionPrefix];
 
 /** How the message of a pod begins that its node did not admit. */
 export const rejectedPrefix = 'Pod was rejected: ';
@@ -107,7 +110,7 @@ function buildConditions(
   const containersReady = containersReadyVerdict(facts, phase, statuses);
   const conditions: PodCondition[] = [];
   for (const condition of before ?? [])
-    if (!ownConditions.has(condition.type) && !condition.type.startsWith(placeholderConditionPrefix))
+    if (!ownConditions.has(condition.type) && !ownPrefixes.some((prefix) => condition.type.startsWith(prefix)))
       conditions.push(condition);
   const add = (type: string, verdict: Verdict) => conditions.push(withTimes(type, verdict, before, generation, nowMs));
   if (facts.failure?.isDisruption === true && !conditions.some(({ type }) => type === 'DisruptionTarget'))
@@ -123,6 +126,8 @@ function buildConditions(
     const run = container.phase.type === 'waiting' ? container.newestRun : container.phase.run;
     if (run?.placeholder !== undefined)
       add(placeholderConditionPrefix + container.name, { status: 'True', message: run.placeholder });
+    if (container.phase.type === 'running' && container.phase.ignoresStop)
+      add(ignoredStopConditionPrefix + container.name, { status: 'True', reason: 'NoSignalHandler' });
   }
   return conditions;
 }

@@ -3,6 +3,7 @@ import { flag } from '../../shared/index.ts';
 import { type Docker, dockerCommand, forEachName } from '../docker-command.ts';
 import { DaemonError } from '../engine-client.ts';
 import { readImageName } from '../input/parse-flag-values.ts';
+import { signalContainer } from '../signal-container.ts';
 
 const several = 'CONTAINER [CONTAINER...]';
 const signal = flag.text('Signal to send to the container', { short: 's' });
@@ -70,7 +71,7 @@ export function warnIfMissing(docker: Docker, force: boolean) {
       : Promise.reject(error);
 }
 
-function stopping(action: string, summary: string) {
+function stopping(action: 'stop' | 'restart', summary: string) {
   return dockerCommand({
     summary,
     usage: several,
@@ -93,10 +94,10 @@ function stopping(action: string, summary: string) {
 async function postToAll(
   docker: Docker,
   names: readonly string[],
-  action: string,
+  action: 'stop' | 'restart' | 'kill',
   query: Record<string, string> = {},
 ): Promise<void> {
-  const requests = names.map((name) => docker.engine.post(`/containers/${name}/${action}`, query));
+  const requests = names.map((name) => signalContainer(docker, action, { Id: name, name }, query));
   void Promise.allSettled(requests); // failures are reported below, in order
   await forEachName(names, async (name, index) => {
     await requests[index];

@@ -1,4 +1,5 @@
 import { createDeferred, messageOf } from '../../../base/index.ts';
+import { signalContainer } from '../signal-container.ts';
 import { withComputerPaths } from '../input/bind-sources.ts';
 import { flag, FlagError } from '../../shared/index.ts';
 import { type Docker, dockerCommand, DockerExit, forEachName } from '../docker-command.ts';
@@ -96,7 +97,7 @@ export async function followContainer(
   let count = 0;
   const interrupts = docker.machine.onInterrupt(() => {
     if (++count === interruptsMax) givenUp.reject(new Error(`\ngot ${count} SIGTERM/SIGINTs, forcefully exiting`));
-    else engine.post(`${path}/kill`, { signal: 'INT' }).catch(() => undefined); // it may have ended already
+    else signalContainer(docker, 'kill', { Id: id, name: id.slice(0, 12) }, { signal: 'INT' }).catch(() => undefined); // it may have ended already
   });
   const end = await Promise.race([joinTerminal(docker, path, stream, mode), givenUp.promise]).finally(() =>
     interrupts.dispose(),

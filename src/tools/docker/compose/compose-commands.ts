@@ -1,3 +1,4 @@
+import { signalContainer } from '../signal-container.ts';
 import { flag } from '../../shared/index.ts';
 import { readBuildArguments } from '../commands/build-command.ts';
 import { type DockerCommand, type Docker, dockerCommand } from '../docker-command.ts';
@@ -113,7 +114,7 @@ export const composeCommands: DockerCommand = {
       async run(docker, { timeout }, names) {
         for (const { Id, name } of await namedMembers(docker, names))
           await reportStep(docker, `Container ${name}`, ['Restarting', 'Started'], () =>
-            docker.engine.post(`/containers/${Id}/restart`, { t: stopSecondsOf(docker, timeout) }),
+            signalContainer(docker, 'restart', { Id, name }, { t: stopSecondsOf(docker, timeout) }),
           );
       },
     }),

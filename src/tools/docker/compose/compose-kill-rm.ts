@@ -1,3 +1,4 @@
+import { signalContainer } from '../signal-container.ts';
 import { flag } from '../../shared/index.ts';
 import { dockerCommand } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';
@@ -24,7 +25,7 @@ export const composeKill = dockerCommand({
     if (running.length === 0) return docker.warn('no container to kill');
     for (const { Id, name } of running)
       await reportStep(docker, `Container ${name}`, ['Killing', 'Killed'], () =>
-        docker.engine.post(`/containers/${Id}/kill`, { signal: signal || 'SIGKILL' }),
+        signalContainer(docker, 'kill', { Id, name }, { signal: signal || 'SIGKILL' }),
       );
   },
 });

@@ -1,3 +1,4 @@
+import { signalContainer } from '../signal-container.ts';
 import { checkGrantSources, copyGrants } from './compose-grants.ts';
 import { encodeText, messageOf, placeholderWarning } from '../../../base/index.ts';
 import { dockerNameOf } from '../../../formats/index.ts';
@@ -159,7 +160,7 @@ export async function convergeService(
       await reportStep(docker, `Container ${member.name}`, ['Recreate', 'Recreated'], async () => {
         // The new container comes first: if the engine refuses it, the old one and its volumes stay.
         const id = await createMember(docker, project, service, nameOf(member.number), member.number, member);
-        await docker.engine.post(`/containers/${member.Id}/stop`, { t: stopSeconds });
+        await signalContainer(docker, 'stop', member, { t: stopSeconds });
         await docker.engine.delete(`/containers/${member.Id}`);
         await docker.engine.post(`/containers/${id}/rename`, { name: nameOf(member.number) });
       });

@@ -1,3 +1,4 @@
+import { signalContainer } from '../signal-container.ts';
 import { placeholderWarning } from '../../../base/index.ts';
 import type { Docker } from '../docker-command.ts';
 import type { ListedContainer, TextMap } from '../engine-answers.ts';
@@ -119,7 +120,7 @@ export function stopMembers(
     (member, other) => needs(other, member),
     async ({ Id, name }) => {
       await reportStep(docker, `Container ${name}`, ['Stopping', 'Stopped'], () =>
-        ifFound(engine.post(`/containers/${Id}/stop`, { t: seconds })),
+        ifFound(signalContainer(docker, 'stop', { Id, name }, { t: seconds })),
       );
       if (removal === undefined) return;
       await reportStep(docker, `Container ${name}`, ['Removing', 'Removed'], () =>

@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { allowNotFound, CommandError } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
 import { startDeadline } from './deadline.ts';
+import { hintAtStoppingPods } from './stop-hints.ts';
 import { type Place, placePath } from './write-objects.ts';
 import { notFoundError, pathOf } from './mapping.ts';
 
@@ -24,9 +25,11 @@ export async function followObject(
   const { clock } = machine;
   const deadline = startDeadline(clock, endMs - clock.nowMs());
   const timedOut = () => new CommandError(`timed out waiting for the condition on ${mapping.resource}/${name}`);
+  let object: KubernetesObject | undefined;
+  const hints = hintAtStoppingPods(kubectl, () => object);
   try {
     for (;;) {
-      let object = await api.get(placePath(place)).catch(allowNotFound);
+      object = await api.get(placePath(place)).catch(allowNotFound);
       if (isDone(object)) return object;
       if (object === undefined) throw notFoundError(mapping, name);
       const changes = api.watch(pathOf(mapping, namespace), {
@@ -45,6 +48,7 @@ export async function followObject(
   } catch (error) {
     throw deadline.signal.aborted ? timedOut() : error;
   } finally {
+    hints.dispose();
     deadline.dispose();
   }
 }

@@ -25,6 +25,9 @@ export const isLessonLab = (id: string | undefined): boolean => id?.startsWith(`
 export const isThrowAwayLab = (id: string | undefined): boolean =>
   id !== undefined && !isLessonLab(id) && !isMachinesLab(id);
 
+/** True for the id of a lab that a lesson or an exercise has to itself. There, a signal without a handler ends PID 1. */
+export const hasQuickEnd = (id: string | undefined): boolean => id !== undefined && id !== freeMachinesId;
+
 /** The id of the lab in which a lesson begins. Undefined: the user's. */
 export function ownLabIdOf(lesson: Lesson): string | undefined {
   if (needsOwnLab(lesson)) return lesson.emptyMachines ? machinesPrefix + lesson.id : lesson.id;

@@ -12,7 +12,7 @@ import {
   type DamagedLabError,
   NewerLabError,
 } from '../../runtime/cluster-process.ts';
-import { isLessonLab, isMachinesLab } from './lab-ids.ts';
+import { hasQuickEnd, isLessonLab, isMachinesLab } from './lab-ids.ts';
 import type { LabPlaces, OpenLab } from './open-lab.ts';
 import { openOrSalvageLab } from './salvage-lab.ts';
 
@@ -47,10 +47,11 @@ export function findPlaces(
   const dataDir = exerciseId === undefined ? ownDir : path.join(parent, exerciseId, 'lab');
   return {
     emptyMachines,
-    ...(exerciseId !== undefined && { fixed: { nodes: 3, binPacking: false } }),
-    ...(isLessonLab(exerciseId) && {
-      fixed: { nodes: 3, binPacking: false, strictInit: false, unknownImages: 'error' },
-    }),
+    fixed: {
+      ...(exerciseId !== undefined && { nodes: 3, binPacking: false }),
+      ...(isLessonLab(exerciseId) && { unknownImages: 'error' }),
+      ...(hasQuickEnd(exerciseId) && { strictInit: false }),
+    },
     cliPath: path.join(context.extensionPath, 'dist', 'cli.js'),
     dataDir,
     kubeconfigPath: path.join(dataDir, 'kubeconfig'),

@@ -37,6 +37,7 @@ import { installKind } from '../../cluster/apply/install-kind.ts';
 import { lessonCleanUp, sendManifest } from '../../cluster/apply/send-manifest.ts';
 import { convertWorkload } from './convert-workload.ts';
 import { countControlPlanes, knownNamespaces, settleControlPlanes } from './lesson-control-planes.ts';
+import { LessonLease } from './lesson-lease.ts';
 import { cleanUpNodes, readNodeMark, restoreNodes, setUpNodes } from '../../cluster/break/lesson-nodes.ts';
 import { listObjectItems, removeItems } from './outside-items.ts';
 import { SceneError, until } from './scene-error.ts';
@@ -72,14 +73,20 @@ export function createLessonScene(
   const recorder = clientWithCommand(session, `${byLesson}inventory`);
   const inventory = new SceneInventory(session, recorder, lesson, places.wasBegun === true);
   const context: SceneContext = { ...places, session, lesson, source, inventory, cleaner: cleanerOf(session) };
+  const lease =
+    places.isOwnLab || lesson.emptyMachines
+      ? undefined
+      : new LessonLease(session, recorder, lesson, places.wasBegun === true);
+  // A lesson works without its lease, only more slowly.
+  const logError = (error: unknown): void => places.onLog(messageOf(error));
   return {
     set: () =>
       mutex(async () => {
         // A replay installs the lesson's kinds through a connection of its own.
         if ([...watchedKinds(lesson).values()].some((kind) => findResource(session.discovery, kind) === undefined))
-          await session.refreshDiscovery().catch((error: unknown) => places.onLog(messageOf(error)));
-        if (lesson.byTeacher && lesson.namespace !== 'default')
-          await relabelNamespace(session, lesson).catch((error: unknown) => places.onLog(messageOf(error)));
+          await session.refreshDiscovery().catch(logError);
+        if (lesson.byTeacher && lesson.namespace !== 'default') await relabelNamespace(session, lesson).catch(logError);
+        await lease?.hold().catch(logError);
         const mark = lesson.nodes && (await readNodeMark(session));
         if (mark?.lessonId === lesson.id) return mark.sceneId;
         if (lesson.emptyMachines) return setUpMachines(session, lesson);
@@ -117,7 +124,9 @@ export function createLessonScene(
     clear: () =>
       mutex(async () => {
         await second?.remove();
+        await lease?.hold().catch(logError);
         if (!lesson.emptyMachines) await clearScene(context);
+        await lease?.discard().catch(logError);
       }),
     informerOf(kind) {
       const cluster = kind.inSecondCluster === true ? second?.session : session;
@@ -140,7 +149,8 @@ export function createLessonScene(
     dispose: () =>
       mutex(async () => {
         // If the lab has stopped, a later clean-up asks about the new items.
-        await inventory.claimNewItems().catch((error: unknown) => places.onLog(messageOf(error)));
+        await inventory.claimNewItems().catch(logError);
+        await lease?.release().catch(logError);
         await second?.stop();
       }),
   };

@@ -36,7 +36,16 @@ export function createSecondCluster(name: string, { cliPath, folder, onLog }: Se
     async start() {
       const kubeconfigPath = path.join(dataDir, 'kubeconfig');
       lab ??= await openLab(
-        { cliPath, dataDir, kubeconfigPath, nodes: 1, unknownImages: 'error', downloads: false, onLog },
+        {
+          cliPath,
+          dataDir,
+          kubeconfigPath,
+          nodes: 1,
+          unknownImages: 'error',
+          strictInit: false,
+          downloads: false,
+          onLog,
+        },
         () => undefined,
       );
       await saveLabEntries(contextFile, withName(await readKubeconfigText(kubeconfigPath), name), onLog);

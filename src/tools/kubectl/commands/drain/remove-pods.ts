@@ -1,5 +1,6 @@
+import { hintAtStoppingPods } from '../../server/stop-hints.ts';
 import { formatDuration } from '../../../../formats/index.ts';
-import { hasReason, type Pod } from '../../../../kubernetes/api/index.ts';
+import { hasReason, type Pod, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { messageOf } from '../../../../base/index.ts';
 import { allowNotFound, Errors, fail } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
@@ -83,20 +84,27 @@ async function evict(kubectl: Kubectl, pod: Pod, removal: Removal, endMs: number
 }
 
 async function waitUntilGone(
-  { api, machine, write, print }: Kubectl,
+  kubectl: Kubectl,
   pod: Pod,
   { skipSeconds }: Removal,
   endMs: number,
   done: string,
 ): Promise<void> {
-  for (;;) {
-    const now = await api.get(podPath(pod)).catch(allowNotFound);
-    if (now === undefined || now.metadata.uid !== pod.metadata.uid) return write(printNames(pod, done));
-    if (isEndingLong(now as Pod, skipSeconds, api.nowMs()))
-      return print(
-        `pod ${JSON.stringify(pod.metadata.name)} has DeletionTimestamp older than ${skipSeconds} seconds, skipping`,
-      );
-    if (machine.clock.elapsedMs() >= endMs) fail('context deadline exceeded');
-    await machine.clock.sleep(1000);
+  const { api, machine, write, print } = kubectl;
+  let now: KubernetesObject | undefined;
+  const hints = hintAtStoppingPods(kubectl, () => now);
+  try {
+    for (;;) {
+      now = await api.get(podPath(pod)).catch(allowNotFound);
+      if (now === undefined || now.metadata.uid !== pod.metadata.uid) return write(printNames(pod, done));
+      if (isEndingLong(now as Pod, skipSeconds, api.nowMs()))
+        return print(
+          `pod ${JSON.stringify(pod.metadata.name)} has DeletionTimestamp older than ${skipSeconds} seconds, skipping`,
+        );
+      if (machine.clock.elapsedMs() >= endMs) fail('context deadline exceeded');
+      await machine.clock.sleep(1000);
+    }
+  } finally {
+    hints.dispose();
   }
 }
