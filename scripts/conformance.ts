@@ -114,7 +114,7 @@ async function runQueue(suite: Suite, queue: string[], record: (result: SpecResu
   const { startCluster } = createRequire(import.meta.url)(libraryFile) as typeof library;
   let lab: library.Cluster | undefined;
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
-    lab ??= await startCluster();
+    lab ??= await startCluster({ strictInit: false });
     const result = await runSpec(suite, name, lab.kubeconfig, folderOf(name));
     record(result);
     if (result.failure === undefined) continue;
