@@ -1,4 +1,5 @@
 import type { ByteDuplex, ByteReader, ByteWriter, Disposable } from '../base/index.ts';
+import type { DiskReserve } from './disk-reserve.ts';
 import type { NodeBinary } from './packages.ts';
 import type { Tls } from './tls.ts';
 
@@ -61,6 +62,8 @@ export interface Disk {
 export interface RootDisk extends Disk {
   /** Locks the folder for this process until disposed. Rejects with a DiskError ELOCKED that names the holder. */
   lock(): Promise<Disposable>;
+  /** The room for what containers have written, until it is saved. The end of the lock releases it. */
+  readonly reserve: DiskReserve;
 }
 
 export interface AppendFile {
@@ -87,6 +90,8 @@ export class DiskError extends Error {
 export interface MachineFolder {
   /** The name of the file, if the user has given only one. */
   readonly onlyFile: string | undefined;
+  /** What is free on its disk. Infinity if the system does not tell. */
+  freeBytes(): number;
   /** Each folder comes before its content. Rejects if there are too many files. */
   list(): Promise<ReadonlyMap<string, MachineFile>>;
   read(path: string): Promise<Uint8Array>;

@@ -44,6 +44,7 @@ export { quorumReason } from './rules/quorum.ts';
 export { recentLogSeconds, repeatedErrorAdvice } from './rules/repeated-error.ts';
 export { unlikeBackendsAdvice } from './rules/shared-service.ts';
 export { laterWriteAdvice } from './rules/stale-input.ts';
+export { computerDiskReason } from './rules/stored-data.ts';
 export { sourceOf, specPath, valueAtField } from './pod-source.ts';
 export { foreseeMistakes, keysOf, setupsOf } from './mistakes/find-mistakes.ts';
 export { manifestRules } from './manifest-rules.ts';

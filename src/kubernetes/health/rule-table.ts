@@ -32,6 +32,7 @@ import { noLoadBalancerRule } from './rules/service-address.ts';
 import { serviceRule } from './rules/service.ts';
 import { sharedServiceRule } from './rules/shared-service.ts';
 import { staleInputRule } from './rules/stale-input.ts';
+import { computerDiskRule, damagedClaimRule } from './rules/stored-data.ts';
 import { blockedSetRule, setServiceRule } from './rules/stateful-set.ts';
 import { stoppedBalancerRule, stoppedIngressRule } from './rules/stopped-add-on.ts';
 import { monitorRule } from './rules/unselected-monitor.ts';
@@ -70,6 +71,7 @@ export const rules: readonly Rule[] = [
   ingressRule,
   gatewayRule,
   routeRule,
+  damagedClaimRule,
   claimRule,
   releasedVolumeRule,
   nodeRule,
@@ -85,6 +87,7 @@ export const rules: readonly Rule[] = [
 
 /** They run after all others. The first reason that explains another one becomes its cause. */
 export const clusterRules: readonly ClusterRule[] = [
+  computerDiskRule,
   ...damageRules,
   placeholderRule,
   releaseRule,

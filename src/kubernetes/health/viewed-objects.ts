@@ -7,6 +7,7 @@ import {
   type ClusterRole,
   type ClusterRoleBinding,
   type ConfigMap,
+  type ControlPlane,
   type CronJob,
   type DaemonSet,
   type Deployment,
@@ -61,6 +62,7 @@ export interface ViewedKinds {
   readonly ClusterRole: ClusterRole;
   readonly ClusterRoleBinding: ClusterRoleBinding;
   readonly ConfigMap: ConfigMap;
+  readonly ControlPlane: ControlPlane;
   readonly CronJob: CronJob;
   readonly DaemonSet: DaemonSet;
   readonly Deployment: Deployment;

@@ -62,6 +62,8 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly isAudited?: boolean;
   /** The folder for the files of claims, nodes and NFS servers. Default: they end with the cluster. */
   readonly volumesDisk?: Disk;
+  /** The folder that lists the files of `volumesDisk`. Default: the loss of one is not noticed. */
+  readonly inventoryDisk?: Disk;
   /**
    * The folder with the file that says how far the cluster's time is ahead. Default: each start begins with the
    * machine's time.

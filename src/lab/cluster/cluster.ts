@@ -5,7 +5,13 @@ import { HeldAddOns } from './held-add-ons.ts';
 import { ClusterSetup } from './cluster-setup.ts';
 import { createClusterLogs } from './cluster-logs.ts';
 import { startNetworkServices } from './network-services.ts';
-import { dockerResourcesOf, leadingComponentsOf, openDisks, serverSettingsOf } from './component-settings.ts';
+import {
+  dockerResourcesOf,
+  fullFoldersOf,
+  leadingComponentsOf,
+  openDisks,
+  serverSettingsOf,
+} from './component-settings.ts';
 import { podInputResources } from './pod-input-resources.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
 import { createNetwork, LoadBalancers, type Network, Troubles } from '../../nodes/network/index.ts';
@@ -135,6 +141,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     store,
     count: spec.controlPlanes,
     checkStore: async (opened) => spec.checkStore?.(opened, catchUp, keyring),
+    fullFolders: () => fullFoldersOf(spec, machineWorld),
     apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows, setup }),
     node: controlPlaneNode,
     holds,
@@ -150,7 +157,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const labClient: Client = createClient(labTransport);
   const showTime = () => writeClockStatus({ client: labClient, clock, machineClock, writes: setup.writes });
   components.add(steadyClock.onDateChange(() => void showTime().catch(() => undefined)));
-  const disks = openDisks(spec, machineClock);
+  const disks = openDisks(spec, machineWorld);
   const nodeAuthority = createNodeAuthority({ world, spec, disks });
   await setup.installStorage(labTransport);
   const heldAddOns: HeldAddOns = new HeldAddOns(labClient, setup, spec.log);

@@ -3,7 +3,7 @@ import type { ApiServerOptions } from '../../control-plane/apiserver/index.ts';
 import { Disks } from '../../nodes/containers/index.ts';
 import type { LoadBalancers } from '../../nodes/network/index.ts';
 import type { Decisions } from '../../control-plane/scheduler/index.ts';
-import type { Clock, World } from '../../platform/index.ts';
+import type { World } from '../../platform/index.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { type Holds, leadingComponents } from './control-planes/index.ts';
 import { createDockerLists } from '../controllers/index.ts';
@@ -66,9 +66,15 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
   });
 }
 
+/** The folders whose disks are full. */
+export function fullFoldersOf({ folder = '.' }: ClusterSpec, { disk: { reserve } }: World): readonly string[] {
+  return [...new Set([...(reserve.isFull() ? [folder] : []), ...reserve.listFullFolders()])];
+}
+
 /** The disks behind volumes. They are in memory, unless the spec has a folder for them. */
-export function openDisks(spec: ClusterSpec, machineClock: Clock): Disks {
+export function openDisks(spec: ClusterSpec, { clock, disk: { reserve } }: World): Disks {
   const onError = (error: unknown) => spec.log?.(`the files of a volume can't be saved: ${String(error)}`);
   const onDamage = (text: string) => spec.log?.(`in the folder volumes, ${text}`);
-  return new Disks(spec.volumesDisk && { disk: spec.volumesDisk, clock: machineClock, onError, onDamage });
+  const { volumesDisk: disk, inventoryDisk: inventory } = spec;
+  return new Disks(disk && { disk, inventory, reserve, clock, onError, onDamage });
 }

@@ -43,6 +43,8 @@ const dockerFolder = 'docker';
 const keysFolder = 'pki/encryption';
 const undoFolder = 'before-restore';
 const volumesFolder = 'volumes';
+/** It is outside of that folder, so that the loss of the whole folder is noticed too. */
+const inventoryFolder = 'volumes-inventory';
 
 /** A running cluster that other programs can reach. */
 export interface ClusterHost {
@@ -286,12 +288,16 @@ function credentialsSpec({
 function disksSpec({
   persistent,
   world: { disk },
-}: HostOptions): Pick<ClusterSpec, 'momentsDisk' | 'clockDisk' | 'volumesDisk' | 'keysDisk' | 'undoDisk'> {
+}: HostOptions): Pick<
+  ClusterSpec,
+  'momentsDisk' | 'clockDisk' | 'volumesDisk' | 'inventoryDisk' | 'keysDisk' | 'undoDisk'
+> {
   if (!persistent) return {};
   return {
     momentsDisk: subDisk(disk, pastFolder),
     clockDisk: disk,
     volumesDisk: subDisk(disk, volumesFolder),
+    inventoryDisk: subDisk(disk, inventoryFolder),
     undoDisk: subDisk(disk, undoFolder),
     keysDisk: subDisk(disk, keysFolder),
   };

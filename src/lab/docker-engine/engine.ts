@@ -82,7 +82,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const engine: Engine = {
     ...{ around, format, hub, images, containers, bridges, taskImages, pastEvents },
     volumes: new NamedVolumes(around, await tables.open('volumes.json')),
-    saveRetries: new SaveRetries(world.clock),
+    saveRetries: new SaveRetries(world.clock, world.disk.reserve.createReservation()),
     runtime: createRuntime({
       world,
       cni: bridges,

@@ -81,7 +81,7 @@ export class NamedVolumes {
     const { world, log } = this.around;
     const volume = new Volume(undefined, { bytesMax: treeBytesMax });
     const onError = (error: unknown) => log(`${file}: ${String(error)}`);
-    const journal = new Journal(volume, file, { ...world, onError, onDamage: log });
+    const journal = new Journal(volume, file, { ...world, reserve: world.disk.reserve, onError, onDamage: log });
     if (!(await journal.load())) {
       if (record.hasFile === true) reportMissing(this.around, file, 'volume');
       journal.changed();

@@ -1,7 +1,7 @@
 export type { AccessObserver } from './access-observer.ts';
 export { computerPathAt, DirectVolume } from './files/direct-volume.ts';
 export { mayRead, mayWrite } from './files/file-rights.ts';
-export { FileSystem, isDiskFull } from './files/file-system.ts';
+export { FileSystem } from './files/file-system.ts';
 export {
   contentStamp,
   createFileNode,

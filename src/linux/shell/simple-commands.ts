@@ -40,7 +40,7 @@ export async function runSimple(shell: Shell, command: Extract<Command, { kind: 
       try {
         shell.status = await (builtin ?? (mayReplaceShell(shell, command) ? replaceProcess : runExternal))(shell, args);
       } catch (error) {
-        if (!(error instanceof FileError) || shell.flavor !== 'bash') throw error;
+        if (!(error instanceof FileError) || (shell.flavor !== 'bash' && error.code !== 'ENOSPC')) throw error;
         // A full disk or a closed descriptor fails the builtin, not the script.
         shell.status = await shell.complain(
           `${name}: ${/^(?:echo|printf)$/.test(name) ? 'write error: ' : ''}${error.message}`,

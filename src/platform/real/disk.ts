@@ -2,7 +2,9 @@ import { writeSync } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import path from 'node:path';
 import { codeOf, messageOf, toDisposable } from '../../base/index.ts';
+import { DiskReserve, isDiskFull } from '../disk-reserve.ts';
 import { type AppendFile, DiskError, type RootDisk } from '../world.ts';
+import { createDiskSpace } from './disk-space.ts';
 import { type FolderLock, lockFolder } from './lock.ts';
 import { retryWhileBusySync, system as thisSystem } from './systems/index.ts';
 import type { System } from './systems/operating-system.ts';
@@ -19,6 +21,7 @@ const atOnce = { bytesMax: 64 * 1024, msMax: 2, pauseMs: 2000 };
 /** Files below rootFolder. The first write creates this folder, with mode 0700. */
 export function createRealDisk(rootFolder: string, system: System = thisSystem): RootDisk {
   const absolute = (relative: string) => path.join(rootFolder, relative);
+  const reserve = new DiskReserve(system.diskSpace ?? createDiskSpace(rootFolder));
   let lock: FolderLock | undefined;
   /** Runs something that changes files, unless another process has taken the folder. */
   const change = <T>(run: () => Promise<T>): Promise<T> =>
@@ -27,6 +30,7 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
       return run();
     });
   return {
+    reserve,
     async read(relative) {
       try {
         return await readFile(absolute(relative));
@@ -90,6 +94,7 @@ export function createRealDisk(rootFolder: string, system: System = thisSystem):
         lock = own;
         return toDisposable(() => {
           lock = undefined;
+          reserve.release();
           own.dispose();
         });
       }),
@@ -157,7 +162,7 @@ function toDiskError(error: unknown): unknown {
   if (error instanceof DiskError) return error;
   const code = codeOf(error);
   const message = messageOf(error);
-  if (code === 'ENOSPC' || code === 'EDQUOT') return new DiskError('ENOSPC', `${message} (make room on the disk)`);
+  if (isDiskFull(error)) return new DiskError('ENOSPC', `${message} (make room on the disk)`);
   if (code === 'EACCES' || code === 'EPERM' || code === 'EROFS') return new DiskError('EACCES', message);
   if (code === 'ENOENT') return new DiskError('ENOENT', message);
   return new DiskError('EIO', message);

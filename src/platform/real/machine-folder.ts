@@ -2,6 +2,7 @@ import type { Stats } from 'node:fs';
 import { lstat, mkdir, readdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { MachineFile, MachineFolder } from '../world.ts';
+import { createDiskSpace } from './disk-space.ts';
 import { system } from './systems/index.ts';
 import { rm, rmdir, unlink } from './systems/retrying-fs.ts';
 
@@ -30,6 +31,7 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
   };
   return {
     onlyFile,
+    freeBytes: (system.diskSpace ?? createDiskSpace(root)).freeBytes,
     async list() {
       const found = new Map<string, MachineFile>();
       const visit = async (relative: string): Promise<void> => {

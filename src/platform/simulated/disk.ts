@@ -1,4 +1,5 @@
 import { toDisposable } from '../../base/index.ts';
+import { DiskReserve } from '../disk-reserve.ts';
 import { type RootDisk, DiskError, type Random } from '../world.ts';
 
 /** The longest hole that a crash leaves in data that was not synced. */
@@ -19,6 +20,8 @@ export interface SimulatedDisk extends RootDisk {
   crash(): SimulatedDisk;
   /** The size of the disk in bytes. Writes beyond it fail with ENOSPC. */
   capacityBytes: number;
+  /** Lowers the capacity to what is in use, as if another program had taken the rest. */
+  fill(): void;
   /** The next sync fails with EIO. */
   failNextSync: boolean;
   /** Direct access for tests that damage files. */
@@ -38,8 +41,9 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
     if (dead) return new Promise(() => undefined);
     return Promise.resolve().then(() => (dead ? new Promise<never>(() => undefined) : run()));
   };
+  let occupiedBytes = 0;
   const usedBytes = () => {
-    let total = 0;
+    let total = occupiedBytes;
     for (const file of files.values()) total += file.bytes.length;
     return total;
   };
@@ -49,8 +53,19 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
   };
   const disk: SimulatedDisk = {
     capacityBytes: Number.POSITIVE_INFINITY,
+    fill() {
+      disk.capacityBytes = usedBytes();
+    },
     failNextSync: false,
     files,
+    reserve: new DiskReserve({
+      freeBytes: () => Math.max(0, disk.capacityBytes - usedBytes()),
+      occupy(bytes) {
+        if (bytes > occupiedBytes && usedBytes() + bytes - occupiedBytes > disk.capacityBytes) return 'full';
+        occupiedBytes = bytes;
+        return 'occupied';
+      },
+    }),
     read: (path) => whileAlive(() => files.get(path)?.bytes.slice()),
     readPart: (path, offset, bytesMax) =>
       whileAlive(() => files.get(path)?.bytes.slice(offset, offset + bytesMax) ?? new Uint8Array()),
@@ -118,6 +133,7 @@ function openDisk(random: Random, files: Map<string, File>): SimulatedDisk {
         locked = true;
         return toDisposable(() => {
           locked = false;
+          disk.reserve.release();
         });
       }),
     crash() {

@@ -15,6 +15,7 @@ import { apiVersionOf, type ObjectRef, resourceRefs } from '../../kubernetes/api
 import {
   accessKinds,
   causesOnPathsOf,
+  computerDiskReason,
   explainedCustomKinds,
   explainedKinds,
   isProblem,
@@ -292,12 +293,20 @@ async function findWithDependencies(
 async function find(kubectl: Kubectl, snapshot: Snapshot, target: Target | undefined): Promise<Findings> {
   const { namespace, gaps } = snapshot;
   const etcd = kubectl.config.isLab === true ? await etcdReasons(snapshot) : [];
+  const disk = [(await lookOnce(snapshot, computerDiskReason)) ?? []].flat();
   // Without a quorum, the other objects can't be read.
   if (etcd.some(({ health }) => health === 'error'))
-    return { reasons: etcd, unexplained: [], gaps, namespace: undefined, subject: undefined, isEtcdDown: true };
+    return {
+      reasons: [...disk, ...etcd],
+      unexplained: [],
+      gaps,
+      namespace: undefined,
+      subject: undefined,
+      isEtcdDown: true,
+    };
   if (target !== undefined) {
     const subject = await readSubject(kubectl, target);
-    const reasons = await findReasonsAbout(snapshot, [subject.object]);
+    const reasons = [...disk, ...(await findReasonsAbout(snapshot, [subject.object]))];
     snapshot.throwIfFailed();
     const isUnexplained = reasons.length === 0 && subject.health !== 'ok' && subject.health !== 'none';
     return { reasons, unexplained: isUnexplained ? [subject] : [], gaps, namespace, subject: subject.object };

@@ -58,7 +58,10 @@ export async function openTerminal(
   state = { world: createSimulatedWorld(1), store: openMemoryStore() },
 ): Promise<Terminal> {
   const { clock, disk } = state.world;
-  const fixture = await startSimulatedLab({ systemPods: true, volumesDisk: subDisk(disk, 'volumes') }, state);
+  const fixture = await startSimulatedLab(
+    { systemPods: true, volumesDisk: subDisk(disk, 'volumes'), inventoryDisk: subDisk(disk, 'inventory') },
+    state,
+  );
   const { kubelets, adminTransport } = fixture.cluster;
   const ssh = async (machine: Machine, [node = '', ...words]: readonly string[]): Promise<number> => {
     const writer = { write: (bytes: Uint8Array) => machine.output.write(decodeText(bytes)), end() {}, abort() {} };

@@ -17,6 +17,7 @@ import { fileBytes } from '../../../src/linux/kernel/files/inodes.ts';
 import { bindFolder } from '../../../src/lab/docker-engine/files/bound-folder.ts';
 import { changesOf, filesOf } from '../../../src/lab/docker-engine/files/file-tree.ts';
 import { openMachineFolder } from '../../../src/platform/real/index.ts';
+import { createSimulatedWorld } from '../../../src/platform/simulated/index.ts';
 import { createSimulatedLab } from '../../nodes/containers/lab.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -30,10 +31,12 @@ async function mount(...names: string[]) {
     writeFileSync(path.join(root, name), `${name}\n`);
   }
   const folder = await openMachineFolder(root);
-  const disk = { refuses: (_path: string) => false, onPause() {} };
+  const disk = { refuses: (_path: string) => false, onPause() {}, freeBytes: Number.POSITIVE_INFINITY };
+  const { reserve } = createSimulatedWorld(1).disk;
+  const reservations = reserve.createReservationsFor(root, { freeBytes: () => disk.freeBytes });
   const write: typeof folder.write = (name, ...rest) =>
     disk.refuses(name) ? Promise.reject(new Error('no space')) : folder.write(name, ...rest);
-  const bound = await bindFolder({ ...folder, write }, () => void disk.onPause());
+  const bound = await bindFolder({ ...folder, write }, () => void disk.onPause(), reservations);
   const { volume, save } = bound;
   const mounts = [{ containerPath: '/m', readOnly: false, volume }];
   const lab = createSimulatedLab();
@@ -42,6 +45,7 @@ async function mount(...names: string[]) {
     root,
     disk,
     bound,
+    reserve,
     save,
     files: filesOf(volume),
     run: (script: string) => lab.exec(id, ['sh', '-c', `cd /m; ${script}`]),
@@ -180,4 +184,17 @@ it("makes the user's folder equal to the container's, and loses no file while wr
     }
   });
   await fc.assert(property, { seed: 1, numRuns: 20 });
+});
+
+it("refuses the container's writes while the folder's disk is full, and still shows the user's", async () => {
+  const { root, disk, reserve, files, save, inside, outside } = await mount('old', 'gone');
+  disk.freeBytes = 0;
+  expect(() => files.writeFile('/old', new Uint8Array(1))).toThrow('No space left on device');
+  expect(reserve.listFullFolders()).toEqual([root]);
+  writeFileSync(path.join(root, 'new'), 'mine');
+  rmSync(path.join(root, 'gone'));
+  await save();
+  expect([inside(), outside()]).toEqual(Array(2).fill({ old: 'old\n', new: 'mine' }));
+  disk.freeBytes = 2 ** 30;
+  expect(reserve.listFullFolders()).toEqual([]);
 });

@@ -90,8 +90,27 @@ it('continues a log whose last record is torn', async () => {
   expect(await lab.readLog()).toBe('run\nrun\n');
 });
 
+it.each(['/note', '/data/note'])('keeps each line of %s that was not refused on a full disk', async (path) => {
+  const line = 'x'.repeat(5000);
+  const script = `n=0; while echo ${line} >>${path}; do n=$((n+1)); sleep 0.1; done 2>/dev/null; echo $n`;
+  const lab = await runScript(script, ['data:/data']);
+  await lab.clock.advance(7150);
+  lab.disk.fill();
+  await lab.clock.advance(20_000);
+  const log = await lab.readLog();
+  expect(log).toMatch(/^\d+\n/);
+  const count = Number.parseInt(log, 10);
+  await lab.close();
+  await lab.reopen();
+  expect(await lab.readLog()).toBe(log);
+  expect(count).toBeGreaterThan(70);
+  expect((await lab.readFile(path)).length).toBe(count * (line.length + 1));
+});
+
+/** Even the reserved room is gone. */
 async function writeOnFullDisk(path: string) {
-  const lab = await runScript(`sleep 1; echo mine >${path}; sync; echo $?`, ['data:/data']);
+  const lab = await runScript(`echo mine >${path}; sleep 0.1; sync; echo $?`, ['data:/data']);
+  await lab.clock.advance(50);
   lab.disk.capacityBytes = 0;
   await lab.clock.advance(20_000);
   return lab;

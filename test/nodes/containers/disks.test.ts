@@ -13,11 +13,19 @@ import { sha256 } from '../../../src/platform/index.ts';
 /** A machine whose power can fail. */
 function machine(seed = 1) {
   const { clock, disk: first } = createSimulatedWorld(seed);
+  const inventory = createSimulatedWorld(seed).disk;
   const errors: unknown[] = [];
   const damages: string[] = [];
   const boot = (disk: typeof first) => ({
     disk,
-    disks: new Disks({ disk, clock, onError: (error) => errors.push(error), onDamage: (text) => damages.push(text) }),
+    disks: new Disks({
+      disk,
+      inventory,
+      reserve: disk.reserve,
+      clock,
+      onError: (error) => errors.push(error),
+      onDamage: (text) => damages.push(text),
+    }),
   });
   let running = boot(first);
   return {
@@ -30,6 +38,10 @@ function machine(seed = 1) {
       const opening = running.disks.open('claim', name);
       await clock.advance(1);
       return opening;
+    },
+    /** Another program takes all that is free. */
+    fill() {
+      running.disk.fill();
     },
     crash() {
       running = boot(running.disk.crash());
@@ -138,11 +150,11 @@ describe('a disk of the lab', () => {
     expect([...host.disk().files.values()].map(({ bytes }) => bytes.length < 100_000)).toEqual([true]);
   });
 
-  it('fails a sync while the machine is full, and saves everything when there is room again', async () => {
+  it('fails a sync while even the reserved room is gone, and saves everything when there is room again', async () => {
     const host = machine();
     const files = filesOf(await host.open());
-    host.disk().capacityBytes = 0;
     files.writeFile('/note', encodeText('kept'));
+    host.disk().capacityBytes = 0;
     await expect(files.sync()).rejects.toThrow('No space left on device');
     host.disk().capacityBytes = Number.POSITIVE_INFINITY;
     await host.clock.advance(5_000);
@@ -154,9 +166,9 @@ describe('a disk of the lab', () => {
     const host = machine();
     const large = filesOf(await host.open('large'));
     const small = filesOf(await host.open('small'));
-    host.disk().capacityBytes = 5000;
     large.writeFile('/note', new Uint8Array(10_000));
     small.writeFile('/note', encodeText('kept'));
+    host.disk().capacityBytes = 5000;
     await expect(host.disks().close()).rejects.toThrow('are lost (volume large): no space left on device');
     host.crash();
     expect(listing(filesOf(await host.open('small')))).toEqual(listing(small));
@@ -196,6 +208,115 @@ describe('a disk of the lab', () => {
     await files.sync([files.rootVolume]);
     host.crash();
     expect([files.rootVolume.usedBytes, (await host.open()).volume.usedBytes]).toEqual([4095, 4095]);
+  });
+});
+
+describe('a disk of the lab on a full machine', () => {
+  it('keeps each change that it has accepted, whenever another program fills the machine', async () => {
+    const step = fc.oneof(
+      { weight: 8, arbitrary: fc.record({ disk: fc.nat(1), edit, factor: fc.constantFrom(1, 40) }) },
+      fc.constantFrom('fill', 'free', 'wait', 'begin a save'),
+    );
+    let refusalCount = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 50 }), async (steps) => {
+        const host = machine();
+        const all = [filesOf(await host.open('0')), filesOf(await host.open('1'))] as const;
+        let saving: Promise<unknown> | undefined;
+        // Nothing protects the room that a save on a full machine has just been given.
+        const fill = async () => {
+          if (Number.isFinite(host.disk().capacityBytes)) await saving;
+          host.fill();
+        };
+        for (const one of steps) {
+          if (one === 'fill') await fill();
+          else if (one === 'free') host.disk().capacityBytes = Number.POSITIVE_INFINITY;
+          else if (one === 'wait') await host.clock.advance(200);
+          else if (one === 'begin a save') saving = all[0].sync().catch((error: unknown) => host.errors.push(error));
+          else {
+            const files = all[one.disk === 0 ? 0 : 1];
+            try {
+              carryOut(files, { ...one.edit, length: one.edit.length * one.factor });
+            } catch {
+              refusalCount++;
+            }
+          }
+          await Promise.resolve();
+        }
+        await fill();
+        await host.disks().close();
+        host.crash();
+        const reopened = [listing(filesOf(await host.open('0'))), listing(filesOf(await host.open('1')))];
+        expect([reopened, host.errors]).toEqual([all.map((files) => listing(files)), []]);
+      }),
+      { numRuns: 60 },
+    );
+    expect(refusalCount).toBeGreaterThan(0);
+  });
+
+  it('goes on with a save that the machine has cut short, without room for a second copy', async () => {
+    const host = machine();
+    const files = filesOf(await host.open());
+    files.writeFile('/large', new Uint8Array(3_000_000).fill(1));
+    await files.sync();
+    files.writeFile('/more', new Uint8Array(1_200_000).fill(2));
+    const saving = files.sync();
+    for (let turn = 0; turn < 20; turn++) await Promise.resolve();
+    host.fill();
+    await saving;
+    host.crash();
+    expect(listing(filesOf(await host.open()))).toEqual(listing(files));
+  });
+
+  it('leaves room for the cluster, and can be emptied when it has taken the rest', async () => {
+    const host = machine();
+    host.disk().capacityBytes = 20 * 2 ** 20;
+    const files = filesOf(await host.open());
+    const fillUp = () => {
+      for (let count = 0; count < 100; count++) files.writeFile(`/${count}`, new Uint8Array(300_000));
+    };
+    expect(fillUp).toThrow('No space left on device');
+    await files.sync();
+    expect(host.disk().reserve.isFull()).toBe(true);
+    await host.disk().writeAtomic('etcd', new Uint8Array(4 * 2 ** 20));
+    for (const name of files.list('/')) files.remove(`/${name}`);
+    await files.sync();
+    await host.disk().remove('etcd');
+    expect(host.disk().reserve.isFull()).toBe(false);
+    files.writeFile('/again', new Uint8Array(1_000_000));
+  });
+});
+
+describe('a journal that was deleted on the machine', () => {
+  async function loseJournal() {
+    const host = machine();
+    const files = filesOf(await host.open());
+    files.writeFile('/note', encodeText('precious'));
+    await files.sync();
+    const [file = ''] = await host.disk().list('');
+    await host.disk().remove(file);
+    return { host, files, file };
+  }
+
+  it('is reported, unlike that of a disk that is new or was removed', async () => {
+    const { host, file } = await loseJournal();
+    filesOf(await host.open('removed')).makeFolder('/x');
+    await host.open('unused');
+    await host.clock.advance(200);
+    await host.disks().remove('claim', 'removed');
+    host.crash();
+    for (const name of ['data', 'removed', 'unused', 'new']) await host.open(name);
+    expect(host.damages).toEqual([
+      `${file} is missing. The files that were in the volume are lost, and it starts empty`,
+    ]);
+  });
+
+  it('is written whole by the next save, if the lab still has its files', async () => {
+    const { host, files } = await loseJournal();
+    files.makeFolder('/x');
+    await files.sync();
+    host.crash();
+    expect([listing(filesOf(await host.open())), host.damages]).toEqual([listing(files), []]);
   });
 });
 

@@ -2,7 +2,7 @@ import { scaleSubresource } from '../define-resource.ts';
 import { invalid } from '../field-error.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
-import { flag, int32, objectOf, text } from '../schema/open-api-parts.ts';
+import { flag, int32, objectOf, text, texts } from '../schema/open-api-parts.ts';
 import { defineLabResource, labStrategy } from './define-lab-resource.ts';
 import { controlPlaneCounts, controlPlaneName } from './names-and-limits.ts';
 
@@ -16,7 +16,16 @@ export interface ControlPlane extends KubernetesObject {
     readonly quorum: number;
     readonly hasQuorum: boolean;
     readonly message?: string;
+    readonly disk?: DiskTrouble;
   };
+}
+
+/** What the computer's disks refuse. */
+export interface DiskTrouble {
+  /** The folders whose disks are full: the lab's own, and those that Docker's containers have mounted. */
+  readonly fullFolders: readonly string[];
+  /** Why the only member of etcd takes no more writes until the lab restarts. */
+  readonly storeFailure?: string;
 }
 
 const schema = objectOf(
@@ -31,6 +40,12 @@ const schema = objectOf(
       quorum: int32('How many members must agree to a write: more than half.'),
       hasQuorum: flag('True if etcd has a leader that reaches that many.'),
       message: text('Why the last change of the number has failed.'),
+      disk: objectOf("What the computer's disks refuse. Absent if they work.", {
+        fullFolders: texts(
+          "The folders whose disks are full: the lab's own, and those that Docker's containers have mounted.",
+        ),
+        storeFailure: text('Why etcd takes no more writes until the lab restarts.'),
+      }),
     }),
   },
 );

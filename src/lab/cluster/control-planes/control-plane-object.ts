@@ -2,6 +2,7 @@ import { messageOf } from '../../../base/index.ts';
 import {
   type ControlPlane,
   controlPlaneName,
+  type DiskTrouble,
   forbidden,
   formatTime,
   newInvalidError,
@@ -11,8 +12,15 @@ import type { ControlPlanes } from './control-planes.ts';
 import type { EtcdWorld } from './etcd-home.ts';
 import { labObject, liveObjects } from './live-objects.ts';
 
+/** No event says that a disk has become full, or has room again. */
+const diskPollMs = 2_000;
+
 /** The resource controlplanes. It answers at once, and then changes the number. */
-export function controlPlaneObject(planes: ControlPlanes, { clock, machineClock }: EtcdWorld): ComputedResource {
+export function controlPlaneObject(
+  planes: ControlPlanes,
+  { clock, machineClock }: EtcdWorld,
+  diskTrouble: () => DiskTrouble | undefined,
+): ComputedResource {
   let written: Pick<ControlPlane, 'apiVersion' | 'kind' | 'metadata'> = labObject(
     'ControlPlane',
     controlPlaneName,
@@ -25,10 +33,18 @@ export function controlPlaneObject(planes: ControlPlanes, { clock, machineClock 
   const make = (): readonly ControlPlane[] => {
     const { quorum, hasQuorum, planes: all } = planes;
     const readyReplicas = all.filter((plane) => planes.isServing(plane) && plane.isReachable).length;
-    const status = { replicas: all.length, readyReplicas, quorum, hasQuorum, ...(message && { message }) };
+    const disk = diskTrouble();
+    const status = {
+      replicas: all.length,
+      readyReplicas,
+      quorum,
+      hasQuorum,
+      ...(message && { message }),
+      ...(disk && { disk }),
+    };
     return [{ ...written, spec: { replicas: wanted ?? all.length }, status }];
   };
-  const live = liveObjects({ clock: machineClock, make, planes });
+  const live = liveObjects({ clock: machineClock, make, planes, pollMs: diskPollMs });
   /** The wish may change again meanwhile. */
   const follow = async () => {
     try {

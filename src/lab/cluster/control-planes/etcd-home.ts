@@ -27,6 +27,8 @@ export interface EtcdHome {
    * or the process dies, the old ones stay.
    */
   move(world: EtcdWorld, contents: Contents, count: number): Promise<Members>;
+  /** Why the disk has refused a write of the only member, if it has. Members with Raft tell their own failures. */
+  readonly failure?: () => string | undefined;
 }
 
 /** Keeps everything in memory. It begins with `first`, which its owner closes, or else with an empty store. */

@@ -44,6 +44,7 @@ interface FolderHomeOptions {
  */
 export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: FolderHomeOptions): EtcdHome {
   let isFullSaid = false;
+  let failure: string | undefined;
   const onFull = () => {
     if (!isFullSaid)
       log(`${storeFolder}: database space exceeded. Nothing new can be stored until you delete objects.`);
@@ -52,7 +53,9 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
   const openStore = (machineClock: Clock, options: Partial<DiskStoreOptions>) =>
     openStoreIn(disk, machineClock, log, options);
   const openOne = async ({ clock, machineClock }: EtcdWorld) => {
+    failure = undefined;
     const onFailure = (cause: string) => {
+      failure = cause;
       log(
         `${storeFolder}: nothing can be written any more: ${cause}. Remove the cause and start the cluster again. All that was acknowledged is safe.`,
       );
@@ -126,6 +129,7 @@ export function folderHome({ disk, hadData, salvage, log, onDiskFailure }: Folde
     );
 
   return {
+    failure: () => failure,
     async open(world) {
       const inUse = await disk.read(inUseFile);
       // A lab that never had Raft has no such file.

@@ -15,20 +15,30 @@ interface LiveOptions<T> {
   readonly make: () => readonly T[];
   /** It is only observed while somebody watches. */
   readonly planes: ControlPlanes;
+  /** While somebody watches, the objects are also made so often. */
+  readonly pollMs?: number;
 }
 
 /** Objects that are made when somebody reads them, and again after changes of the control planes while somebody watches. */
-export function liveObjects<T extends KubernetesObject>({ clock, make, planes }: LiveOptions<T>) {
+export function liveObjects<T extends KubernetesObject>({ clock, make, planes, pollMs }: LiveOptions<T>) {
   const shown = new ShownObjects();
   let watchers = 0;
   let following: Disposable | undefined;
   let timer: Disposable | undefined;
+  let poll: Disposable | undefined;
   const list = () => {
     timer?.dispose();
     timer = undefined;
     const objects = make();
     shown.set(objects.map((object) => ({ object })));
     return objects.map(({ metadata }) => shown.get(metadata.name) as T);
+  };
+  const keepPolling = () => {
+    if (pollMs === undefined) return;
+    poll = clock.schedule(pollMs, () => {
+      keepPolling();
+      list();
+    });
   };
   return {
     get revision() {
@@ -40,11 +50,13 @@ export function liveObjects<T extends KubernetesObject>({ clock, make, planes }:
     watch(listener): Disposable {
       list(); // the new watcher must not get older changes
       const watch = shown.watch(listener);
+      if (watchers === 0) keepPolling();
       if (watchers++ === 0) following = planes.observe(() => (timer ??= clock.schedule(tellMs, list)));
       return toDisposable(() => {
         watch.dispose();
         if (--watchers > 0) return;
         following?.dispose();
+        poll?.dispose();
         timer?.dispose();
         timer = undefined;
       });

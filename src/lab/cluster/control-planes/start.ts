@@ -1,4 +1,4 @@
-import type { ComponentHealth } from '../../../kubernetes/api/index.ts';
+import type { ComponentHealth, DiskTrouble } from '../../../kubernetes/api/index.ts';
 import { type ApiServerOptions, createApiServer, createRecords } from '../../../control-plane/apiserver/index.ts';
 import { type Etcd, isSharedStore, type Store } from '../../../control-plane/etcd/index.ts';
 import { ControlPlanes } from './control-planes.ts';
@@ -15,12 +15,22 @@ interface StartOptions extends Omit<PlaneDeps, 'createServer'> {
   /** Undefined: as many as the home has. */
   readonly count: number | undefined;
   readonly checkStore: ((store: Store) => Promise<void>) | undefined;
+  /** The folders whose disks are full now. */
+  readonly fullFolders: () => readonly string[];
   /** The settings of every API server. */
   readonly apiServer: Omit<ApiServerOptions, 'world' | 'store'>;
 }
 
 /** Opens etcd and starts the API servers. No scheduler or controller manager runs yet. `stop` ends all of it. */
-export async function startControlPlanes({ world, store, count, checkStore, apiServer, ...deps }: StartOptions) {
+export async function startControlPlanes({
+  world,
+  store,
+  count,
+  checkStore,
+  fullFolders,
+  apiServer,
+  ...deps
+}: StartOptions) {
   const planes: ControlPlanes = new ControlPlanes(await openEtcd(world, store, count), world.machineClock, {
     ...deps,
     createServer: (store, log) =>
@@ -43,9 +53,14 @@ export async function startControlPlanes({ world, store, count, checkStore, apiS
     onProblem: (line) => deps.logsOf(1)['kube-apiserver'].error(line),
   });
   const entries = new EntryObjects(planes, world);
+  const diskTrouble = (): DiskTrouble | undefined => {
+    const storeFailure = 'open' in store && planes.planes.length === 1 ? store.failure?.() : undefined;
+    const trouble = { fullFolders: fullFolders(), ...(storeFailure && { storeFailure }) };
+    return trouble.fullFolders.length > 0 || storeFailure ? trouble : undefined;
+  };
   const labResources = new Map([
     ...(apiServer.labResources ?? []),
-    ['controlplanes.lab.drydock.dev', controlPlaneObject(planes, world)],
+    ['controlplanes.lab.drydock.dev', controlPlaneObject(planes, world, diskTrouble)],
     ['raftmembers.lab.drydock.dev', memberObjects(planes, world)],
     ['raftentries.lab.drydock.dev', entries.resource],
   ]);

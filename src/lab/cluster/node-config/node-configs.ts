@@ -109,7 +109,7 @@ export class NodeConfigs {
     const index = (nodeNumber(name) ?? 1) - 1;
     const disk = await cluster.disks.open('node', name);
     const machineId = machines.running(name)?.service.kubelet?.machineId ?? random.uuid();
-    disk.volume.beyondLimits(() => nodeFiles(disk.volume, name, machineId, clock.nowMs()));
+    nodeFiles(disk.volume, name, machineId, clock.nowMs());
     const identity = { name, ip: nodeSettings(index).internalIp, isControlPlane: index === 0 };
     const noteChanged = (isChanged: boolean) => this.noteChanged(name, isChanged);
     const node = new OpenedNode(identity, disk, { cluster, machines, parts, noteChanged });

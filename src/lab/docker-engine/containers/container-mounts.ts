@@ -93,8 +93,12 @@ export async function openMount(
     try {
       const folder = await around.openFolder(spec.Source);
       const part = folder.onlyFile === undefined ? {} : { subPath: folder.onlyFile };
-      const bound = await bindFolder(folder, around.pause);
-      return { ...mount, ...part, volume: bound.volume, save: bound.save, bound };
+      const bound = await bindFolder(
+        folder,
+        around.pause,
+        around.world.disk.reserve.createReservationsFor(spec.Source, folder),
+      );
+      return { ...mount, ...part, volume: bound.volume, save: bound.save, release: bound.release, bound };
     } catch (error) {
       return refuse(400, `error while mounting '${spec.Source}': ${messageOf(error)}`);
     }

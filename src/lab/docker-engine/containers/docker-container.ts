@@ -20,12 +20,12 @@ import {
   FileSystem,
   type FileSystemNode,
   type FolderNode,
-  isDiskFull,
   parseSignal,
   type SignalName,
   toMountPoint,
 } from '../../../linux/kernel/index.ts';
 import { type SignalNote, stopQuietMs } from '../../../kubernetes/api/index.ts';
+import { isDiskFull } from '../../../platform/index.ts';
 import { shortId } from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -131,6 +131,7 @@ export class DockerContainer {
   async removeFiles(): Promise<void> {
     const { saveRetries, around } = this.engine;
     if (this.unsavedFiles !== undefined) await saveRetries.cancel(this.unsavedFiles.layer.save);
+    this.unsavedFiles?.layer.release?.();
     await this.logFile.remove();
     await around.world.disk.remove(`layers/${this.id}.tar`);
   }
@@ -148,6 +149,7 @@ export class DockerContainer {
       if (engine.containers.get(this.id).task !== undefined) return;
       if (engine.containers.isClosing) refuse(503, serverText('the lab is stopping'));
       this.restartTimer?.dispose();
+      engine.saveRetries.reserveRoom();
       const running = new DisposableStore();
       this.observeRun(running);
       running.add(toDisposable(() => engine.bridges.leave(this.id)));
@@ -185,7 +187,9 @@ export class DockerContainer {
         this.exited = task.exited.then(() => this.inTurn(() => this.finish(task, running))).catch(this.report);
         this.watch([{ ...layer, isBind: false }, ...mounts], running);
       } catch (error) {
+        const opened = this.open;
         this.endRun(running);
+        if (opened !== undefined) this.dropIdle([opened.layer, ...opened.mounts]);
         record.startsWithLab = false;
         if (record.state === 'restarting') record.state = 'exited';
         record.exitCode = /not found|no such file/.test(messageOf(error)) ? 127 : 128;
@@ -264,7 +268,11 @@ export class DockerContainer {
       const points = mounts.map((mount) => [mount.containerPath, toMountPoint(mount, () => mount.volume, 0)] as const);
       void this.task?.system.files; // until these are made, programs read the image's own files
       const copied = new Set<FileSystemNode>();
-      const result = await work(new FileSystem(layer.volume, new Map(points), () => this.nowMs()), copied);
+      const files = new FileSystem(layer.volume, new Map(points), () => this.nowMs());
+      const result = await work(files, copied).catch((error: unknown) => {
+        this.dropIdle([layer, ...mounts]);
+        throw error;
+      });
       await layer.save();
       this.fileAccessCount++;
       for (const saved of await Promise.allSettled(
@@ -330,8 +338,10 @@ export class DockerContainer {
     const root = await format.treeOf(images.get(this.record.imageId));
     const owner = { record: this.record, save: containers.records.save };
     const layer = await openKeptTree(around, `layers/${this.id}.tar`, root, owner);
-    if (this.isBuildStep) this.buildStepFiles = { root, layer: { ...layer, save: async () => undefined } };
-    return this.buildStepFiles ?? { root, layer };
+    if (!this.isBuildStep) return { root, layer };
+    layer.volume.reserveRoom = undefined;
+    this.buildStepFiles = { root, layer: { ...layer, save: async () => undefined } };
+    return this.buildStepFiles;
   }
 
   private async openFiles() {
@@ -378,6 +388,14 @@ export class DockerContainer {
     void Promise.all([...trees.map(keepSaving), keepChecking()]);
   }
 
+  /** Gives back the room of the trees that no container uses and no retry will save. */
+  private dropIdle(trees: readonly KeptTree[]): void {
+    const { containers, saveRetries } = this.engine;
+    const used = containers.all.flatMap(({ open }) => (open === undefined ? [] : [open.layer, ...open.mounts]));
+    for (const tree of trees)
+      if (!saveRetries.has(tree.save) && !used.some(({ volume }) => volume === tree.volume)) tree.release?.();
+  }
+
   private endRun(running: DisposableStore): void {
     running.dispose();
     this.log.end(this.nowMs());
@@ -390,6 +408,7 @@ export class DockerContainer {
     this.log.closeLines(this.nowMs());
     if (!this.isBuildStep) await this.logFile.flush();
     this.endRun(running);
+    this.dropIdle(open?.mounts.filter(({ isBind }) => isBind) ?? []);
     const { exitCode = 0, reason } = state;
     const { Name, MaximumRetryCount } = record.host.RestartPolicy;
     const retries = Name === 'on-failure' && exitCode !== 0 && record.restartCount < (MaximumRetryCount || Infinity);

@@ -6,14 +6,15 @@ import {
   folderName,
   Volume,
 } from '../../../linux/kernel/index.ts';
-import type { MachineFolder } from '../../../platform/index.ts';
+import type { MachineFolder, Reservation } from '../../../platform/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
 import { type Agreement, carryOut, type Failures, spareName } from './carry-out.ts';
 import { changesOf, emptyTree, filesOf, putNode, removeAll, type TreeEntry, treeBytesMax } from './file-tree.ts';
 import type { KeptTree } from './kept-tree.ts';
+import { reserveTree } from './reserve-tree.ts';
 
-export interface BoundFolder extends KeptTree {
+export interface BoundFolder extends Required<KeptTree> {
   /**
    * Like `save`, after `docker cp`. Rejects with 409 only if files of this copy can't be written to the user's folder.
    * They are then taken back, so that they don't fail every later save.
@@ -30,25 +31,22 @@ export interface BoundFolder extends KeptTree {
 
 /**
  * A folder of the user as a volume: `docker run -v ./site:/site`. `save` carries changes both ways. If both sides have
- * changed a file, the user's wins.
+ * changed a file, the user's wins. The container's changes need room in the `reservations`.
  */
-export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<BoundFolder> {
+export async function bindFolder(
+  folder: MachineFolder,
+  pause: Pause,
+  reservations: readonly Reservation[] = [],
+): Promise<BoundFolder> {
   const volume = new Volume(undefined, { bytesMax: treeBytesMax });
+  const room = reserveTree(volume, reservations);
   const files = filesOf(volume);
+  // What only makes the volume equal to the user's folder needs no room there.
+  const remove = (path: string) => room.bypass(pause, (paused) => removeAll(files, path, paused));
   const agreed = new Map<string, Agreement>();
   const modes = new WeakMap<FileSystemNode, number>();
-  // New content can have the old time and length, as after docker cp.
-  const writes = new WeakMap<FileSystemNode, number>();
   const neighbours = new Set<{ readonly neighbour: BoundFolder }>();
-  let removedNames = 0;
-  volume.watcher = {
-    nodeChanged(node, name) {
-      if (node.kind === 'folder' && name !== undefined && node.entries.get(name) === undefined) removedNames++;
-    },
-    bytesChanged: (node) => writes.set(node, (writes.get(node) ?? 0) + 1),
-  };
-  const versionOf = (node: FileSystemNode) =>
-    node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes} ${writes.get(node)}` : '';
+  const { versionOf, countRemovedNames } = watchChanges(volume);
 
   /** True if the container has moved the folder of this path, or has put a link in its place. */
   const isDisplaced = (path: string) => files.find(folderName(`/${path}`))?.path !== folderName(`/${path}`);
@@ -63,10 +61,10 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     for (const { path, node } of [{ path: place, node: there }, ...below]) {
       if (node?.kind === 'file') dropped.add(node);
       if (!mayBeOnlyCopy(node) || files.find(`/${path}`, false)?.node !== node) continue;
-      files.rename(`/${path}`, `/${spareName(path, isFree)}`);
+      volume.beyondLimits(() => files.rename(`/${path}`, `/${spareName(path, isFree)}`));
       await pause();
     }
-    await removeAll(files, `/${place}`, pause);
+    await remove(`/${place}`);
   };
   /** A file that is not saved yet may have been moved here from a neighbour, which will then remove its own. */
   const findOnlyCopies = () => {
@@ -98,12 +96,12 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
         await clear(path, mayBeOnlyCopy);
       agreed.delete(path);
       try {
-        await putNode(files, place, node, pause);
+        await room.bypass(pause, (paused) => putNode(files, place, node, paused));
         const { node: own } = files.get(place);
         agreed.set(path, { outside: version, inside: versionOf(own), node: own });
         modes.set(own, mode);
       } catch (error) {
-        await removeAll(files, place, pause); // an older or empty file must not be carried out
+        await remove(place); // an older or empty file must not be carried out
         failure ??= new Error(`${path}: ${messageOf(error)}`);
       }
     }
@@ -114,13 +112,13 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     if (failure !== undefined) throw failure;
   };
   const listInside = async () => {
-    const [entries, before]: [TreeEntry[], number] = [[], removedNames];
+    const [entries, before]: [TreeEntry[], number] = [[], countRemovedNames()];
     for (const entry of changesOf(volume.root)) {
       entries.push(entry);
       await pause();
     }
     // A file that was moved during a pause may be missing, and would be removed. Then look again without pauses.
-    return removedNames === before ? entries : [...changesOf(volume.root)];
+    return countRemovedNames() === before ? entries : [...changesOf(volume.root)];
   };
   /** The user's files that a tree no longer has. Empty without neighbours. */
   const leaving = (tree: readonly TreeEntry[]) => {
@@ -130,11 +128,14 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   };
   let held = new Set<FileSystemNode>();
   const carry = (failures: Failures, released?: ReadonlySet<FileSystemNode>) =>
-    carryIn().finally(async () => {
-      const tree = await listInside();
-      held = new Set(leaving(tree).filter((node) => !released?.has(node)));
-      return carryOut({ folder, agreed, modes, versionOf, held }, tree, failures);
-    });
+    room.spend(() =>
+      carryIn().finally(async () => {
+        failures.clear(); // those of an earlier try
+        const tree = await listInside();
+        held = new Set(leaving(tree).filter((node) => !released?.has(node)));
+        return carryOut({ folder, agreed, modes, versionOf, held }, tree, failures);
+      }),
+    );
   /** Saves, and returns what could not be written. The container's own saves report the other errors. */
   const tryToCarry = async () => {
     const failures: Failures = new Map();
@@ -147,7 +148,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     const refused = [...(await tryToCarry())].filter(([, { node }]) => copied.has(node));
     const [first] = refused;
     if (first === undefined) return;
-    for (const [path] of refused) await removeAll(files, `/${path}`, pause);
+    for (const [path] of refused) await remove(`/${path}`);
     // What is missing now comes back from the user's folder. Otherwise the next save would remove it there.
     for (const path of agreed.keys()) if (files.find(`/${path}`, false) === undefined) agreed.delete(path);
     await tryToCarry();
@@ -166,6 +167,7 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
   return {
     volume,
     save,
+    release: room.release,
     saveWrites: () => inTurn(() => carry(new Map())),
     addNeighbour(neighbour) {
       const entry = { neighbour }; // two containers may name the same one
@@ -178,4 +180,20 @@ export async function bindFolder(folder: MachineFolder, pause: Pause): Promise<B
     },
     saveCopy: (copied) => inTurn(() => saveCopy(copied)),
   };
+}
+
+/** Follows the changes of a volume. `versionOf` changes when a file does. */
+function watchChanges(volume: Volume): { versionOf(node: FileSystemNode): string; countRemovedNames(): number } {
+  // New content can have the old time and length, as after docker cp.
+  const writes = new WeakMap<FileSystemNode, number>();
+  let removedNames = 0;
+  volume.watcher = {
+    nodeChanged(node, name) {
+      if (node.kind === 'folder' && name !== undefined && node.entries.get(name) === undefined) removedNames++;
+    },
+    bytesChanged: (node) => writes.set(node, (writes.get(node) ?? 0) + 1),
+  };
+  const versionOf = (node: FileSystemNode) =>
+    node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes} ${writes.get(node)}` : '';
+  return { versionOf, countRemovedNames: () => removedNames };
 }

@@ -4,6 +4,7 @@ import { DockerError, refuse } from '../docker-error.ts';
 import { type Pause, salvageCommand, type Surroundings } from '../engine-options.ts';
 import { digestOf } from './blobs.ts';
 import { changesOf, filesOf, slicesOf, treeBytesMax } from './file-tree.ts';
+import { reserveTree } from './reserve-tree.ts';
 import { isSealBroken, sealed } from './sealed-tar.ts';
 import { readTar, writeTar } from './tar-archive.ts';
 
@@ -12,6 +13,8 @@ export interface KeptTree {
   readonly volume: Volume;
   /** Writes what has changed to disk. */
   save(): Promise<void>;
+  /** Gives back the room that unsaved changes hold on disk. Call it if they are dropped. */
+  readonly release?: () => void;
 }
 
 /** The table row of a container or a volume. It remembers that their file exists, so that its loss is noticed. */
@@ -60,14 +63,18 @@ export async function openKeptTree(
   };
   let saved = await digestOf(marks(), pause);
   const inTurn = createMutex();
+  const room = reserveTree(volume, [world.disk.reserve.createReservation()]);
   return {
     volume,
+    release: room.release,
     save: () =>
-      inTurn(async () => {
-        const now = await digestOf(marks(), pause);
-        if (now !== saved) await write();
-        saved = now;
-      }),
+      inTurn(() =>
+        room.spend(async () => {
+          const now = await digestOf(marks(), pause);
+          if (now !== saved) await write();
+          saved = now;
+        }),
+      ),
   };
 }
 

@@ -1,4 +1,4 @@
-import { codeOf } from '../../../base/index.ts';
+import { isDiskFull } from '../../../platform/index.ts';
 import type { User } from '../process/capabilities.ts';
 import { checkRemoval, checkRights, giveTo, mayChangeOwner, mayRead, mayWrite, owns } from './file-rights.ts';
 import { baseName, folderName, isDotName, joinPath, withoutEndSlashes } from './path.ts';
@@ -42,9 +42,6 @@ export type FileAccess = 'found' | 'missing' | 'hidden' | 'opened' | 'listed' | 
 const nameLengthMax = 255;
 
 let temporaryCount = 0;
-
-/** True if a write to the machine's disk has failed for lack of space. */
-export const isDiskFull = (error: unknown): boolean => codeOf(error) === 'ENOSPC' || codeOf(error) === 'EDQUOT';
 
 /**
  * The files that a container sees: its own layer, the image below it, and mounts. All paths are absolute. Throws
@@ -217,6 +214,7 @@ export class FileSystem {
     this.create(path, (volume) => {
       if (volume !== lastStep(from).volume) throw new FileError('EXDEV');
       if (node.kind !== 'file' || volume.move !== undefined) return node;
+      volume.demandRoom(node.lengthBytes);
       volume.take(node.lengthBytes);
       node.names = (node.names ?? 1) + 1;
       return node;
@@ -264,6 +262,7 @@ export class FileSystem {
     const isInMemory = last.volume.move === undefined;
     if (isInMemory && last.node.kind === 'folder' && last.node.entries.size > 0) throw new FileError('ENOTEMPTY');
     checkRemoval(this.user, steps);
+    if (!last.readOnly) last.volume.demandRoom(-1 - ownBytes(last));
     const folder = takeFromFolder(steps, last);
     this.onAccess?.('removed', last.path);
     last.volume.give(linkBytes(last.node));
@@ -294,6 +293,7 @@ export class FileSystem {
       const [folder, newFolder] = [ownFolderAt(source.slice(0, -1)), ownFolderAt(goal)];
       return last.volume.move(folder, last.name, newFolder, baseName(to));
     }
+    last.volume.demandRoom(); // once, so that no refusal comes between the steps below
     if (target !== undefined) {
       const old = lastStep(target);
       if (old.name === last.name && isAt(target.at(-2), source.at(-2))) return;
@@ -316,7 +316,7 @@ export class FileSystem {
   changeOwner(path: string, uid: number | undefined, gid: number | undefined, follow = true): void {
     const steps = walkTo(this, path, follow);
     if (!mayChangeOwner(this.user, lastStep(steps).node, uid, gid)) throw new FileError('EPERM');
-    const node = ownLast(steps);
+    const node = ownToChange(steps);
     setOwner(node, uid ?? node.uid ?? 0, gid ?? node.gid ?? 0);
   }
 
@@ -346,12 +346,12 @@ export class FileSystem {
   changeMode(path: string, mode: number): void {
     const steps = walkTo(this, path, true);
     if (!owns(this.user, lastStep(steps).node)) throw new FileError('EPERM');
-    const node = ownLast(steps);
+    const node = ownToChange(steps);
     if (node.kind === 'file' || node.kind === 'folder') node.mode = mode;
   }
 
   setModified(path: string, modifiedAtMs: number, follow = true): void {
-    const node = ownLast(walkTo(this, path, follow));
+    const node = ownToChange(walkTo(this, path, follow));
     if (node.kind !== 'device') node.modifiedAtMs = modifiedAtMs;
   }
 
@@ -398,6 +398,7 @@ export class FileSystem {
         isMoved,
       );
     this.checkUse(parent, mayWrite, path);
+    if (!isMoved && !parent.readOnly) parent.volume.demandRoom();
     const folder = ownFolderAt(steps);
     const node = make(parent.volume, folder);
     parent.volume.countNode(isMoved ? 0 : linkBytes(node));
@@ -439,6 +440,19 @@ function ownFolderAt(steps: Step[]): FolderNode {
   return node;
 }
 
+/** The bytes that the removal of a step's file gives back. */
+const ownBytes = ({ node, volume }: Step): number =>
+  node.kind === 'file' && node.owner === volume ? node.lengthBytes : 0;
+
+/** Like ownLast, for a caller that is about to change the node's owner, mode or time. */
+function ownToChange(steps: Step[]): FileSystemNode {
+  const { volume, readOnly } = lastStep(steps);
+  if (!readOnly) volume.demandRoom();
+  const node = ownLast(steps);
+  volume.watcher?.nodeChanged(node);
+  return node;
+}
+
 /** Copies everything on the way to the last step that the volume does not own yet. Returns the last node. */
 function ownLast(steps: Step[]): FileSystemNode {
   const last = lastStep(steps);
@@ -464,7 +478,6 @@ function ownLast(steps: Step[]): FileSystemNode {
     }
     step.node = owned;
   }
-  last.volume.watcher?.nodeChanged(last.node); // the caller is about to change it
   return last.node;
 }
 

@@ -22,6 +22,9 @@ const layerBytesMax = 256 * 1024 * 1024;
 const volumeNodesMax = 50_000;
 /** What a file, folder or link counts in a pool, besides its content. */
 const nodeBytes = 512;
+/** What a saved volume adds at most: headers to the content, and the name and the padding to each node. */
+const storedFactor = 1.05;
+const storedNodeBytes = 2048;
 
 /** A limit that several volumes share. */
 export interface VolumePool {
@@ -54,6 +57,11 @@ export class Volume {
   sync: (() => Promise<void>) | undefined;
   /** The same for a volume that is saved as a whole. That takes too long for each fsync, so only `sync` waits for it. */
   slowSync: (() => Promise<void>) | undefined;
+  /**
+   * Reserves room on the machine's disk for a change of so many bytes. They are negative for a removal. False: the
+   * change could not be saved. Undefined: the volume is only in memory.
+   */
+  reserveRoom: ((bytes: number) => boolean) | undefined;
   /** Is told before the volume grows, and when it refuses to. */
   onGrowth: ((isFull: boolean) => void) | undefined;
   /** Only a volume whose files are not in memory has this. It renames in one step. Throws FileError. */
@@ -85,6 +93,16 @@ export class Volume {
   /** What the volume counts in its pool. */
   get weightBytes(): number {
     return this.usedBytes + this.madeNodes * nodeBytes;
+  }
+
+  /** The most that a file with the whole volume needs, be it a journal or a tar archive. */
+  get storedBytesMax(): number {
+    return Math.ceil(this.usedBytes * storedFactor) + (this.madeNodes + 1) * storedNodeBytes;
+  }
+
+  /** Call it before each change. Throws ENOSPC if the machine's disk has no room to save that change. */
+  demandRoom(bytes = 0): void {
+    if (this.reserveRoom?.(bytes) === false && this.isLimited) throw new FileError('ENOSPC');
   }
 
   /** Lets `fill` put back earlier files, without limits, and then counts them. */
@@ -138,6 +156,7 @@ export class Volume {
   ownFile(node: FileNode): FileNode {
     if (node.owner === this) return node;
     if (node.generate !== undefined) throw new FileError('EACCES');
+    this.demandRoom(node.lengthBytes);
     this.take(node.lengthBytes);
     const copy = createFileNode(this, node.data.slice(0, node.lengthBytes), node.mode, node.modifiedAtMs);
     setOwner(copy, node.uid ?? 0, node.gid ?? 0);
@@ -175,6 +194,7 @@ export class Volume {
   writeAt(node: FileNode, position: number, chunk: Uint8Array, nowMs: number): void {
     const end = position + chunk.length;
     if (end > volumeBytesMax) this.refuse(`a file in memory may have ${volumeBytesMax / 1024 ** 2} MiB`);
+    this.demandRoom(end - Math.min(position, node.lengthBytes));
     if (end > node.lengthBytes) this.take((end - node.lengthBytes) * (node.names ?? 1));
     this.watcher?.bytesChanged(node, Math.min(position, node.lengthBytes), end);
     if (end > node.data.length) {
@@ -199,6 +219,7 @@ export class Volume {
   /** Gives a file new content in one step, without copying it. Throws ENOSPC, and has then changed nothing. */
   replace(node: FileNode, data: Uint8Array): void {
     const growth = (data.length - node.lengthBytes) * (node.names ?? 1);
+    this.demandRoom(data.length);
     if (growth > 0) this.take(growth);
     else this.give(-growth);
     [node.data, node.lengthBytes] = [data, data.length];
@@ -212,6 +233,7 @@ export class Volume {
   }
 
   truncate(node: FileNode, lengthBytes: number, nowMs: number): void {
+    if (lengthBytes <= node.lengthBytes) this.demandRoom(lengthBytes - node.lengthBytes);
     if (lengthBytes < node.lengthBytes) {
       this.give((node.lengthBytes - lengthBytes) * (node.names ?? 1));
       node.data = node.data.slice(0, lengthBytes);

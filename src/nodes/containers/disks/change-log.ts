@@ -32,14 +32,20 @@ interface Changed {
 }
 
 const blockBytes = 4096;
+/** The most that the records of a node, of a name and of a block take in a journal. */
+const recordBytesMax = { node: 512, name: 2048, block: blockBytes + 128 };
 
 /** Remembers which parts of a volume have changed, and turns them into records and back. */
 export class ChangeLog implements VolumeWatcher {
+  /** The most that the records of the changes take. It only grows: the journal subtracts what it has saved. */
+  changedBytes = 0;
   private readonly volume: Volume;
   private readonly onChange: () => void;
   private readonly changed = new Map<FileSystemNode, Changed>();
   private numbers = new WeakMap<FileSystemNode, number>();
   private lastNumber = 0;
+  /** The changes of nodes that have no number yet. They are noted only to be counted once. */
+  private changedNew = new WeakMap<FileSystemNode, Changed>();
 
   constructor(volume: Volume, onChange: () => void) {
     this.volume = volume;
@@ -47,13 +53,17 @@ export class ChangeLog implements VolumeWatcher {
   }
 
   nodeChanged(node: FileSystemNode, name?: string): void {
-    const changed = this.mark(node);
-    if (name !== undefined) changed?.names.add(name);
+    const { names } = this.mark(node);
+    if (name === undefined || names.has(name)) return;
+    names.add(name);
+    this.changedBytes += recordBytesMax.name;
   }
 
   bytesChanged(node: FileSystemNode, from: number, to: number): void {
-    const blocks = this.mark(node)?.blocks;
-    for (let block = Math.floor(from / blockBytes); block * blockBytes < to; block++) blocks?.add(block);
+    const { blocks } = this.mark(node);
+    const before = blocks.size;
+    for (let block = Math.floor(from / blockBytes); block * blockBytes < to; block++) blocks.add(block);
+    this.changedBytes += (blocks.size - before) * recordBytesMax.block;
   }
 
   /** Forgets all earlier records: the next ones describe the whole volume. */
@@ -85,6 +95,7 @@ export class ChangeLog implements VolumeWatcher {
           yield { node: number, at, bytes: node.data.subarray(at, Math.min(at + blockBytes, node.lengthBytes)) };
       }
     }
+    this.changedNew = new WeakMap();
   }
 
   /**
@@ -116,12 +127,15 @@ export class ChangeLog implements VolumeWatcher {
     };
   }
 
-  /** A node without a number needs no mark: it is recorded whole when its folder is. */
-  private mark(node: FileSystemNode): Changed | undefined {
+  /** A node without a number is recorded whole when its folder is. */
+  private mark(node: FileSystemNode): Changed {
     this.onChange();
-    if (!this.numbers.has(node)) return undefined;
-    let changed = this.changed.get(node);
-    if (changed === undefined) this.changed.set(node, (changed = { names: new Set(), blocks: new Set() }));
+    const all = this.numbers.has(node) ? this.changed : this.changedNew;
+    let changed = all.get(node);
+    if (changed === undefined) {
+      all.set(node, (changed = { names: new Set(), blocks: new Set() }));
+      this.changedBytes += recordBytesMax.node;
+    }
     return changed;
   }
 

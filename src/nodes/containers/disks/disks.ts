@@ -1,5 +1,5 @@
 import { type Disposable, Emitter, encodeText, messageOf, toDisposable } from '../../../base/index.ts';
-import { sha256 } from '../../../platform/index.ts';
+import { type Disk, sha256 } from '../../../platform/index.ts';
 import { FileError, Volume, type VolumePool } from '../../../linux/kernel/index.ts';
 import { Journal, type JournalPlace } from './journal.ts';
 import { NodeSecrets } from './node-secrets.ts';
@@ -12,6 +12,12 @@ const emptyDiskBytes = 16 * 1024;
 
 /** Whose disk it is: that of a claim by its volumeHandle, of a node by its name, or of an NFS server by its address. */
 export type DiskKind = 'claim' | 'node' | 'nfs';
+
+/** Where the lab's disks are kept. */
+export interface DisksPlace extends JournalPlace {
+  /** Has an empty file for each disk that was saved, so that the loss of that disk's file is noticed. */
+  readonly inventory?: Disk | undefined;
+}
 
 /** Files that outlive pods, and the lab. */
 export class LabDisk {
@@ -68,7 +74,9 @@ export class Disks {
   /** Fires with the volumeHandle of a claim's disk that was made larger. */
   readonly grown = new Emitter<string>();
   readonly nodeSecrets: NodeSecrets;
-  private readonly place: JournalPlace | undefined;
+  private readonly place: DisksPlace | undefined;
+  /** The files in the inventory. */
+  private readonly saved = new Set<string>();
   private readonly pool: VolumePool = { usedBytes: 0, bytesMax: allDisksBytesMax };
   private readonly byFile = new Map<string, LabDisk>();
   /** What each opened disk is called in messages, by its file. */
@@ -76,8 +84,8 @@ export class Disks {
   private loading: Promise<void> | undefined;
 
   /** Without a place, the files end with the lab. */
-  constructor(place?: JournalPlace) {
-    this.place = place;
+  constructor(place?: DisksPlace) {
+    this.place = place && { ...place, onWritten: (file) => this.noteSaved(file) };
     this.nodeSecrets = new NodeSecrets(place?.disk, place?.onDamage);
   }
 
@@ -89,7 +97,9 @@ export class Disks {
     const known = this.byFile.get(file);
     if (known !== undefined) return known;
     if (this.pool.usedBytes + emptyDiskBytes > this.pool.bytesMax) throw new FileError('ENOSPC');
-    return this.add(file, new LabDisk(file, this.pool, this.place));
+    const disk = new LabDisk(file, this.pool, this.place);
+    if (this.saved.has(file)) disk.journal?.reportMissing();
+    return this.add(file, disk);
   }
 
   /** Deletes a disk with its files, if it exists. */
@@ -102,6 +112,8 @@ export class Disks {
     if (disk !== undefined) this.pool.usedBytes -= emptyDiskBytes;
     disk?.volume.leavePool();
     await disk?.journal?.close();
+    this.saved.delete(file);
+    await this.place?.inventory?.remove(file); // first, so that a crash does not look like a loss
     await this.place?.disk.remove(file);
   }
 
@@ -121,18 +133,27 @@ export class Disks {
   /** All disks are read, because the limit is for all of them. */
   private load(): Promise<void> {
     const readAll = async () => {
+      for (const file of (await this.place?.inventory?.list('')) ?? []) this.saved.add(file);
       for (const file of (await this.place?.disk.list('')) ?? []) {
         if (file.endsWith(`${fileEnd}.tmp`)) await this.place?.disk.remove(file); // a crash has left it
         if (!file.endsWith(fileEnd) || this.byFile.has(file)) continue;
         const disk = new LabDisk(file, this.pool, this.place);
         await disk.journal?.load();
         this.add(file, disk);
+        await this.noteSaved(file); // earlier releases have no inventory
       }
     };
     return (this.loading ??= readAll().catch((error: unknown) => {
       this.loading = undefined;
       throw error;
     }));
+  }
+
+  /** Never rejects: the disk's own file is safe, and the next start tries again. */
+  private async noteSaved(file: string): Promise<void> {
+    if (this.saved.has(file)) return;
+    this.saved.add(file);
+    await this.place?.inventory?.writeAtomic(file, new Uint8Array()).catch(() => this.saved.delete(file));
   }
 
   private add(file: string, disk: LabDisk): LabDisk {

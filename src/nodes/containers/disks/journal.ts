@@ -1,5 +1,13 @@
-import { concatBytes, createMutex, type Disposable } from '../../../base/index.ts';
-import { crc32, type Clock, type Disk } from '../../../platform/index.ts';
+import { concatBytes, createMutex, type Disposable, serverText } from '../../../base/index.ts';
+import {
+  type AppendFile,
+  crc32,
+  type Clock,
+  type Disk,
+  type DiskReserve,
+  isDiskFull,
+  type Reservation,
+} from '../../../platform/index.ts';
 import type { Volume } from '../../../linux/kernel/index.ts';
 import { ChangeLog, type ChangeRecord } from './change-log.ts';
 import { decodeFrames, encodeFrame, encodeLastFrame, hasEndOfSave, hasZeroedEnd } from './frames.ts';
@@ -7,11 +15,22 @@ import { decodeFrames, encodeFrame, encodeLastFrame, hasEndOfSave, hasZeroedEnd 
 /** Where journals are kept. */
 export interface JournalPlace {
   readonly disk: Disk;
+  /** The room on that disk. Without it, no change is refused. */
+  readonly reserve?: DiskReserve | undefined;
   /** The machine's clock: files must be saved while the lab's time stands still. */
   readonly clock: Clock;
   readonly onError: (error: unknown) => void;
   /** Called with a text for the log when a journal is found damaged. */
   readonly onDamage: (text: string) => void;
+  /** The last step of a save that has written a whole file. */
+  readonly onWritten?: (file: string) => Promise<void>;
+}
+
+/** A save that is being appended. `part` belongs at `startBytes` of the file, and `parts` come after it. */
+interface Appending {
+  readonly parts: AsyncGenerator<Uint8Array, undefined>;
+  part?: Uint8Array | undefined;
+  startBytes: number;
 }
 
 /** A change that nobody waits for is saved after this time. After a failure, the journal waits longer. */
@@ -26,6 +45,10 @@ const recordBytes = 256;
 const turnsMax = 1024;
 /** A journal is written anew when it is longer than twice its volume, plus this. */
 const slackBytes = 64 * 1024;
+/** What a change takes in a journal, compared with its bytes. */
+const recordFactor = 1.05;
+/** Room for what a save has besides: whole blocks, names, notes, and the blocks of the machine's own file system. */
+const spareBytes = 64 * 1024;
 
 /**
  * Keeps a volume in one file of the machine. A save appends what has changed. After a crash, the volume is as it was at
@@ -41,6 +64,10 @@ export class Journal {
   private readonly inTurn = createMutex();
   /** Undefined: the file is missing, damaged or has a torn end, so nothing may be appended. */
   private lengthBytes: number | undefined;
+  private readonly reservation: Reservation | undefined;
+  private appending: Appending | undefined;
+  /** The part of the log's `changedBytes` that the current save has. */
+  private framedBytes = 0;
   private damage: string | undefined;
   private isChanged = false;
   private isClosed = false;
@@ -51,6 +78,7 @@ export class Journal {
     this.file = file;
     this.place = place;
     this.notes = notes;
+    this.reservation = place.reserve?.createReservation();
     this.log = new ChangeLog(volume, () => this.changed());
   }
 
@@ -63,6 +91,15 @@ export class Journal {
     return bytes !== undefined;
   }
 
+  /** Reports that load() has found no file, though one was saved. */
+  reportMissing(): void {
+    this.damage = serverText(
+      '{0} is missing. The files that were in the volume are lost, and it starts empty',
+      this.file,
+    );
+    this.place.onDamage(this.damage);
+  }
+
   /** What load() has said about damage. Only the first caller gets it. */
   takeDamage(): string | undefined {
     const { damage } = this;
@@ -70,10 +107,12 @@ export class Journal {
     return damage;
   }
 
-  /** From now on, every change of the volume is saved. */
+  /** From now on, every change of the volume is saved, or refused if the disk has no room for it. */
   watch(): void {
     this.volume.watcher = this.log;
     this.volume.sync = () => this.save();
+    this.volume.reserveRoom = (bytes) =>
+      this.isClosed || this.reservation?.request(this.unsavedBytes(bytes), bytes < 0) !== false;
   }
 
   changed(delayMs = saveDelayMs): void {
@@ -88,9 +127,9 @@ export class Journal {
       this.stopTimer();
       if (!this.isChanged || this.isClosed) return;
       try {
-        await this.write();
+        await (this.reservation?.spend(() => this.write()) ?? this.write());
+        this.reservation?.settle(this.isChanged ? this.unsavedBytes() : 0);
       } catch (error) {
-        this.lengthBytes = undefined;
         this.stopTimer();
         this.changed(retryDelayMs);
         throw error;
@@ -102,7 +141,7 @@ export class Journal {
   close(): Promise<void> {
     this.isClosed = true;
     this.stopTimer();
-    return this.inTurn(async () => undefined);
+    return this.inTurn(async () => this.reservation?.settle(0));
   }
 
   private async replay(bytes: Uint8Array): Promise<void> {
@@ -146,23 +185,73 @@ export class Journal {
     this.timer = undefined;
   }
 
-  private async write(): Promise<void> {
-    const { disk } = this.place;
-    if (this.lengthBytes === undefined || this.lengthBytes > 2 * this.volume.weightBytes + slackBytes) {
-      this.log.startOver();
-      this.lengthBytes = 0;
-      return disk.writeAtomic(this.file, this.frames());
-    }
-    const file = await disk.openAppend(this.file);
-    try {
-      for await (const frame of this.frames()) await file.append(frame);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
+  /** The most that the next save takes on the disk, after one more change of so many bytes. */
+  private unsavedBytes(moreBytes = 0): number {
+    const ownBytes = this.lengthBytes === undefined ? this.volume.storedBytesMax : this.log.changedBytes;
+    return ownBytes + Math.ceil(Math.max(0, moreBytes) * recordFactor) + spareBytes;
   }
 
-  private async *frames(): AsyncGenerator<Uint8Array> {
+  private async write(): Promise<void> {
+    if (this.appending !== undefined) await this.append(this.appending);
+    if (this.isWorthRewriting()) this.lengthBytes = undefined;
+    if (this.lengthBytes !== undefined && this.isChanged)
+      await this.append({ parts: this.frames(), startBytes: this.lengthBytes });
+    if (this.lengthBytes === undefined) await this.rewrite();
+    this.log.changedBytes -= this.framedBytes;
+    this.framedBytes = 0;
+  }
+
+  /** Without room for a second file, a long journal grows on. */
+  private isWorthRewriting(): boolean {
+    const { weightBytes, storedBytesMax } = this.volume;
+    if ((this.lengthBytes ?? 0) <= 2 * weightBytes + slackBytes) return false;
+    return this.reservation?.request(storedBytesMax + spareBytes, true) !== false;
+  }
+
+  private async rewrite(): Promise<void> {
+    this.log.startOver();
+    let lengthBytes = 0;
+    const parts = this.frames();
+    async function* counted(): AsyncGenerator<Uint8Array> {
+      for await (const part of parts) {
+        lengthBytes += part.length;
+        yield part;
+      }
+    }
+    await this.place.disk.writeAtomic(this.file, counted());
+    await this.place.onWritten?.(this.file);
+    this.lengthBytes = lengthBytes;
+  }
+
+  /**
+   * After ENOSPC, the next call goes on where this one has stopped, because the disk may have no room for the whole
+   * volume. If the file is not as it was left, or after another error, nothing may be appended any more.
+   */
+  private async append(save: Appending): Promise<void> {
+    this.appending = save;
+    let isSyncing = false;
+    try {
+      const file = await this.place.disk.openAppend(this.file);
+      try {
+        const writtenBytes = file.lengthBytes - save.startBytes;
+        const isAsLeft = writtenBytes >= 0 && writtenBytes <= (save.part?.length ?? 0);
+        if (isAsLeft) await appendRest(file, save, writtenBytes);
+        isSyncing = true;
+        await file.sync();
+        this.lengthBytes = isAsLeft ? save.startBytes : undefined;
+      } finally {
+        await file.close();
+      }
+    } catch (error) {
+      if (isDiskFull(error) && !isSyncing) throw error;
+      this.appending = undefined;
+      this.lengthBytes = undefined;
+      throw error;
+    }
+    this.appending = undefined;
+  }
+
+  private async *frames(): AsyncGenerator<Uint8Array, undefined> {
     const frames: Uint8Array[] = [];
     const records: ChangeRecord[] = [];
     let [inFrameBytes, inTurnBytes, turns] = [0, 0, 0];
@@ -174,7 +263,6 @@ export class Journal {
     };
     const endTurn = () => {
       const bytes = concatBytes(frames.splice(0));
-      this.lengthBytes = (this.lengthBytes ?? 0) + bytes.length;
       inTurnBytes = 0;
       return bytes;
     };
@@ -184,6 +272,7 @@ export class Journal {
       if (inTurnBytes >= turnBytes && turns++ < turnsMax) yield endTurn();
     }
     this.isChanged = false;
+    this.framedBytes = this.log.changedBytes;
     if (records.length > 0) endFrame();
     frames.push(encodeLastFrame([...this.notes]));
     yield endTurn();
@@ -191,3 +280,14 @@ export class Journal {
 }
 
 const sizeOf = (record: ChangeRecord) => recordBytes + ('bytes' in record ? record.bytes.length : 0);
+
+/** `writtenBytes` of the current part are in the file already. */
+async function appendRest(file: AppendFile, save: Appending, writtenBytes: number): Promise<void> {
+  let skippedBytes = writtenBytes;
+  while ((save.part ??= (await save.parts.next()).value) !== undefined) {
+    await file.append(save.part.subarray(skippedBytes));
+    save.startBytes += save.part.length;
+    save.part = undefined;
+    skippedBytes = 0;
+  }
+}

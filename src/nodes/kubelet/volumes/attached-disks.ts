@@ -82,10 +82,6 @@ export class AttachedDisks implements Disposable {
     this.waits.delete(pod.metadata.uid);
     if (!isAttached) return undefined;
     use.disk = await this.options.disks.open('claim', volume.spec.csi?.volumeHandle ?? '');
-    const damage = use.disk.journal?.takeDamage();
-    if (damage !== undefined)
-      for (const reference of [objectReference(pods, pod), objectReference(persistentVolumeClaims, claim)])
-        this.options.recorder.event(reference, 'Warning', 'VolumeDamaged', damage);
     await this.resize(use);
     return use.disk;
   }

@@ -9,7 +9,12 @@ const folders =
 /** The node's own file system. It is simulated, and begins with little more than empty folders. */
 export function nodeFiles(volume: Volume, nodeName: string, machineId: string, nowMs: number): FileSystem {
   const files = new FileSystem(volume, new Map(), () => nowMs);
-  if (volume.root.entries.size > 0) return files;
+  // Also on a full disk, because half of these files would pass for all of them.
+  if (volume.root.entries.size === 0) volume.beyondLimits(() => addFirstFiles(files, nodeName, machineId));
+  return files;
+}
+
+function addFirstFiles(files: FileSystem, nodeName: string, machineId: string): void {
   files.changeMode('/', 0o755);
   for (const folder of folders.split(' ')) files.makeFolders(folder);
   for (const folder of ['/tmp', '/var/tmp']) files.changeMode(folder, 0o1777);
@@ -18,7 +23,6 @@ export function nodeFiles(volume: Volume, nodeName: string, machineId: string, n
   files.writeFile('/etc/hosts', encodeText('127.0.0.1\tlocalhost\n'));
   files.writeFile('/etc/machine-id', encodeText(`${machineId.replaceAll('-', '')}\n`));
   files.writeFile('/etc/os-release', encodeText('PRETTY_NAME="Drydock (simulated node)"\nID=drydock\n'));
-  return files;
 }
 
 /** For each type of hostPath: what must be at the path, and how upstream calls that. The node has no sockets or devices. */

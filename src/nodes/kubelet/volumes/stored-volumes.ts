@@ -67,7 +67,7 @@ export async function mountStored(
   hasEnded: () => boolean,
 ): Promise<StoredVolume> {
   const claimName = claimNameOf(pod, volume);
-  if (claimName === undefined) return openPlace(pod, volume, storage);
+  if (claimName === undefined) return reportDamage(await openPlace(pod, volume, storage), pod, storage);
   const { claim, bound } = await readClaim(pod, volume, claimName, storage.client).catch((error: unknown) => {
     const lists = `unmounted volumes=[${volume.name}], unattached volumes=[], failed to process volumes=[${volume.name}]`;
     const what = `error processing PVC ${pod.metadata.namespace}/${claimName}: ${messageOf(error)}`;
@@ -76,6 +76,7 @@ export async function mountStored(
   const stored = await openBound(pod, bound, claim, storage, hasEnded).catch((error: unknown) => {
     throw MountFailure.of(bound.metadata.name, error);
   });
+  reportDamage(stored, pod, storage, claim);
   const readOnly = stored.readOnly || volume.persistentVolumeClaim?.readOnly === true;
   const { fsGroup, fsGroupChangePolicy } = pod.spec.securityContext ?? {};
   // As upstream, fsGroup changes nothing on a hostPath or on NFS.
@@ -84,6 +85,21 @@ export async function mountStored(
     giveToGroup(stored.disk.volume, node, fsGroup, fsGroupChangePolicy === 'OnRootMismatch');
   }
   return { ...stored, readOnly };
+}
+
+/** The first pod that mounts a damaged disk gets a warning, and so does its claim. Returns `stored`. */
+function reportDamage(
+  stored: StoredVolume,
+  pod: Pod,
+  { recorder }: NodeStorage,
+  claim?: PersistentVolumeClaim,
+): StoredVolume {
+  const damage = stored.disk.journal?.takeDamage();
+  if (damage === undefined) return stored;
+  recorder.event(objectReference(pods, pod), 'Warning', 'VolumeDamaged', damage);
+  if (claim !== undefined)
+    recorder.event(objectReference(persistentVolumeClaims, claim), 'Warning', 'VolumeDamaged', damage);
+  return stored;
 }
 
 /** Kubernetes: volumemanager/populator, createVolumeSpec. */

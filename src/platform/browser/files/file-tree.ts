@@ -5,6 +5,9 @@ import { Inode, type InodeKind, type Place, rights } from './inode.ts';
 /** What a name counts against the size limit, so that empty files can't fill the tab either. */
 export const nameBytes = 1024;
 
+/** `freeBytes` takes all smaller files to be this long. */
+const largeFileBytes = 1024 * 1024;
+
 /** The rights that a new file or folder does not get. */
 export const umask = 0o022;
 
@@ -21,6 +24,7 @@ export type InodeFacts = Partial<Pick<Inode, 'mode' | 'accessedAtMs' | 'modified
 export class FileTree {
   private readonly events = new Emitter<TreeEvent>();
   private lastTimeMs = 0;
+  private readonly largeFiles = new Set<Inode>();
   /** Fires in the middle of a call, so a listener must not use the file system. */
   readonly onEvent = this.events.event;
   readonly root = new Inode('folder', 0o755, this.nowMs());
@@ -28,6 +32,8 @@ export class FileTree {
   usedBytes = 0;
   /** Resolves when the changes so far to an inode are durable. The storage replaces it. */
   sync: (inode: Inode) => Promise<void> = () => Promise.resolve();
+  /** True while the browser's quota refuses the changes. The storage sets it. */
+  isQuotaFull = false;
 
   constructor(bytesMax: number) {
     this.bytesMax = bytesMax;
@@ -58,6 +64,7 @@ export class FileTree {
     place.folder.children.delete(place.name);
     inode.places = inode.places.filter(({ folder, name }) => folder !== place.folder || name !== place.name);
     this.usedBytes -= nameBytes + (isUsed(inode) ? 0 : bytesOf(inode));
+    if (inode.places.length === 0) this.largeFiles.delete(inode);
     this.events.fire({ type: 'unlinked', inode, place });
     this.touch(place.folder, 0, 0);
   }
@@ -96,6 +103,13 @@ export class FileTree {
     if (bytes > 0 && this.usedBytes + bytes > this.bytesMax) fail('ENOSPC');
   }
 
+  /** By how much any one file can still grow and be stored. */
+  freeBytes(): number {
+    if (this.isQuotaFull) return 0;
+    const largestBytes = Math.max(largeFileBytes, ...Array.from(this.largeFiles, ({ content }) => content.sizeBytes));
+    return Math.max(0, Math.floor((this.bytesMax - this.usedBytes - largestBytes) / 2));
+  }
+
   /** Runs a function without the limit, and raises the limit by what it has added. So it takes nobody's room. */
   addBeyondLimit(add: () => void): void {
     const roomBytes = this.bytesMax - this.usedBytes;
@@ -116,6 +130,7 @@ export class FileTree {
   private touch(inode: Inode, start: number, end: number): void {
     inode.modifiedAtMs = this.nowMs();
     inode.changedAtMs = inode.modifiedAtMs;
+    if (inode.content.sizeBytes > largeFileBytes && inode.places.length > 0) this.largeFiles.add(inode);
     this.events.fire({ type: 'changed', inode, start, end });
   }
 

@@ -33,6 +33,8 @@ export const linux: System = {
     const handle = await open(folder, 'r');
     await handle.sync().finally(handle.close);
   },
+  // A file that only holds room would be stored like any other, and would use up the browser's quota.
+  diskSpace: { freeBytes: () => tabFiles.freeBytes(), occupy: () => 'unsupported' },
   hasSignals: true,
   link: (target, link) => symlink(path.posix.relative(path.posix.dirname(link), target), link),
   socketPrefix: undefined,

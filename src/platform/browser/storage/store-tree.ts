@@ -26,6 +26,9 @@ export async function storeTree(
   const treeRecords = loadRoots(tree, roots, records, (key, value) => writer.set(key, value));
   tree.onEvent((event) => treeRecords.apply(event));
   tree.sync = (inode) => (treeRecords.has(inode) ? writer.flush() : Promise.resolve());
+  writer.onState((state) => {
+    tree.isQuotaFull = state === 'full';
+  });
   return writer;
 }
 

@@ -1,4 +1,5 @@
 import type { Disposable } from '../../../base/index.ts';
+import type { DiskSpace } from '../../disk-reserve.ts';
 
 /** What Windows, macOS and Linux do differently. Each system has its own driver in this folder. */
 export interface System {
@@ -11,6 +12,8 @@ export interface System {
   replaceFile(from: string, to: string): Promise<void>;
   /** Makes sure that new names in a folder survive a crash. */
   syncFolder(folder: string): Promise<void>;
+  /** The room on the disk, if `statfs` does not tell it. */
+  readonly diskSpace?: DiskSpace;
   /** True if processes can handle signals. Otherwise every signal kills. */
   readonly hasSignals: boolean;
   /** Makes `path` a link to `target`. Both are absolute, and target exists. */

@@ -1,0 +1,176 @@
+import { codeOf } from '../base/index.ts';
+
+/** The room on one disk. Both calls are synchronous, because a container's write is. They never throw. */
+export interface DiskSpace {
+  /** Infinity if the system does not tell. */
+  freeBytes(): number;
+  /**
+   * Occupies so many bytes of the disk in all, in place of those of the last call. `full`: the disk has refused them.
+   * `unsupported`: nothing can be occupied here. In both cases, nothing has changed.
+   */
+  occupy(bytes: number): 'occupied' | 'full' | 'unsupported';
+}
+
+/** The room for the unsaved changes of one tree of files. */
+export interface Reservation {
+  /** Asks for so many bytes in all. False: the disk is full. A change that `frees` room may use the last free bytes. */
+  request(bytes: number, frees?: boolean): boolean;
+  /** Says how many bytes are still needed, as after a save. */
+  settle(bytes: number): void;
+  /** Runs a save, and gives it the reserved room if it needs that. So `save` may be called again after ENOSPC. */
+  spend(save: () => Promise<void>): Promise<void>;
+}
+
+const mebibyte = 1024 * 1024;
+/** Containers leave this much free, so that the cluster can still store its objects. */
+const marginBytes = 4 * mebibyte;
+/** The reserve grows in such steps, so that few writes ask the system. */
+const stepBytes = mebibyte / 4;
+/** While so much is free, the reserve stays small. Otherwise each large write would be made twice. */
+const plenty = { freeBytes: 4096 * mebibyte, occupiedBytesMax: 16 * mebibyte };
+
+/**
+ * Holds room on a disk for changes that were accepted in memory and are saved later. So another program that fills the
+ * disk in between does not take it.
+ */
+export class DiskReserve {
+  private readonly space: DiskSpace;
+  /** The sum of all reservations, without what running saves have been given. */
+  private reservedBytes = 0;
+  /** What running saves have been given. It looks free until they have written it. */
+  private givenBytes = 0;
+  private occupiedBytes = 0;
+  /** Up to this sum, a request needs no look at the disk. */
+  private checkedBytes = 0;
+  /** After a refusal, the disk counts as full until it has so much room. */
+  private missedBytes = 0;
+  /** The user's folders that have refused a change, by path. */
+  private readonly fullFolders = new Map<string, DiskReserve>();
+
+  constructor(space: DiskSpace) {
+    this.space = space;
+  }
+
+  /** True if the disk has too little room for a new change, or for the last one that was refused. */
+  isFull(): boolean {
+    const freeBytes = this.space.freeBytes();
+    if (freeBytes + this.occupiedBytes >= this.missedBytes) this.missedBytes = 0;
+    return freeBytes < marginBytes || this.missedBytes > 0;
+  }
+
+  /** Starts with no bytes. Settle it at 0 when its files are dropped. */
+  createReservation(): Reservation {
+    let ownBytes = 0;
+    let givenBytes = 0;
+    const hold = (bytes: number): void => {
+      this.reservedBytes += bytes - ownBytes;
+      ownBytes = bytes;
+    };
+    /** Gives the reserved room back to the disk, for a save. False if there is none. */
+    const give = (): boolean => {
+      const bytes = ownBytes;
+      givenBytes += bytes;
+      this.givenBytes += bytes;
+      hold(0);
+      if (bytes > 0) this.shrink(Math.min(this.reservedBytes, Math.max(0, this.occupiedBytes - bytes)));
+      return bytes > 0;
+    };
+    const takeBack = (): void => {
+      hold(ownBytes + givenBytes);
+      this.givenBytes -= givenBytes;
+      givenBytes = 0;
+    };
+    return {
+      request: (bytes, frees = false) => {
+        const growthBytes = Math.max(0, bytes - givenBytes - ownBytes);
+        if (this.cover(this.reservedBytes + growthBytes, frees)) {
+          hold(ownBytes + growthBytes);
+          return true;
+        }
+        // Saves give back a part of what they have reserved. That alone must not end the report.
+        this.missedBytes = 2 * marginBytes + growthBytes + (this.reservedBytes + this.givenBytes) / 2;
+        return false;
+      },
+      settle: (bytes) => {
+        hold(Math.max(0, bytes - givenBytes));
+        this.shrink(Math.max(this.reservedBytes, plenty.occupiedBytesMax));
+        this.cover(this.reservedBytes, true); // changes during a save may count on the room that it was given
+      },
+      spend: async (save) => {
+        // A save that fills the disk even for a moment can end etcd.
+        if (ownBytes > 0 && this.space.freeBytes() < ownBytes + marginBytes) give();
+        try {
+          await repeatWhileFull(save, give);
+        } catch (error) {
+          takeBack();
+          this.cover(this.reservedBytes, true);
+          throw error;
+        }
+        takeBack();
+      },
+    };
+  }
+
+  /**
+   * For a folder of the user, where the lab must not put a file of its own. So the first reservation only looks at the
+   * free room there. The second holds room on this disk, which is mostly the same one.
+   */
+  createReservationsFor(path: string, { freeBytes }: Pick<DiskSpace, 'freeBytes'>): readonly Reservation[] {
+    const other = new DiskReserve({ freeBytes, occupy: () => 'unsupported' });
+    const reservation = other.createReservation();
+    const request: Reservation['request'] = (bytes, frees) => {
+      const isReserved = reservation.request(bytes, frees);
+      if (!isReserved) this.fullFolders.set(path, other);
+      return isReserved;
+    };
+    return [{ ...reservation, request }, this.createReservation()];
+  }
+
+  /** The paths of the user's folders that have refused a change, and are still full. */
+  listFullFolders(): readonly string[] {
+    for (const [path, other] of this.fullFolders) if (!other.isFull()) this.fullFolders.delete(path);
+    return [...this.fullFolders.keys()];
+  }
+
+  /** Gives all room back. Call it when the lab has stopped. */
+  release(): void {
+    this.shrink(0);
+  }
+
+  /** Makes sure that the disk has so many bytes for all reservations together. */
+  private cover(bytes: number, frees: boolean): boolean {
+    if (bytes <= this.checkedBytes) return true;
+    const wantedBytes = frees ? bytes : Math.ceil(bytes / stepBytes) * stepBytes;
+    const neededBytes = wantedBytes + this.givenBytes + (frees ? 0 : marginBytes);
+    const spareBytes = this.space.freeBytes() + this.occupiedBytes - neededBytes;
+    const occupiedBytes = spareBytes > plenty.freeBytes ? Math.min(wantedBytes, plenty.occupiedBytesMax) : wantedBytes;
+    if (spareBytes < 0 || !this.grow(occupiedBytes)) return false;
+    this.checkedBytes = wantedBytes;
+    return true;
+  }
+
+  private grow(bytes: number): boolean {
+    if (bytes <= this.occupiedBytes) return true;
+    const outcome = this.space.occupy(bytes);
+    if (outcome === 'occupied') this.occupiedBytes = bytes;
+    return outcome !== 'full';
+  }
+
+  private shrink(bytes: number): void {
+    if (bytes < this.occupiedBytes && this.space.occupy(bytes) === 'occupied') this.occupiedBytes = bytes;
+    this.checkedBytes = this.occupiedBytes;
+  }
+}
+
+async function repeatWhileFull(save: () => Promise<void>, makeRoom: () => boolean): Promise<void> {
+  while (true) {
+    try {
+      return await save();
+    } catch (error) {
+      if (!isDiskFull(error) || !makeRoom()) throw error;
+    }
+  }
+}
+
+/** True if a write to the machine's disk has failed for lack of space. */
+export const isDiskFull = (error: unknown): boolean => codeOf(error) === 'ENOSPC' || codeOf(error) === 'EDQUOT';
