@@ -22,19 +22,22 @@ it('a lab with objects from an untrusted folder waits until the user trusts them
   const dialog = page.locator('.monaco-dialog-box');
   const answer = (name: string) => dialog.getByRole('button', { name: t(name), exact: true }).click();
   const notice = async () => (await webviewWith(page, '.time-toggle')).locator('.notice.trust');
-  await webviewWith(page, 'button.start');
 
   await step('the question lists the objects', async () => {
-    await runCommand(page, 'Drydock: Start Cluster');
     await dialog.filter({ hasText: t('Do you trust these objects from an untrusted folder?') }).waitFor();
     await picture('marks-question');
     assert.match(await dialog.innerText(), /\/home\/kim\/stranger:\s.*Job default\/once.*Node node-2.*DockerVolume/);
   });
+  await step('Enter shows the whole list, and trusts nothing', async () => {
+    await page.keyboard.press('Enter');
+    await page.locator('.view-line', { hasText: /DockerVolume\stheirs/ }).waitFor();
+  });
   await step('after Not now, the lab still waits, also after a restart', async () => {
+    await runCommand(page, 'Drydock: Review Objects from Untrusted Folders');
     await answer('Not now');
     await runCommand(page, 'Drydock: Restart Cluster');
     await runCommand(page, 'Drydock: Open Graph');
-    await (await webviewWith(page, '.time-toggle')).getByText(t('waits for you')).first().waitFor();
+    await (await webviewWith(page, '.time-toggle')).getByText('WaitingForTrust').first().waitFor();
     await (await notice()).waitFor();
     await picture('marks-waiting');
   });
@@ -42,7 +45,7 @@ it('a lab with objects from an untrusted folder waits until the user trusts them
     await (await notice()).getByRole('button').click();
     await answer('Trust');
     await (await notice()).waitFor({ state: 'hidden' });
-    await (await webviewWith(page, '.time-toggle')).getByText(t('waits for you')).first().waitFor({ state: 'hidden' });
+    await (await webviewWith(page, '.time-toggle')).getByText('WaitingForTrust').first().waitFor({ state: 'hidden' });
     await picture('marks-trusted');
   });
 });

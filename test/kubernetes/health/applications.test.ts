@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { trustHoldText } from '../../../src/base/index.ts';
 import type { Application, ApplicationStatus } from '../../../src/kubernetes/api/index.ts';
 import { diffTexts } from '../../../src/editor/extension/views/argo-cd/application-diff.ts';
 import { type HealthView, needsLook, reasonOf, stateOf } from '../../../src/kubernetes/health/index.ts';
@@ -37,6 +38,11 @@ function told(object: Application, secondsSinceSync = 60): readonly string[] | u
 
 describe('an Application', () => {
   it('says why it has no manifests', () => {
+    expect(told(unread(trustHoldText))).toEqual([
+      'trust',
+      'This lab has objects from an untrusted folder. Programs wait until you trust them.',
+      '(Review…)',
+    ]);
     expect(told(unread('The lab may not read C:\\my shop yet. To allow it, run this in that folder: …'))).toEqual([
       'application-not-shared',
       'The lab may not read this repository yet. You decide for each repository, so that no pod can read your other projects.',

@@ -1,4 +1,4 @@
-import { type Message, message } from '../../../base/index.ts';
+import { type Message, message, trustHoldText } from '../../../base/index.ts';
 import { apiVersionOf, type Application, automationOf, type ManagedResource, type ObjectRef } from '../../api/index.ts';
 import { unreadyPodsOf } from '../dependencies.ts';
 import { changeField, openManifest } from '../fixes.ts';
@@ -7,6 +7,7 @@ import { quote } from '../proofs.ts';
 import type { Fix, Proof } from '../reason.ts';
 import { type PartialReason, type Rule, stateRule } from '../rule.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
+import { trustReason } from './trust.ts';
 
 /** Right after a sync, the status still shows the comparison from before it. */
 const afterSyncQuietMs = 3_000;
@@ -72,6 +73,7 @@ function button(application: Application, title: Message, what: 'sync' | 'diff' 
 }
 
 function unreadReason(application: Application, said: string, view: HealthView): PartialReason {
+  if (said === trustHoldText) return trustReason;
   const object = refOf(application, 'Application');
   const folder = unsharedFolderOf(application);
   if (folder !== undefined)

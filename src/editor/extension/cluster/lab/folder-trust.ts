@@ -99,7 +99,8 @@ export async function offerTrust(lab: Lab, texts: Texts): Promise<void> {
   const answer = await ask({
     message: t('Do you trust these objects from an untrusted folder?'),
     detail,
-    choices: isCut ? [trust, showAll] : [trust],
+    // The question may open while the user types, so Enter must not mean trust.
+    choices: [showAll, trust],
     cancel: t('Not now'),
   });
   if (answer === trust) await trustFolders(lab, held);

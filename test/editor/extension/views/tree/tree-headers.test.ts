@@ -20,7 +20,10 @@ it('all texts above the trees follow a change of language', () => {
     reasons: { problems: [{} as never], onDidChange: changes.event },
     trust: {
       get notice() {
-        return { text: t('Your own programs run once you trust this folder'), button: '' };
+        return {
+          text: t('This lab has objects from an untrusted folder. Programs wait until you trust them.'),
+          button: '',
+        };
       },
       onDidChange: changes.event,
     },
@@ -38,7 +41,7 @@ it('all texts above the trees follow a change of language', () => {
           "value": 1,
         },
         "description": "내 실습 환경",
-        "message": "이 폴더를 신뢰하면 직접 만든 프로그램이 실행됩니다",
+        "message": "실습 환경에 신뢰하지 않는 폴더에서 만든 오브젝트가 있습니다. 신뢰해야 프로그램이 실행됩니다.",
         "title": "클러스터",
       },
       "lessonView": {
