@@ -15,7 +15,7 @@ import {
   untilEditor,
   untilShown,
 } from '../support/site/site-tab.ts';
-import { copyReport } from '../support/window/copy-report.ts';
+import { copyReport, revealInReport } from '../support/window/copy-report.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { partsOf } from '../support/window/walk.ts';
@@ -47,6 +47,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     await picture('site-lesson');
   });
   await step('after the last hint, Ask for help opens the report of the lesson’s lab', async () => {
+    await runInTerminal(page, 'COLOUR=turquoise kubectl get namespaces', 'kube-system');
     const lesson = await webviewWith(page, '.bar');
     for (const count of [1, 2, 3]) {
       await lesson.locator('[data-focus=hint]').click();
@@ -55,6 +56,9 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     await lesson.locator('[data-focus=ask-for-help]').click();
     const report = await copyReport(page, 'site-help');
     for (const text of ['포트 포워딩으로 접속하기', '--image=luksa/kubia']) assert.ok(report.includes(text), report);
+    assert.doesNotMatch(report, /turquoise/);
+    await revealInReport(page, 'turquoise', 'site-reveal');
+    assert.match(await copyReport(page, 'site-revealed'), /COLOUR=turquoise/);
     await page.locator('.tab', { hasText: 'drydock-report.md' }).click({ button: 'middle' });
   });
   await step('the tab asks before a reload, which keeps the files, the pod and the progress', async () => {

@@ -133,6 +133,9 @@ it.each([
   'lifecycle:\n  postStart:\n    exec:\n      command: [sh, -c, "register §"]',
   'env:\n- name: A\n  valeu: "§"',
   'env:\n- LOGIN=§',
+  'env:\n- name: LOGIN=§',
+  'env:\n- name: A\n  values: "§"',
+  'env:\n  key: "§"',
   'env:\n  LOGIN: "§"',
   '# env:\n# - {name: A, value: ¶}',
 ])('hides the secret in a container’s %j', (text) => {
@@ -145,6 +148,7 @@ it.each([
   ['Service', '  annotations:\n    kubernetes.io/change-cause: kubectl set env deploy/web LOGIN=§'],
   ['Ingress', '  annotations:\n    nginx.ingress.kubernetes.io/configuration-snippet: add_header X-Login §;'],
   ['ConfigMap', 'data:\n  name: "§"\n  path: "§"\n  type: "§"\n  port: "§"'],
+  ['ConfigMap', 'data:\nname: "§"\nkey: "§"\npath: "§"'],
   ['ConfigMap', 'binaryData:\n  name: "§"'],
   ['StorageClass', 'parameters:\n  restuser: "§"\nmountOptions:\n- word=§'],
   ['PersistentVolume', 'spec:\n  csi:\n    volumeAttributes:\n      login: "§"\n      name: "§"\n      server: "§"'],
@@ -188,6 +192,9 @@ it.each([
   'docker build --build-arg LOGIN=§ -t web .',
   'docker run -t busybox app §',
   'docker run busybox app -n § --name §',
+  'docker run -e LOGIN= § busybox',
+  'docker run --env=LOGIN=two § busybox',
+  'docker --context default run busybox echo -n §',
   'docker exec db app -f § -l §',
   'docker exec db mysql -uroot -p§',
   "helm install h ./ch --set 'env[0].name=A' --set 'env[0].value=§'",
@@ -276,7 +283,8 @@ server {
     `FROM node:22-alpine AS builder
 WORKDIR /shop
 COPY package*.json ./
-RUN npm ci --omit=dev && apk add --no-cache curl
+RUN --mount=type=cache,target=/root/.npm npm ci --omit=dev
+RUN apt-get install -y --no-install-recommends build-essential
 COPY --from=builder --chown=node:node /shop/out ./out
 ENV PORT=3000 NODE_ENV=production
 EXPOSE 3000
@@ -311,11 +319,21 @@ kubctl get pods
 kubectl descrbe pod basket-5d9c7b8f6d-x2x7k
 kubectl get pod -o jsonpath='{.items[0].status.podIP}'
 docker build -t basket:2 . && docker run -d --name till -p 8080:80 basket:2
-docker run --rm -it ubunut:24.04 bash
+docker run --rm -it ubunut:24.04 sleep infinity
+docker run -e PORT=80 ngnix
 docker compose up -d --build
 curl -s localhost:8080/healthz | grep -i error`,
   ],
 ])('shows all of this %s', (name, text) => expect(showParts(inFile(name, text))).toEqual([text]));
+
+it('shows the names in a custom resource', () => {
+  const fields = `spec:
+  repoURL: https://git.example.org
+  gatewayClassName: outer
+  destination: {namespace: orders}
+  selector: {matchExpressions: [{key: tier, operator: In, values: [basket]}]}`;
+  expect(showParts(asObjectAndFile('Application', fields)).filter((text) => text.includes('***'))).toEqual([]);
+});
 
 it('masks a hidden value in logs from eight characters on', () => {
   const [command = ''] = typed('A=zebrafin B=quokkas');

@@ -8,7 +8,7 @@ const alikeMax = 20;
 
 /** A word as people make it up for a name: `maxRetries`, `oauth2`, `k8s`. A generated token has another shape. */
 const plainWord =
-  /^(?:\d{1,5}|[a-z]{1,24}\d{0,4}|(?:[A-Z]{1,24}|[a-z]{0,24}(?:[A-Z]{1,5}[a-z]{2,24})+[A-Z]{0,5}|[a-z]{2,24}(?:At|By|Id|Ip|Ms|Of|On|To))\d{0,2}|[a-zA-Z]{1,5}\d{1,2}[a-zA-Z]|v\d(?:alpha|beta)\d|\p{Lo}+)$/u;
+  /^(?:\d{1,5}|[a-z]{1,24}\d{0,4}|(?:[A-Z]{1,24}|[a-z]{0,24}(?:[A-Z]{1,5}[a-z]{2,24})+[A-Z]{0,5}|[a-z]{2,24}(?:At|By|Id|Ip|Ms|Of|On|To|[A-Z]{2,4}s?))\d{0,2}|[a-zA-Z]{1,5}\d{1,2}[a-zA-Z]|v\d(?:alpha|beta)\d|\p{Lo}+)$/u;
 const wordsOf = (text: string): readonly string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
 /** What Kubernetes adds to the names of ReplicaSets and pods. */
 const generatedSuffix = /(?:-[bcdfghj-np-tv-z2-9]{8,10})?-[bcdfghj-np-tv-z2-9]{5}$/;

@@ -45,8 +45,9 @@ function belowData(key: string): Place {
   if (/[a-z]Refs?$/.test(key)) return reference;
   if (saysSecret(key)) return secretPlace;
   if (key === 'matchLabels') return labels;
+  if (key === 'matchExpressions') return expressions;
   if (/^(?:command|args)$/.test(key)) return commandPlace;
-  if (/^(?:secretName|hostnames?|apiVersion)$/.test(key)) return name;
+  if (/^(?:(?:secret|service|controller|\w+Class)Name|namespace|hostnames?|apiVersion)$/.test(key)) return name;
   return key === 'image' ? image : key === 'name' ? variable : dataPlace;
 }
 
@@ -60,11 +61,17 @@ const nameOrFields = place('name', belowField);
 const number = place('number', belowData);
 const quantities: Place = place('number', (key) => (saysSecret(key) ? secretPlace : quantities));
 const fields = place('text', belowField);
+/** A container's `env`. Its author may have written it as a map, or as `NAME=value`. */
+const variables = place('setting', (key) =>
+  key === 'name' ? variableName : key === 'valueFrom' ? fields : belowData(key),
+);
+const variableName: Place = { readingOf: (text) => (text.includes('=') ? 'setting' : 'name'), below: belowData };
 
 function belowField(key: string): Place {
   const { structs, numbers } = vocabulary();
   if (/^(?:labels|selector|matchLabels|nodeSelector)$/.test(key)) return labels;
   if (/^(?:annotations|data)$/.test(key)) return files;
+  if (key === 'env') return variables;
   if (/^(?:value|parameters|options)$/.test(key)) return dataPlace;
   if (key === 'image' || key === 'command' || key === 'args') return belowData(key);
   if (nameFields.test(key) && key !== 'userName') return structs.has(key) ? nameOrFields : name;
@@ -76,6 +83,7 @@ function belowField(key: string): Place {
 export function objectPlace(kinds: readonly string[]): Place {
   const isSecret = kinds.some((kind) => /^sec\w{2,4}$/i.test(kind));
   const isBuiltIn = kinds.every((kind) => vocabulary().kinds.has(kind.toLowerCase()) || /^list$/i.test(kind));
+  const isConfigMap = kinds.join() === 'ConfigMap';
   const hasOthers = kinds.some((kind) => !/^(?:sec\w{2,4}|list)$/i.test(kind));
   // What has lost its indentation or has a mistyped key may be a Secret's value.
   const metadata = place('text', (key) => {
@@ -87,6 +95,8 @@ export function objectPlace(kinds: readonly string[]): Place {
     if (key === 'items') return root;
     if (key === 'apiVersion' || key === 'kind') return name;
     if (key === 'stringData') return secretData;
+    // An entry that has lost its indentation.
+    if (isConfigMap && key !== 'data') return files.below(key);
     if (!isSecret) return isBuiltIn ? belowField(key) : belowData(key);
     if (key === 'data') return kinds.includes('ConfigMap') ? secretData : encodedData;
     if (/^(?:type|immutable|name|namespace)$/.test(key)) return dataPlace;

@@ -112,8 +112,8 @@ export class CommandWords {
   private isContainer(word: string): boolean {
     const { program, operands, previous } = this;
     if (!/^(?:docker|podman)$/.test(program) || word.startsWith('-')) return false;
-    const verb = operands[/^(?:container|compose)$/.test(operands[0] ?? '') ? 1 : 0] ?? '';
-    return /^(?:run|create|exec)$/.test(verb) && (!previous.startsWith('-') || dockerSwitch.test(previous));
+    const hasVerb = operands.some((operand) => /^(?:run|create|exec)$/.test(operand));
+    return hasVerb && (!previous.startsWith('-') || dockerSwitch.test(previous));
   }
 
   private readWord(word: string): readonly Hidden[] {
@@ -125,10 +125,17 @@ export class CommandWords {
     const mayBeScript = /\s/.test(word) && ((previous === '' && !this.isTyped) || scriptFlag.test(previous));
     if (mayBeScript && this.startsLikeScript(word)) return reader.read(word, 'script');
     if (word.startsWith('-')) return this.readFlag(word);
-    if (this.isContainer(word))
-      return reader.read(word, /^[a-z][a-z\d._/-]*(?::[\w.-]+)?$/.test(word) ? 'image' : 'text');
+    if (this.isContainer(word)) return this.readContainer(word);
     if (isAfterFlag && this.takesValue(previous)) return this.readValueOf(previous, word);
     return this.readOperand(word);
+  }
+
+  private readContainer(word: string): readonly Hidden[] {
+    const { reader } = this;
+    // After `-e NAME=two`, a word without a tag may be the rest of that value.
+    const isImage =
+      /^[a-z][a-z\d._/-]*(?::[\w.-]+)?$/.test(word) && (word.includes(':') || !this.previous.includes('='));
+    return reader.names.isMistypedWord(word) ? [] : reader.read(word, isImage ? 'image' : 'text');
   }
 
   private startsLikeScript(text: string): boolean {
@@ -149,7 +156,9 @@ export class CommandWords {
 
   private takesValue(flag: string): boolean {
     const flags = [nameFlag, imageFlag, labelFlag, pairsFlag, formatFlag];
-    return /^(?:-H|--header)$/.test(flag) || (labTools.test(this.program) && flags.some((each) => each.test(flag)));
+    return (
+      /^(?:-H|--header|--mount)$/.test(flag) || (labTools.test(this.program) && flags.some((each) => each.test(flag)))
+    );
   }
 
   private readValueOf(flag: string, typed: string): readonly Hidden[] {
@@ -185,7 +194,7 @@ export class CommandWords {
   private readingOfOperand(word: string): Reading | undefined {
     const { program, operands, previous } = this;
     const [verb = ''] = operands;
-    if (word.includes('://') || /^--[\w-]+$/.test(previous) !== (previous === '--no-cache')) return undefined;
+    if (word.includes('://') || /^--(?!no-)[\w-]+$/.test(previous)) return undefined;
     if (packageManagers.test(program))
       return /^(?:install|add|i)$/.test(verb) && packageName.test(word) ? 'name' : undefined;
     if (/^(?:docker|podman)$/.test(program)) return /^(?:pull|push|tag|rmi)$/.test(verb) ? 'image' : undefined;

@@ -9,7 +9,7 @@ const programs = `sh bash ash dash zsh echo printf cat ls cd pwd cp mv rm mkdir 
   chpasswd htpasswd apt apk yum dnf pip pip3 npm npx yarn pnpm uv poetry node nodejs python python3 java jar mvn gradle
   go ruby php flask django gunicorn uvicorn express psql pg isready dump mysqladmin mysqld mongosh cli stress tini gosu
   kubectl k kustomize docker podman compose helm minikube kind drydock etcdctl etcdutl kubeadm crictl systemctl
-  journalctl kubelet containerd argocd eof cmd shell entrypoint`;
+  journalctl kubelet containerd argocd eof cmd shell entrypoint corepack shift`;
 
 const subcommands = `get describe apply create delete edit patch replace run expose scale autoscale rollout undo restart
   pause resume logs attach forward debug explain diff label annotate taint cordon uncordon drain auth can i config
@@ -17,6 +17,7 @@ const subcommands = `get describe apply create delete edit patch replace run exp
   jsonpath custom columns build buildx push pull tag rmi inspect login logout start stop up down prune system network
   connect disconnect load save commit stats install uninstall upgrade rollback repo add remove update search show lint
   package dependency why tunnel addons enable disable snapshot restore put member endpoint init clone ci clean reload
+  join reset repair workflow doctor backup revert route range end condition podscheduled req x509 newkey keyout subj addext
   po svc deploy rs ds sts cm ns pv pvc sa sc ing ep hpa pdb cj netpol crd it aux fssl sfl xvf xzf czf rf`;
 
 const images = `busybox alpine ubuntu debian nginx nginxinc unprivileged httpd apache apache2 caddy haproxy traefik tomcat
@@ -28,7 +29,7 @@ const images = `busybox alpine ubuntu debian nginx nginxinc unprivileged httpd a
 const files = `etc usr var lib bin sbin opt srv mnt tmp dev proc sys home root share www html htm data log cache conf d
   src dist public static assets app apps web site main index default modules lock requirements dockerfile dockerignore
   initdb pgdata manifests pki ca crt pem key pub ssl certs secrets txt md yml xml js mjs ts py sql css ini cnf toml
-  properties sock pid stdin stdout stderr null zero urandom chart charts templates values base overlays kustomization
+  properties resolv hosts localtime zoneinfo nologin out sock pid stdin stdout stderr null zero urandom chart charts templates values base overlays kustomization
   health healthz healthy livez readyz ready live metrics actuator liveness readiness v1 v2`;
 
 const settings = `true false yes no on off none auto always never unless stopped failure any enabled disabled production
@@ -39,6 +40,7 @@ const settings = `true false yes no on off none auto always never unless stopped
   outofsync missing unknown crashloopbackoff imagepullbackoff oomkilled terminating opaque dockerconfigjson basic
   pathprefix exact terminate same head pre hook rewrite redirect urlrewrite requestredirect replaceprefixmatch
   permanent last break uri args remote addr forwarded x real proto request upstream combined errors gateway classic
+  infinity iptables ipvs vxlan arpa ip6 insecure integer string boolean number object array list
   of to from with and or not is the a`;
 
 /** Words of the messages of programs. They tell nothing about a value, so they count only in logs. */
