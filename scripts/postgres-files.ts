@@ -5,6 +5,7 @@ import { brotliCompressSync, constants } from 'node:zlib';
 import type { Plugin } from 'esbuild';
 import { packEvent, postgresExtensions } from '../src/images/postgres/server/engine-events.ts';
 import { type MemoryFiles, emitDataFiles, readDataFiles } from '../src/images/postgres/server/engine-files.ts';
+import { pgliteVersion } from '../src/images/postgres/server/pglite-addresses.ts';
 import { root } from './root.ts';
 
 const pglite = path.join(root, 'node_modules', '@electric-sql', 'pglite');
@@ -30,6 +31,7 @@ export const pgDumpModule: Plugin = {
 /** Puts what the two engines read into their folder. initdb takes seconds, so its result is kept for the next build. */
 export async function copyPostgresFiles(folder: string): Promise<void> {
   const { version } = JSON.parse(await readFile(path.join(pglite, 'package.json'), 'utf8')) as { version: string };
+  if (version !== pgliteVersion) throw new Error(`pglite-addresses.ts is for PGlite ${pgliteVersion}, not ${version}`);
   const kept = path.join(root, 'node_modules', '.cache', `drydock-empty-data-${version}.br`);
   if (!existsSync(kept)) {
     await mkdir(path.dirname(kept), { recursive: true });

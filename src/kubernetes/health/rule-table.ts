@@ -13,6 +13,7 @@ import { damageRules } from './rules/cluster-damage.ts';
 import { noControllerRule } from './rules/component-down.ts';
 import { cronJobRule } from './rules/cron-job.ts';
 import { daemonSetRule } from './rules/daemon-set.ts';
+import { databaseRule } from './rules/database-trouble.ts';
 import { budgetRule } from './rules/disruption-budget.ts';
 import { failedCallRule } from './rules/failed-call.ts';
 import { gatewayRule, routeRule } from './rules/gateway.ts';
@@ -82,6 +83,7 @@ export const rules: readonly Rule[] = [
   nodeConfigRule,
   failedCallRule,
   staleInputRule,
+  databaseRule,
   accessRule, // last, because only so many logs are read
 ];
 

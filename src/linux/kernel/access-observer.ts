@@ -1,6 +1,18 @@
 import type { FileAccess } from './files/file-system.ts';
 import type { FileSystemNode, FolderNode } from './files/inodes.ts';
 
+/** What keeps the clients of a database server from working now. */
+export interface DatabaseTrouble {
+  /** The addresses of a client that has waited for seconds, and of the one that it waits for. */
+  readonly wait?:
+    | { readonly for: 'transaction' | 'lock'; readonly client: string; readonly holder: string }
+    | undefined;
+  /** The limit at which a statement has failed. path is the data folder. */
+  readonly full?:
+    | { readonly of: 'table' | 'volume' | 'lab' | 'transaction'; readonly bytes: number; readonly path: string }
+    | undefined;
+}
+
 /** Hears which ports, files and variables a container's processes use. A real runtime has nothing like it. */
 export interface AccessObserver {
   onFile(access: FileAccess, path: string): void;
@@ -11,4 +23,6 @@ export interface AccessObserver {
   onVariable(name: string, isSet: boolean): void;
   /** A program runs whose reads are seen only for variables that are not set. */
   onUnseenReads(): void;
+  /** Replaces what was told before. */
+  onDatabaseTrouble(trouble: DatabaseTrouble): void;
 }

@@ -1,4 +1,4 @@
-export type { AccessObserver } from './access-observer.ts';
+export type { AccessObserver, DatabaseTrouble } from './access-observer.ts';
 export { computerPathAt, DirectVolume } from './files/direct-volume.ts';
 export { mayRead, mayWrite } from './files/file-rights.ts';
 export { FileSystem } from './files/file-system.ts';

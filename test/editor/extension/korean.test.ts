@@ -34,7 +34,7 @@ const english = new Set(
   Endpoints Local clusterIP None port targetPort protocol externalName loadBalancerSourceRanges publishNotReadyAddresses
   CKAD CKA CNCF Foundation HPA CSV
   CoreDNS Corefile wait kubeadm CSR CSI CRI-O Tab token sha256 backendRefs node-1 node-9
-  CPython Flask gunicorn PostgreSQL Redis preStop PodDisruptionBudget PDB
+  CPython Flask gunicorn PostgreSQL Redis SQL COMMIT ROLLBACK DROP TABLE TRUNCATE preStop PodDisruptionBudget PDB
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
   Prometheus Grafana Loki GitOps PV PVC Liveness Readiness Startup
   Flannel Calico openssl pods s conntrack cron dockershim keep-alive seccomp systemd tar veth

@@ -9,7 +9,16 @@ import {
   rowValues,
 } from '../client/postgres-messages.ts';
 import { type Emit, postgresExtensions } from './engine-events.ts';
-import { type DataFiles, type MemoryFiles, readDataFiles, reportChanges, writeDataFiles } from './engine-files.ts';
+import {
+  type DataFiles,
+  type MemoryFiles,
+  limitGrowth,
+  readDataFiles,
+  reportChanges,
+  writeDataFiles,
+} from './engine-files.ts';
+import { BackendInternals } from './engine-internals.ts';
+import type { RoomGuard } from './engine-room.ts';
 
 const settings = [
   'shared_buffers=2MB',
@@ -19,18 +28,26 @@ const settings = [
   'temp_file_limit=256MB',
 ];
 
+/** A killed server leaves temporary tables behind, with files such as `/base/5/t0_16384`. */
+const temporaryTableFile = /^\/base\/\d+\/t\d+_/;
+const temporarySchemas = "select nspname from pg_namespace where nspname ~ '^pg_(toast_)?temp_' order by 1";
+
 /** A name for SQL. */
 export const sqlName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
 
 export type Backend = Awaited<ReturnType<typeof openBackend>>;
 
 /** Starts PostgreSQL with its one session, which belongs to one database. */
-export async function openBackend(files: DataFiles, database: string, emit: Emit) {
+export async function openBackend(files: DataFiles, database: string, emit: Emit, guard?: RoomGuard) {
+  for (const path of files.keys())
+    if (temporaryTableFile.test(path) && files.delete(path)) emit({ type: 'remove', path });
   let closed: DataFiles = new Map();
   class Files extends MemoryFS {
     override async initialSyncFs() {
       writeDataFiles(this.pg?.Module.FS as MemoryFiles, files);
       reportChanges(this.pg?.Module.FS as MemoryFiles, emit);
+      if (guard !== undefined)
+        limitGrowth(this.pg?.Module.FS as MemoryFiles, (path, length) => guard.allows(path, length));
     }
     override async closeFs() {
       closed = readDataFiles(this.pg?.Module.FS as MemoryFiles);
@@ -62,8 +79,9 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
     });
     process.exit(1);
   }
-  return {
+  const backend = {
     database,
+    internals: new BackendInternals(pglite),
     run,
     /** Runs SQL of the lab itself. Throws its error. */
     async rows(sql: string): Promise<string[][]> {
@@ -74,4 +92,7 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
     },
     close: () => pglite.close().then(() => closed),
   };
+  for (const [schema = ''] of await backend.rows(temporarySchemas))
+    await backend.rows(`drop schema ${sqlName(schema)} cascade`);
+  return backend;
 }

@@ -1,6 +1,7 @@
 // What the container's `postgres` and its child process tell each other. Changes of files and answers to clients share
 // one stream, so a commit is on the volume before its client hears of it.
 import { decodeText } from '../../../base/index.ts';
+import type { DatabaseTrouble } from '../../../linux/kernel/index.ts';
 import { type PostgresMessage, packMessage } from '../client/postgres-messages.ts';
 
 /** The first user and database of a new data folder. */
@@ -17,6 +18,16 @@ export type FileEvent =
   | { readonly type: 'write' | 'resize'; readonly path: string; readonly at: number }
   | { readonly type: 'rename'; readonly path: string; readonly to: string };
 
+export type SpaceLimit = Omit<NonNullable<DatabaseTrouble['full']>, 'path'>;
+
+/** How much the data folder may hold now. */
+export interface Room {
+  readonly fileBytesMax: number;
+  readonly folderBytesMax: number;
+  /** What sets `folderBytesMax`. */
+  readonly limit: SpaceLimit;
+}
+
 export type EngineEvent =
   | ExitEvent
   | FileEvent
@@ -24,8 +35,14 @@ export type EngineEvent =
   | { readonly type: 'ready' | 'stop' }
   | { readonly type: 'log'; readonly text: string }
   | { readonly type: 'connect'; readonly id: number; readonly needsPassword: boolean }
-  /** isPaced: the next event waits until the client has room for more. */
-  | { readonly type: 'data' | 'close'; readonly id: number; readonly isPaced?: boolean };
+  /** isPaced: the next event waits until the client has room for more. Only the container sends `room`. */
+  | { readonly type: 'data' | 'close'; readonly id: number; readonly isPaced?: boolean; readonly room?: Room }
+  /** A client has begun a transaction. Without an id: it has ended. */
+  | { readonly type: 'hold'; readonly id?: number }
+  /** A client waits for the advisory lock of another one. Without a holder: it no longer does. */
+  | { readonly type: 'lock'; readonly id: number; readonly holder: number | undefined }
+  /** A statement has failed for lack of space. Without a limit: there is room again. */
+  | { readonly type: 'full'; readonly limit: SpaceLimit | undefined };
 
 /** A child's last event. The container does not wait for more, and kills it. */
 interface ExitEvent {

@@ -26,7 +26,8 @@ export interface MemoryFiles {
     length: number,
     at?: number,
   ): number;
-  allocate(stream: { node: MemoryNode }): void;
+  allocate(stream: { node: MemoryNode }, at: number, length: number): void;
+  readonly ErrnoError: new (errno: number) => Error;
   truncate(file: string | MemoryNode, length: number): void;
   rename(from: string, to: string): void;
   unlink(path: string): void;
@@ -34,6 +35,30 @@ export interface MemoryFiles {
 }
 
 const dataFolder = '/pglite/data';
+/** Emscripten's number for ENOSPC. */
+const noSpace = 51;
+
+/** The path inside the data folder. It is empty for other files, and for temporary ones, which no restart needs. */
+function dataPath(fs: MemoryFiles, file: string | MemoryNode): string {
+  const path = typeof file !== 'string' ? fs.getPath(file) : file.startsWith('/') ? file : `${fs.cwd()}/${file}`;
+  return path.startsWith(`${dataFolder}/`) && !path.includes('pgsql_tmp') ? path.slice(dataFolder.length) : '';
+}
+
+/** Lets a write fail with ENOSPC unless the file may have the length that it needs. */
+export function limitGrowth(fs: MemoryFiles, allows: (path: string, lengthBytes: number) => boolean): void {
+  const { write, allocate } = fs;
+  const check = (node: MemoryNode, end: number): void => {
+    if (end > node.usedBytes && !allows(dataPath(fs, node), end)) throw new fs.ErrnoError(noSpace);
+  };
+  fs.write = (stream, heap, from, length, ...rest) => {
+    check(stream.node, (rest[0] ?? stream.position) + length);
+    return write(stream, heap, from, length, ...rest);
+  };
+  fs.allocate = (stream, at, length) => {
+    check(stream.node, at + length);
+    allocate(stream, at, length);
+  };
+}
 
 /** Copies the data folder out of a PGlite. */
 export function readDataFiles(fs: MemoryFiles, folder = '', files: DataFiles = new Map()): DataFiles {
@@ -75,11 +100,7 @@ export function collectDataFile(files: DataFiles, event: EngineEvent, bytes: Uin
 
 /** Reports every change of the data folder, in order. So the copy on the volume is always one that can be recovered. */
 export function reportChanges(fs: MemoryFiles, emit: Emit): void {
-  const pathOf = (file: string | MemoryNode) => {
-    const path = typeof file !== 'string' ? fs.getPath(file) : file.startsWith('/') ? file : `${fs.cwd()}/${file}`;
-    // Temporary files are of no use after a restart.
-    return path.startsWith(`${dataFolder}/`) && !path.includes('pgsql_tmp') ? path.slice(dataFolder.length) : '';
-  };
+  const pathOf = (file: string | MemoryNode) => dataPath(fs, file);
   const report: Emit = (event, bytes) => 'path' in event && event.path !== '' && emit(event, bytes);
   const after =
     <A extends unknown[], R>(call: (...args: A) => R, tell: (result: R, ...args: A) => void) =>
@@ -99,7 +120,9 @@ export function reportChanges(fs: MemoryFiles, emit: Emit): void {
       new Uint8Array(heap.buffer, heap.byteOffset + from, count),
     ),
   );
-  fs.allocate = after(fs.allocate, (_, { node }) => report({ type: 'resize', path: pathOf(node), at: node.usedBytes }));
+  fs.allocate = after(fs.allocate, (_, { node }, _at, _length) =>
+    report({ type: 'resize', path: pathOf(node), at: node.usedBytes }),
+  );
   fs.truncate = after(fs.truncate, (_, file, at) => report({ type: 'resize', path: pathOf(file), at }));
   fs.rename = after(fs.rename, (_, from, to) => report({ type: 'rename', path: pathOf(from), to: pathOf(to) }));
   fs.unlink = after(fs.unlink, (_, path) => report({ type: 'remove', path: pathOf(path) }));

@@ -1,30 +1,8 @@
 import { createHmac, pbkdf2Sync } from 'node:crypto';
 import { serverText } from '../../../base/index.ts';
-import { MessageQueue, numberAt, packMessage, textsIn } from '../client/postgres-messages.ts';
+import { numberAt, packMessage, textsIn } from '../client/postgres-messages.ts';
 import type { Backend } from './engine-backend.ts';
-
-/** One connection, with what must be brought back when it gets the session. */
-export class EngineClient {
-  readonly input = new MessageQueue();
-  /** The Parse messages of its prepared statements, by their names. */
-  readonly statements = new Map<string, Uint8Array>();
-  /** isHeld: the client keeps the session, so others wait for it anyway. */
-  readonly send: (bytes: Uint8Array, isHeld?: boolean) => void;
-  readonly needsPassword: boolean;
-  state: 'new' | 'password' | 'ready' = 'new';
-  hasLeft = false;
-  user = '';
-  database = '';
-  settings: string[][] = [];
-  channels: string[] = [];
-  /** A COPY FROM STDIN with its data so far. */
-  copy: Uint8Array[] | undefined;
-
-  constructor(send: EngineClient['send'], needsPassword: boolean) {
-    this.send = send;
-    this.needsPassword = needsPassword;
-  }
-}
+import type { EngineClient } from './engine-client.ts';
 
 /** Ends a connection, with one of PostgreSQL's error codes. */
 export class FatalError extends Error {
@@ -80,7 +58,7 @@ function welcome(client: EngineClient, { passwords, databases, status }: Account
   client.state = 'ready';
   const facts = [...status].map((pair) => packMessage('S', ...pair));
   client.send(
-    Buffer.concat([packMessage('R', 0), ...facts, packMessage('K', 1, 0), packMessage('Z', Buffer.from('I'))]),
+    Buffer.concat([packMessage('R', 0), ...facts, packMessage('K', client.pid, 0), packMessage('Z', Buffer.from('I'))]),
   );
 }
 

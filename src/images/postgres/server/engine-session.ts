@@ -1,5 +1,4 @@
 import { messageOf, serverText } from '../../../base/index.ts';
-import { sqlText } from '../client/postgres-client.ts';
 import {
   type PostgresMessage,
   noticeFields,
@@ -7,32 +6,53 @@ import {
   postgresMessageBytesMax,
   textsIn,
 } from '../client/postgres-messages.ts';
-import { type Backend, openBackend, sqlName } from './engine-backend.ts';
-import type { Emit } from './engine-events.ts';
-import { type Accounts, type EngineClient, FatalError, logIn, readAccounts } from './engine-login.ts';
+import { type Backend, openBackend } from './engine-backend.ts';
+import type { AdvisoryLock, EngineClient } from './engine-client.ts';
+import type { Emit, SpaceLimit } from './engine-events.ts';
+import type { Notification } from './engine-internals.ts';
+import { holdersOf, lockFunctions } from './engine-locks.ts';
+import { type Accounts, FatalError, logIn, readAccounts } from './engine-login.ts';
+import { TransactionStart } from './engine-retry.ts';
+import { type RoomGuard, spaceLimitText } from './engine-room.ts';
+import { SessionSwitch } from './engine-state.ts';
 
 /** PGlite can't wait for the data of a COPY. This ends one that would wait, and is ignored otherwise. */
 const noCopyData = packMessage('f', serverText('in this lab, COPY FROM STDIN must be a simple query of its own'));
+/** The errors for a statement, a cursor and a sequence's value that a session does not have. */
+const missingStateCodes: readonly string[] = ['26000', '34000', '55000'];
+/** The commands that free space. */
+const freesSpace = /^(?:DROP |TRUNCATE|VACUUM)/;
+
+/** What happens inside PostgreSQL while it runs a client's messages. */
+interface Run {
+  readonly client: EngineClient;
+  readonly notifications: Notification[];
+  /** The advisory lock for which the statement has to wait. */
+  conflict?: AdvisoryLock;
+}
 
 /** PGlite has one session. It is lent to one client at a time, which keeps it while its transaction is open. */
 export class SharedSession {
   readonly clients = new Map<number, EngineClient>();
-  backend: Backend;
+  private backend: Backend;
+  private switcher: SessionSwitch;
   private readonly emit: Emit;
+  private readonly guard: RoomGuard;
   private readonly superuser: string;
   private accounts: Accounts | undefined;
-  /** The client whose user, settings and statements the session has. */
+  /** The client whose state the session has. */
   private user: EngineClient | undefined;
   private isHeld = false;
-  private mayHaveSettings = false;
-  private readonly prepared = new Set<string>();
-  /** Who has made each statement of SQL's PREPARE. They are removed after their client has left. */
-  private readonly preparedBy = new Map<string, EngineClient>();
+  private start = new TransactionStart();
+  private running: Run | undefined;
+  private reachedLimit: SpaceLimit | undefined;
 
-  constructor(backend: Backend, superuser: string, emit: Emit) {
+  constructor(backend: Backend, superuser: string, guard: RoomGuard, emit: Emit) {
     this.backend = backend;
     this.superuser = superuser;
+    this.guard = guard;
     this.emit = emit;
+    this.switcher = this.attach(backend);
   }
 
   /** Handles all messages that can be handled now. */
@@ -41,13 +61,19 @@ export class SharedSession {
       again = false;
       for (const [id, client] of this.clients) {
         const { isHeld } = this;
-        if (!(await this.serve(client).catch((error) => this.refuse(client, error)))) {
-          this.clients.delete(id);
+        if (!client.isClosed && !(await this.serve(client).catch((error) => this.refuse(client, error)))) {
+          client.isClosed = true;
+          client.locks.clear();
           this.emit({ type: 'close', id });
-          if (this.user === client) await this.takeBack();
+        }
+        if (client.isClosed && (!this.isHeld || this.user === client)) {
+          await this.takeBack();
+          await this.switcher.discard(client);
+          this.clients.delete(id);
         }
         again ||= isHeld && !this.isHeld;
       }
+      again ||= !this.isHeld && [...this.clients.values()].some((client) => client.wait && !this.holderFor(client));
     }
   }
 
@@ -57,6 +83,47 @@ export class SharedSession {
     await this.takeBack();
     await this.backend.rows('checkpoint');
     return true;
+  }
+
+  /** Ends the running statement of a client with an error that names a limit. */
+  cancel(limit: SpaceLimit): void {
+    if (this.running === undefined) return;
+    this.guard.refusal = limit;
+    this.backend.internals.isCancelled = true;
+  }
+
+  /** Shuts the backend down, and returns its files. What clients had in it is lost. */
+  async close(): ReturnType<Backend['close']> {
+    await this.takeBack();
+    for (const client of this.clients.values()) {
+      if (client.saved?.variables === undefined) continue;
+      client.loss = (await this.switcher.hasTemporaryObjects(client)) ? 'temporary' : 'state';
+      await this.switcher.discard(client);
+      client.saved = { ...client.saved, variables: undefined };
+      client.parsed.clear();
+    }
+    return this.backend.close();
+  }
+
+  private attach(backend: Backend): SessionSwitch {
+    const { internals } = backend;
+    const functions = lockFunctions(
+      {
+        clients: this.clients,
+        running: () => this.running?.client,
+        onChange: () => this.start.end(),
+        onConflict: (conflict) => Object.assign(this.running ?? {}, { conflict }),
+      },
+      internals,
+    );
+    functions.set('pg_backend_pid', (call) => this.running?.client.pid ?? call.runOriginal());
+    internals.replaceBuiltins(functions);
+    internals.onCommit((notifications) => {
+      if (this.running === undefined) return;
+      this.start.end();
+      for (const notification of notifications) this.running.notifications.push(notification);
+    });
+    return new SessionSwitch(backend, this.superuser);
   }
 
   /** Returns false if the connection is over. */
@@ -70,6 +137,13 @@ export class SharedSession {
       logIn(client, this.accounts);
     }
     while (client.state === 'ready' && (!this.isHeld || this.user === client)) {
+      if (client.wait !== undefined) {
+        const holder = this.holderFor(client);
+        this.emit({ type: 'lock', id: client.id, holder: holder?.id });
+        if (holder !== undefined || client.hasLeft) break;
+        await this.retry(client, client.wait);
+        continue;
+      }
       const message = client.input.take();
       if (message === undefined) break;
       if (message.type === 'X') return false;
@@ -80,6 +154,19 @@ export class SharedSession {
     return !client.hasLeft;
   }
 
+  private holderFor(client: EngineClient): EngineClient | undefined {
+    return client.wait && holdersOf(client.wait.lock, client, this)[0];
+  }
+
+  /** Begins a transaction again, after the lock that it has waited for was released. */
+  private async retry(client: EngineClient, { start, message }: NonNullable<EngineClient['wait']>): Promise<void> {
+    client.wait = undefined;
+    await this.lendTo(client);
+    if (start.unnamed !== undefined) client.statements.set('', start.unnamed);
+    for (const answered of start.messages) await this.handle(client, answered, true);
+    await this.handle(client, message);
+  }
+
   private refuse(client: EngineClient, error: unknown): false {
     const code = error instanceof FatalError ? error.code : '08P01';
     client.send(packMessage('E', 'SFATAL', 'VFATAL', `C${code}`, `M${messageOf(error)}`, ''));
@@ -87,13 +174,17 @@ export class SharedSession {
     return false;
   }
 
-  private async handle(client: EngineClient, { type, body }: PostgresMessage): Promise<void> {
+  /** isAnswered: the client has the answers from an earlier try. */
+  private async handle(client: EngineClient, message: PostgresMessage, isAnswered = false): Promise<void> {
+    const { type, body } = message;
     const bytes = packMessage(type, body);
+    if (!this.isHeld) this.start = new TransactionStart(client.statements.get(''));
     if (client.copy !== undefined) {
       if (!'dcfHS'.includes(type)) throw new Error('unexpected message type during COPY from stdin');
       if ('dcf'.includes(type)) client.copy.push(bytes);
       if (type !== 'c' && type !== 'f') return;
-      await this.run(client, [...client.copy, noCopyData], 'G');
+      this.start.end();
+      this.answer(client, (await this.run(client, [...client.copy, noCopyData])).answers, 'G');
       client.copy = undefined;
       return;
     }
@@ -107,43 +198,84 @@ export class SharedSession {
     const parse = name === undefined ? undefined : client.statements.get(name);
     if (name !== undefined && parse !== undefined) {
       if (type === 'C') client.statements.delete(name);
-      else if (!this.prepared.has(name) && (await this.run(client, [parse], '1Z')).includes('1'))
-        this.prepared.add(name);
+      else if (!client.parsed.has(name)) {
+        const { answers } = await this.run(client, [parse]);
+        this.answer(client, answers, '1Z');
+        if (isParsed(answers)) client.parsed.add(name);
+      }
     }
-    this.mayHaveSettings ||= /set|listen|discard/i.test(type === 'Q' ? first : Buffer.from(parse ?? []).toString());
-    const answers = await this.run(
-      client,
-      'QE'.includes(type) ? [bytes, noCopyData] : [bytes],
-      'QFS'.includes(type) ? 'G' : 'GZ',
-    );
-    if (type !== 'P' || !answers.includes('1')) return;
+    const { answers, conflict } = await this.run(client, 'QE'.includes(type) ? [bytes, noCopyData] : [bytes]);
+    const { start } = this;
+    if (conflict !== undefined && start.canRetry(answers)) {
+      this.isHeld = true;
+      await this.takeBack();
+      client.wait = { lock: conflict, start, message };
+      return;
+    }
+    start.add(message, answers);
+    const fresh = isAnswered ? answers.filter((answer) => answer.type === 'E') : answers;
+    this.answer(client, fresh, 'QFS'.includes(type) ? 'G' : 'GZ');
+    if (type !== 'P' || !isParsed(answers)) return;
     client.statements.set(first, bytes);
-    this.prepared.add(first);
+    client.parsed.add(first);
   }
 
-  /** Runs messages and passes on the answers, but not those of the `hidden` types. Returns the types of all answers. */
-  private async run(client: EngineClient, messages: readonly Uint8Array[], hidden: string): Promise<string[]> {
+  /** Runs a client's messages, and sends their notifications to the other clients. */
+  private async run(
+    client: EngineClient,
+    messages: readonly Uint8Array[],
+  ): Promise<Run & { readonly answers: readonly PostgresMessage[] }> {
+    const { guard, backend } = this;
+    const run: Run = { client, notifications: [] };
+    if (!this.isHeld) this.emit({ type: 'hold', id: client.id });
     this.isHeld = true;
-    const answers = await this.backend.run(Buffer.concat(messages));
+    this.running = run;
+    guard.begin();
+    const answers = await backend.run(Buffer.concat(messages));
+    guard.end();
+    this.running = undefined;
+    backend.internals.isCancelled = false;
+    for (const { channel, payload } of run.notifications)
+      for (const other of this.clients.values())
+        if (other !== client && other.database === client.database && other.saved?.channels.includes(channel))
+          other.send(packMessage('A', client.pid, channel, payload));
+    const tags = answers.filter(({ type }) => type === 'C').map(({ body }) => textsIn(body)[0] ?? '');
+    if (tags.includes('DISCARD ALL')) client.locks.clear();
+    const hasRoom = guard.hasGrown && this.reachedLimit?.of !== 'table';
+    const isOver = hasRoom || tags.some((tag) => freesSpace.test(tag));
+    const limit = guard.refusal ?? (isOver ? undefined : this.reachedLimit);
+    if (limit !== this.reachedLimit) this.emit({ type: 'full', limit });
+    this.reachedLimit = limit;
+    return { ...run, answers };
+  }
+
+  /** Passes on answers, but not those of the `hidden` types. */
+  private answer(client: EngineClient, answers: readonly PostgresMessage[], hidden: string): void {
     const output: Uint8Array[] = [];
     for (const { type, body } of answers) {
       if (hidden.includes(type)) continue;
       if (type === 'Z') this.isHeld = textsIn(body)[0] !== 'I';
-      if (type === 'E') this.emit({ type: 'log', text: `ERROR:  ${noticeFields(body).M?.slice(0, 1000)}` });
-      if (type !== 'A') output.push(packMessage(type, body));
+      if (type === 'E') output.push(this.explain(client, body));
+      else if (type === 'A') output.push(packMessage(type, client.pid, body.subarray(4)));
+      else output.push(packMessage(type, body));
     }
     client.send(Buffer.concat(output), this.isHeld);
-    for (const { type, body } of answers) {
-      if (type === 'C' && textsIn(body)[0] === 'PREPARE')
-        for (const [, name = ''] of sqlOf(client, messages).matchAll(/\bprepare\s+("[^"]+"|\w+)/gi))
-          this.preparedBy.set(name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase(), client);
-      if (type === 'C' && /^(?:UN)?LISTEN/.test(textsIn(body)[0] ?? '')) noteChannels(client, messages);
-      if (type !== 'A') continue;
-      const [channel = ''] = textsIn(body.subarray(4));
-      for (const other of this.clients.values())
-        if (other.database === client.database && other.channels.includes(channel)) other.send(packMessage(type, body));
-    }
-    return answers.map(({ type }) => type);
+    if (!this.isHeld) this.emit({ type: 'hold' });
+  }
+
+  /** Logs an error, and packs it with the limit of the lab that has caused it. */
+  private explain(client: EngineClient, body: Uint8Array): Uint8Array {
+    const fields = noticeFields(body);
+    const { refusal } = this.guard;
+    let cause = refusal && spaceLimitText(refusal);
+    if (client.loss !== undefined && missingStateCodes.includes(fields.C ?? ''))
+      cause ??= serverText("in this lab, a client of another database ends a session's PREPARE, cursors and currval");
+    const own = refusal?.of === 'transaction' ? { C: '53100', M: 'could not write to the write-ahead log' } : fields;
+    const text = cause === undefined ? fields.M : `${own.M} (${cause})`;
+    this.emit({ type: 'log', text: `ERROR:  ${text?.slice(0, 1000)}` });
+    if (cause === undefined) return packMessage('E', body);
+    const changed = Object.entries({ ...fields, ...own, M: text }).filter(([letter]) => letter !== '');
+    return packMessage('E', ...changed.map(([letter, value]) => letter + value), '');
   }
 
   /** Takes the session from its client. Rolls back an open transaction. */
@@ -154,53 +286,32 @@ export class SharedSession {
       // The error keeps Sync from committing what a client has left unfinished.
       for (const message of [packMessage('Q', 'select 1/0'), packMessage('S'), packMessage('Q', 'rollback')])
         await backend.run(message);
+      this.emit({ type: 'hold' });
     }
-    if (this.mayHaveSettings)
-      user.settings = await backend.rows(`select name, setting from pg_settings where source = 'session'
-        and name !~ '^transaction_' union all select 'role', current_setting('role')`);
-    for (const name of this.prepared) await backend.run(packMessage('C', `S${name}`));
-    this.prepared.clear();
-    [this.user, this.isHeld, this.mayHaveSettings] = [undefined, false, false];
-    await backend.rows(`set session authorization ${sqlName(this.superuser)}; reset all`);
+    await this.switcher.leave(user);
+    user.parsed.delete(''); // any simple query drops the statement without a name
+    this.user = undefined;
+    this.isHeld = false;
   }
 
   private async lendTo(client: EngineClient): Promise<void> {
     await this.takeBack();
+    if (client.loss === 'temporary')
+      throw new FatalError(
+        '57P01',
+        serverText(
+          'terminating connection because its temporary tables are lost: in this lab, they end when a client uses another database',
+        ),
+      );
     if (client.database !== this.backend.database) {
       if (!(await readAccounts(this.backend)).databases.has(client.database))
         throw new FatalError('3D000', `database "${client.database}" does not exist`);
-      this.backend = await openBackend(await this.backend.close(), client.database, this.emit);
+      this.backend = await openBackend(await this.close(), client.database, this.emit, this.guard);
+      this.switcher = this.attach(this.backend);
     }
-    const present = new Set(this.clients.values());
-    for (const [name, owner] of this.preparedBy) {
-      if (present.has(owner)) continue;
-      this.preparedBy.delete(name);
-      await this.backend.run(packMessage('C', `S${name}`));
-    }
-    const channels = [...this.clients.values()].flatMap((other) => other.channels);
-    await this.backend.rows(
-      [
-        `set session authorization ${sqlName(client.user)}`,
-        ...client.settings.map((setting) => `select set_config(${setting.map(sqlText).join()}, false)`),
-        ...channels.map((channel) => `listen ${sqlName(channel)}`),
-      ].join(';'),
-    );
     this.user = client;
+    await this.switcher.enter(client);
   }
 }
 
-/** The session listens for all clients, so only a client's own statements show which channels it wants. */
-function noteChannels(client: EngineClient, messages: readonly Uint8Array[]): void {
-  const sql = sqlOf(client, messages);
-  for (const [, leaves, quoted, plain = ''] of sql.matchAll(/\b(un)?listen\s+(?:"([^"]+)"|([^\s;\0]+))/gi)) {
-    const channel = quoted ?? plain.toLowerCase();
-    client.channels = client.channels.filter((other) => other !== channel && plain !== '*');
-    if (leaves === undefined) client.channels.push(channel);
-  }
-}
-
-/** The SQL that messages run: a simple query, or else the statement without a name. */
-function sqlOf(client: EngineClient, [message]: readonly Uint8Array[]): string {
-  const source = message?.[0] === 'Q'.charCodeAt(0) ? message : client.statements.get('');
-  return Buffer.from(source ?? []).toString('utf8', 5);
-}
+const isParsed = (answers: readonly PostgresMessage[]): boolean => answers.some(({ type }) => type === '1');

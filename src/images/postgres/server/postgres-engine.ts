@@ -10,18 +10,26 @@ import { messagesOfParent, partBytes, reportExit, writeToParent } from './child-
 import { type Backend, openBackend, sqlName } from './engine-backend.ts';
 import { type Emit, type FirstStart, packEvent, unpackEvent } from './engine-events.ts';
 import { type DataFiles, collectDataFile, emitDataFiles } from './engine-files.ts';
-import { EngineClient } from './engine-login.ts';
+import { EngineClient } from './engine-client.ts';
+import { logBytesMax, RoomGuard } from './engine-room.ts';
 import { SharedSession } from './engine-session.ts';
 
 /** A checkpoint follows after so many new files of the write-ahead log. Each has 1 MiB. */
 const logFilesMax = 4;
+const logFileBytes = 1024 * 1024;
 /** Inside a transaction, a longer answer goes only as fast as its client reads. So pg_dump gets a large table. */
 const pacedBytesMin = 1024 * 1024;
 
 const logFiles = new Set<string>();
+const guard = new RoomGuard();
+let session: SharedSession | undefined;
 
 const emit: Emit = (event, bytes) => {
-  if (event.type === 'write' && event.path.startsWith('/pg_wal/0')) logFiles.add(event.path);
+  if ('path' in event) guard.size.count(event, bytes);
+  if (event.type === 'write' && event.path.startsWith('/pg_wal/0') && !logFiles.has(event.path)) {
+    logFiles.add(event.path);
+    if (logFiles.size * logFileBytes > logBytesMax) session?.cancel({ of: 'transaction', bytes: logBytesMax });
+  }
   writeToParent(packEvent(event, bytes));
 };
 
@@ -47,7 +55,6 @@ async function checkParameters(backend: Backend, names: readonly string[]): Prom
 
 async function main(): Promise<void> {
   const files: DataFiles = new Map();
-  let session: SharedSession | undefined;
   for (const message of messagesOfParent()) {
     const [event, bytes] = unpackEvent(message);
     if (event.type === 'stop') break;
@@ -57,10 +64,11 @@ async function main(): Promise<void> {
         first === undefined ? files : await initialize(first, parameters),
         first?.database ?? 'template1',
         emit,
+        guard,
       );
       await checkParameters(backend, parameters);
       const [[superuser = '', version] = []] = await backend.rows('select current_user, version()');
-      session = new SharedSession(backend, superuser, emit);
+      session = new SharedSession(backend, superuser, guard, emit);
       emit({ type: 'log', text: `LOG:  starting ${version?.split(',')[0]}` });
       emit({ type: 'ready' });
     } else if (event.type === 'connect') {
@@ -69,17 +77,21 @@ async function main(): Promise<void> {
         for (let at = 0; at < answer.length; at += partBytes)
           emit({ type: 'data', id: event.id, isPaced }, answer.subarray(at, at + partBytes));
       };
-      session?.clients.set(event.id, new EngineClient(send, event.needsPassword));
-    } else if ('id' in event) {
+      session?.clients.set(event.id, new EngineClient(event.id, send, event.needsPassword));
+    } else if (event.type === 'data' || event.type === 'close') {
       const client = session?.clients.get(event.id);
       if (client === undefined) continue;
+      guard.room = event.room ?? guard.room;
       client.input.add(bytes);
       client.hasLeft = event.type === 'close';
       await session?.work();
       if (logFiles.size > logFilesMax && (await session?.checkpoint())) logFiles.clear();
-    } else collectDataFile(files, event, bytes);
+    } else if ('path' in event) {
+      guard.size.count(event, bytes);
+      collectDataFile(files, event, bytes);
+    }
   }
-  await session?.backend.close();
+  await session?.close();
 }
 
 // Optimizing so much WebAssembly would take hundreds of MiB, and gain little.

@@ -9,15 +9,25 @@ import {
   giveWay,
   reportStartFailure,
 } from '../../../linux/lib/index.ts';
-import type { Process, Program } from '../../../linux/kernel/index.ts';
 import { handleStop } from '../../apps/stop-handlers.ts';
+import { type DatabaseTrouble, type Process, type Program, Volume } from '../../../linux/kernel/index.ts';
 import { MessageQueue, packMessage } from '../client/postgres-messages.ts';
 import type { ProcessFiles } from '../../nodejs/child-run.ts';
-import { type EngineEvent, type FirstStart, eventsOfFile, packEvent, unpackEvent } from './engine-events.ts';
+import {
+  type EngineEvent,
+  type FileEvent,
+  type FirstStart,
+  type Room,
+  eventsOfFile,
+  packEvent,
+  unpackEvent,
+} from './engine-events.ts';
 import { portOf, prepareServer, type ServerPlan, trustsAll } from './prepare-server.ts';
 import { listenAddresses } from './server-settings.ts';
 import { standbyWarning } from './standby.ts';
 import { startChild } from './start-child.ts';
+import { FolderSize } from './folder-size.ts';
+import { WaitWatch } from './wait-watch.ts';
 import { warnOfHbaRules } from './hba-file.ts';
 
 /** How many servers may run at once. Each needs about 250 MiB of the machine. */
@@ -80,6 +90,11 @@ class PostgresRun {
   private readonly data: string;
   private readonly ready = createDeferred<void>();
   private readonly connections = new Map<number, Connection>();
+  private readonly size = new FolderSize();
+  private readonly waits: WaitWatch;
+  private trouble: DatabaseTrouble = {};
+  /** False while the files of a new database arrive. */
+  private hasDatabase = false;
   private sent = Promise.resolve();
   private lastId = 0;
   private isStopping = false;
@@ -90,10 +105,16 @@ class PostgresRun {
     this.process = process;
     this.child = child;
     this.data = data;
+    this.waits = new WaitWatch(process.system.clock, (wait) => this.report({ ...this.trouble, wait }));
+    process.onExit(() => {
+      this.waits.dispose();
+      this.report({});
+    });
   }
 
   async start({ first, settings, parameters }: ServerPlan): Promise<number> {
     const { process } = this;
+    this.hasDatabase = first === undefined;
     if (first === undefined) {
       await process.print('PostgreSQL Database directory appears to contain a database; Skipping initialization\n');
       await this.sendFolder('');
@@ -128,7 +149,7 @@ class PostgresRun {
     return process.exited;
   }
 
-  /** Handles the child's events until it ends. Rejects with FileError if the volume is full. */
+  /** Handles the child's events until it ends. Rejects with FileError if the volume has no room for a new database. */
   async receive(): Promise<number> {
     const { process, child } = this;
     const queue = new MessageQueue();
@@ -170,11 +191,48 @@ class PostgresRun {
   }
 
   private handle(event: EngineEvent, bytes: Uint8Array): void {
-    if (event.type === 'ready') this.ready.resolve();
-    else if (event.type === 'log') this.log(event.text);
-    else if (event.type === 'data') this.connections.get(event.id)?.write(bytes);
-    else if (event.type === 'close') this.connections.get(event.id)?.close();
+    if (event.type === 'ready') {
+      this.hasDatabase = true;
+      this.ready.resolve();
+    } else if (event.type === 'log') this.log(event.text);
+    else if (event.type === 'data') {
+      this.connections.get(event.id)?.write(bytes);
+      this.waits.answered(event.id);
+    } else if (event.type === 'close') this.connections.get(event.id)?.close();
+    else if (event.type === 'hold') this.waits.held(event.id);
+    else if (event.type === 'lock') this.waits.blocked(event.id, event.holder);
+    else if (event.type === 'full')
+      this.report({ ...this.trouble, full: event.limit && { ...event.limit, path: this.data } });
     if (!('path' in event)) return;
+    this.size.count(event, bytes);
+    // The child keeps to the room that it was told. A write that it has made can no longer be refused.
+    if (this.hasDatabase) this.volume.beyondLimits(() => this.changeFile(event, bytes));
+    else this.changeFile(event, bytes);
+  }
+
+  private get volume(): Volume {
+    return this.process.system.files.get(this.data).volume;
+  }
+
+  private room(): Room {
+    const { bytesMax, usedBytes, pool } = this.volume;
+    const ownBytes = bytesMax - usedBytes;
+    const sharedBytes = pool === undefined ? Infinity : pool.bytesMax - pool.usedBytes;
+    return {
+      fileBytesMax: Volume.fileBytesMax,
+      folderBytesMax: this.size.bytes + Math.min(ownBytes, sharedBytes),
+      limit: pool && sharedBytes < ownBytes ? { of: 'lab', bytes: pool.bytesMax } : { of: 'volume', bytes: bytesMax },
+    };
+  }
+
+  /** Tells Why? what keeps clients from working. */
+  private report(trouble: DatabaseTrouble): void {
+    if (JSON.stringify(trouble) === JSON.stringify(this.trouble)) return;
+    this.trouble = trouble;
+    this.process.system.spec.observer?.onDatabaseTrouble(trouble);
+  }
+
+  private changeFile(event: FileEvent, bytes: Uint8Array): void {
     const { files, clock } = this.process.system;
     const path = this.data + event.path;
     if (event.type === 'folder') files.makeFolders(path);
@@ -215,9 +273,13 @@ class PostgresRun {
     warnOfHbaRules(this.process, this.data);
     const id = ++this.lastId;
     this.connections.set(id, connection);
+    this.waits.connected(id, ip);
     await this.send({ type: 'connect', id, needsPassword: !ip.startsWith('127.') && !trustsAll(this.process) });
-    for (let chunk = await connection.read(); chunk !== undefined; chunk = await connection.read())
-      await this.send({ type: 'data', id }, chunk);
+    for (let chunk = await connection.read(); chunk !== undefined; chunk = await connection.read()) {
+      this.waits.asked(id);
+      await this.send({ type: 'data', id, room: this.room() }, chunk);
+    }
+    this.waits.closed(id);
     await this.send({ type: 'close', id });
     this.connections.delete(id);
   }
@@ -230,7 +292,10 @@ class PostgresRun {
         await this.send({ type: 'folder', path });
         await this.sendFolder(path);
       } else
-        for (const [event, part] of eventsOfFile(path, files.readFile(this.data + path))) await this.send(event, part);
+        for (const [event, part] of eventsOfFile(path, files.readFile(this.data + path))) {
+          this.size.count(event, part);
+          await this.send(event, part);
+        }
       await giveWay(this.process);
     }
   }

@@ -22,6 +22,12 @@ export interface ContainerAccess {
   readonly installed?: readonly string[];
   readonly covered?: readonly CoveredFile[];
   readonly command?: CommandSources | undefined;
+  readonly wait?: { readonly for: 'transaction' | 'lock'; readonly client: string; readonly holder: string };
+  readonly full?: {
+    readonly of: 'table' | 'volume' | 'lab' | 'transaction';
+    readonly bytes: number;
+    readonly path: string;
+  };
 }
 
 /** A file or folder of an image that a mount hides. */
@@ -94,6 +100,16 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
       }),
     ),
     command: commandSourcesSchema,
+    wait: objectOf('A client of its PostgreSQL that has waited for another one for seconds.', {
+      for: text('transaction, or lock for an advisory lock.'),
+      client: text('The address of the client that waits.'),
+      holder: text('The address of the client that it waits for.'),
+    }),
+    full: objectOf('The limit at which a statement of its PostgreSQL has failed.', {
+      of: text('table, volume, lab for all volumes together, or transaction.'),
+      bytes: int64(),
+      path: text('The data folder.'),
+    }),
   },
 );
 

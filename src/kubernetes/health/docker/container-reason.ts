@@ -11,6 +11,7 @@ import { withDockerPlaceholder } from '../placeholders/in-docker.ts';
 import { inLog, quote } from '../proofs.ts';
 import type { Reason } from '../reason.ts';
 import { everyObject, type Rule } from '../rule.ts';
+import { databaseFinding, isLoopback } from '../rules/database-trouble.ts';
 import { explainHomePage, explainNginxResponse } from '../rules/proxy-response.ts';
 import { stopWaitFinding } from '../rules/stop-wait.ts';
 import { compareLogin, isComparableLogin, loginImageOf } from '../values/refused-login.ts';
@@ -57,6 +58,10 @@ export function containerReason(container: ReportedContainer, view: HealthView):
   if (end === undefined && state !== 'running') return undefined;
   if (container.stopWait !== undefined) return toReason(container, stopWaitFinding(container.stopWait));
   const others = reportedContainers(view).filter((other) => other.ref.uid !== ref.uid);
+  const nameAt = (ip: string): string =>
+    isLoopback(ip) ? container.name : (others.find(({ hosts }) => hosts.includes(ip))?.name ?? ip);
+  const trouble = container.access && databaseFinding(container.access, nameAt);
+  if (trouble !== undefined) return toReason(container, { ...trouble, health: 'warning' });
   const port = end ? undefined : portFinding(container);
   const symptom = end
     ? exitFinding(container, others)

@@ -38,6 +38,7 @@ function reportOf(container: DockerContainer, engine: Engine, hide: (value: stri
   const hasFailed =
     (end ?? failedCheck) !== undefined ||
     log !== '' ||
+    run.access.hasTrouble ||
     run.nginxResponses.size + run.responses.size + run.refusedPorts.size > 0;
   return {
     entrypoint: ownEntrypointOf(container),

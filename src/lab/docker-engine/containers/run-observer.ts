@@ -50,6 +50,7 @@ export class RunObserver {
     this.hasSettings = mounts.length + variables.size > 0;
     for (const { containerPath, volume, subPath } of mounts)
       this.mountedFiles.set(containerPath, subPath ? 'file' : listFiles(volume.root));
+    this.access.onTroubleChange = this.changed;
     let changeCount = 0;
     this.access.onChange = () => {
       if (this.hasSettings && !this.isStarting && changeCount++ < accessChangesMax) this.changed();

@@ -50,6 +50,7 @@ export class Volume {
   readOnly: boolean;
   bytesMax: number;
   usedBytes = 0;
+  pool: VolumePool | undefined;
   watcher: VolumeWatcher | undefined;
   /** The open files that write here, except those that append, as a log's does. Kept only while there is a watcher. */
   writers: Set<{ readonly node: FileNode }> | undefined;
@@ -72,7 +73,6 @@ export class Volume {
   private readonly namesLimits: boolean;
   private madeNodes = 0;
   private isLimited = true;
-  private pool: VolumePool | undefined;
 
   constructor(
     root?: FolderNode,

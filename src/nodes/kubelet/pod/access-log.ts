@@ -1,18 +1,29 @@
 import type { Container, ContainerAccess, CoveredFile, Pod, VolumeMount } from '../../../kubernetes/api/index.ts';
-import { type AccessObserver, resolvePath } from '../../../linux/kernel/index.ts';
+import { type AccessObserver, type DatabaseTrouble, resolvePath } from '../../../linux/kernel/index.ts';
 import type { ImageState } from '../../containers/index.ts';
 import { findCoveredFiles } from './covered-files.ts';
 
 type PortState = Parameters<AccessObserver['onPort']>[1];
 type List = Exclude<
   keyof ContainerAccess,
-  'name' | 'unusedMounts' | 'hasUnseenReads' | 'truncated' | 'ports' | 'built' | 'installed' | 'covered' | 'command'
+  | 'name'
+  | 'unusedMounts'
+  | 'hasUnseenReads'
+  | 'truncated'
+  | 'ports'
+  | 'built'
+  | 'installed'
+  | 'covered'
+  | 'command'
+  | keyof DatabaseTrouble
 >;
 
 /** A full list keeps its first entries, because programs read their settings at the start. */
 const entriesMax = 48;
 const entryLengthMax = 200;
 const portsMax = 16;
+/** A database's trouble tells more than any number of other entries. */
+const troubleWeight = 10_000;
 
 /** What runtimes and libraries look for on their own. */
 const systemPath = /^\/(proc|sys|dev|usr(\/local)?\/lib)\/|\/(node_modules|site-packages|__pycache__|\.git)(\/|$)/;
@@ -48,7 +59,10 @@ export class AccessLog implements AccessObserver {
   command: ContainerAccess['command'];
   /** Called when a list has grown, or a mount was first used. */
   onChange: (() => void) | undefined;
+  /** Called when a database's trouble has begun, changed or ended. */
+  onTroubleChange: (() => void) | undefined;
   private readonly name: string;
+  private trouble: DatabaseTrouble = {};
   /** Closed ports stay until another one opens, so that those of an ended run are known. */
   private ports: readonly { readonly port: number; readonly state: PortState }[] = [];
   private readonly lists: { [Name in List]?: Set<string> } = {};
@@ -66,11 +80,16 @@ export class AccessLog implements AccessObserver {
       .map(({ mountPath }) => ({ mountPath, folder: realPath(resolvePath('/', mountPath)) }));
   }
 
+  get hasTrouble(): boolean {
+    return (this.trouble.wait ?? this.trouble.full) !== undefined;
+  }
+
   /** The number of its entries. */
   get size(): number {
     const others =
       this.unusedMounts.length + this.ports.length + (this.builtFiles?.length ?? 0) + (this.command ? 1 : 0);
-    return Object.values(this.lists).reduce((sum, { size }) => sum + size, others);
+    const weight = this.hasTrouble ? troubleWeight : 0;
+    return Object.values(this.lists).reduce((sum, { size }) => sum + size, others + weight);
   }
 
   /** Call this before each run of the container. */
@@ -123,6 +142,11 @@ export class AccessLog implements AccessObserver {
     this.hasUnseenReads = true;
   }
 
+  onDatabaseTrouble(trouble: DatabaseTrouble): void {
+    this.trouble = trouble;
+    this.onTroubleChange?.();
+  }
+
   entries(name: List): readonly string[] {
     return [...(this.lists[name] ?? [])];
   }
@@ -154,6 +178,8 @@ export class AccessLog implements AccessObserver {
       ...(installed.length > 0 && { installed: installed.map(mask) }),
       ...(covered.length > 0 && { covered: covered.map((file) => ({ ...file, path: mask(file.path) })) }),
       ...(this.command && { command: this.command }),
+      ...(this.trouble.wait && { wait: this.trouble.wait }),
+      ...(this.trouble.full && { full: this.trouble.full }),
     };
   }
 
