@@ -42,7 +42,7 @@ export class DiskReserve {
   private occupiedBytes = 0;
   /** Up to this sum, a request needs no look at the disk. */
   private checkedBytes = 0;
-  /** After a refusal, the disk counts as full until it has so much room. */
+  /** After a refusal, the disk counts as full until it has so much room, or a change frees some. */
   private missedBytes = 0;
   /** The user's folders that have refused a change, by path. */
   private readonly fullFolders = new Map<string, DiskReserve>();
@@ -85,10 +85,11 @@ export class DiskReserve {
         const growthBytes = Math.max(0, bytes - givenBytes - ownBytes);
         if (this.cover(this.reservedBytes + growthBytes, frees)) {
           hold(ownBytes + growthBytes);
+          if (frees) this.missedBytes = 0;
           return true;
         }
-        // Saves give back a part of what they have reserved. That alone must not end the report.
-        this.missedBytes = 2 * marginBytes + growthBytes + (this.reservedBytes + this.givenBytes) / 2;
+        // A running save has its bytes on the disk twice. The room that its end gives back must not end the report.
+        if (!frees) this.missedBytes = 2 * marginBytes + growthBytes + this.reservedBytes + this.givenBytes;
         return false;
       },
       settle: (bytes) => {

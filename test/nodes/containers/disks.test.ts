@@ -268,6 +268,20 @@ describe('a disk of the lab on a full machine', () => {
     expect(listing(filesOf(await host.open()))).toEqual(listing(files));
   });
 
+  it('counts as full after a write was refused during a large save, until files are removed', async () => {
+    const host = machine();
+    host.disk().capacityBytes = 40 * 2 ** 20;
+    const files = filesOf(await host.open());
+    files.writeFile('/large', new Uint8Array(16 * 2 ** 20));
+    const saving = files.sync();
+    while ((host.disk().files.values().next().value?.bytes.length ?? 0) < 15 * 2 ** 20) await Promise.resolve();
+    expect(() => files.writeFile('/more', new Uint8Array(5 * 2 ** 20))).toThrow('No space left on device');
+    await saving;
+    expect(host.disk().reserve.isFull()).toBe(true);
+    files.remove('/large');
+    expect(host.disk().reserve.isFull()).toBe(false);
+  });
+
   it('leaves room for the cluster, and can be emptied when it has taken the rest', async () => {
     const host = machine();
     host.disk().capacityBytes = 20 * 2 ** 20;
