@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
@@ -22,19 +22,21 @@ const begun = [
 
 /** In Korean, between two profiles with their own home folders. */
 it('all work moves to another computer, and its lessons go on there', async ({ walk }) => {
-  const archive = path.join(walk.scratch, 'work.tgz');
   const old = await startComputer(walk, 'a');
+  const archive = path.join(old.work, 'work.tgz');
 
-  await walk.step('a learner works in two lessons, an exercise and the terminal', async () => {
+  await walk.step('a learner works in two lessons, the project, an exercise and the terminal', async () => {
     const progress = new Map();
     for (const { id, stepNumber, file } of begun) {
       const doneSteps = (await readLessonAt(id, 'ko')).steps.slice(0, stepNumber - 1).map((step) => step.id);
       progress.set(id, { ...noProgress, doneSteps, sceneId: 'earlier', isInOwnLab: true });
       write(old.stored('lessons', id, file), `# mine in ${id}\n`);
     }
+    progress.set('project-1', { ...noProgress, doneSteps: ['plan', 'pods'], sceneId: 'earlier', isInOwnLab: true });
+    write(old.projectFile, '# mine in the project\n');
     writeFileSync(path.join(old.work, 'progress.json'), formatProgressFile(progress));
-    await importFile(old.page, path.join(old.work, 'progress.json'));
-    await old.page.locator('.statusbar-item', { hasText: inKorean('Lessons imported: {0} of {1}', 2, 2) }).waitFor();
+    await importFile(old.page, 'progress.json');
+    await old.page.locator('.statusbar-item', { hasText: inKorean('Lessons imported: {0} of {1}', 3, 3) }).waitFor();
 
     const panel = await openTask(old.page);
     await panel.locator('[data-focus=hint]').click();
@@ -55,9 +57,10 @@ it('all work moves to another computer, and its lessons go on there', async ({ w
   });
   await old.stop();
 
-  const { page, stored, work } = await startComputer(walk, 'b');
+  const { page, stored, work, projectFile } = await startComputer(walk, 'b');
   await walk.step('the import asks for trust before it writes a file', async () => {
-    await importFile(page, archive);
+    copyFileSync(archive, path.join(work, 'work.tgz'));
+    await importFile(page, 'work.tgz');
     await page.locator('.monaco-dialog-box', { hasText: '~/.bashrc' }).waitFor();
     await partsOf(page).picture('moving-3-trust');
     assert.equal(existsSync(stored('lessons', 'labels')), false);
@@ -94,6 +97,19 @@ it('all work moves to another computer, and its lessons go on there', async ({ w
       assert.equal(readFileSync(stored('lessons', id, file), 'utf8'), `# mine in ${id}\n`);
       assert.ok(!readdirSync(stored('lessons', id)).includes('drydock-backup'));
     });
+  await walk.step('the project, which has no replay, goes on with its step and its file', async () => {
+    const project = await readLessonAt('project-1', 'ko');
+    const panel = await openLesson(page, project.title);
+    const goOn = panel.getByRole('button', { name: inKorean('Go on with my files and steps') });
+    await goOn.waitFor();
+    await partsOf(page).picture('moving-7-project-offer');
+    await goOn.click();
+    await panel.locator('h1', { hasText: project.steps[2]?.title ?? '' }).waitFor();
+    await goOn.waitFor({ state: 'detached' });
+    await panel.locator('[data-focus=next]').waitFor();
+    await partsOf(page).picture('moving-8-project');
+    assert.equal(readFileSync(projectFile, 'utf8'), '# mine in the project\n');
+  });
   await walk.step('the progress for a teacher has every done step, and none counts as shown', async () => {
     const file = path.join(work, 'teacher.json');
     await runCommand(page, 'Drydock: Export Progress or Work');
@@ -105,6 +121,7 @@ it('all work moves to another computer, and its lessons go on there', async ({ w
     const { lessons } = JSON.parse(readFileSync(file, 'utf8'));
     for (const { id, stepNumber } of begun)
       assert.deepEqual([lessons[id].doneSteps.length, lessons[id].playedSteps], [stepNumber - 1, []]);
+    assert.deepEqual(lessons['project-1'].doneSteps, ['plan', 'pods']);
   });
 });
 
@@ -116,7 +133,8 @@ async function startComputer(walk: Walk, name: string) {
   const page = await code.open(work);
   await page.setViewportSize({ width: 1366, height: 650 });
   await closeWelcome(page);
-  return { page, work, stop: code.stop, stored: (...names: readonly string[]) => path.join(code.lab, '..', ...names) };
+  const stored = (...names: readonly string[]) => path.join(code.lab, '..', ...names);
+  return { page, work, stop: code.stop, stored, projectFile: path.join(home, 'drydock-guestbook/files/web.yaml') };
 }
 
 function write(file: string, text: string): void {
@@ -124,11 +142,12 @@ function write(file: string, text: string): void {
   writeFileSync(file, text);
 }
 
-async function importFile(page: Page, file: string): Promise<void> {
+async function importFile(page: Page, name: string): Promise<void> {
   await runCommand(page, 'Drydock: Import Progress or Work');
-  await chooseFile(page, file);
+  await page.locator('.quick-input-list').getByText(name).click();
 }
 
+/** Only for a file in the open folder, because the dialog ignores OK while it changes its folder. */
 async function chooseFile(page: Page, file: string): Promise<void> {
   await page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
   await page.locator('.quick-input-widget input[type=text]').fill(file);
