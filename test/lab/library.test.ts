@@ -49,6 +49,7 @@ it('ends a cluster with the program that forgot it', async () => {
 it('says why a cluster does not start', async () => {
   await expect(startCluster({ nodes: 0 })).rejects.toThrow(/^The cluster did not start: --nodes takes/);
   await expect(startCluster({ node: 1 } as object)).rejects.toThrow('startCluster has no option node');
+  await expect(startCluster({ strictInit: 'no' } as object)).rejects.toThrow('strictInit has to be true or false');
   await expect(startCluster({ dataDir: null } as object)).rejects.toThrow('dataDir has to be a path');
   const dataDir = mkdtempSync(path.join(folder, 'newer-'));
   writeFileSync(path.join(dataDir, 'format-version'), '99\n');

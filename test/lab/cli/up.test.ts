@@ -192,6 +192,7 @@ describe('drydock up', () => {
     [['up', '--colour'], "Unknown option '--colour'"],
     [['up', 'now'], expect.stringMatching(/^Unexpected argument 'now'/) as string],
     [['up', '--memory', '--data-dir', 'x'], '--memory and --data-dir exclude each other'],
+    [['up', '--strict-init', '--no-strict-init'], '--strict-init and --no-strict-init exclude each other'],
     [['up', '--unknown-images', 'guess'], '--unknown-images takes error or placeholder, not "guess"'],
     [['down'], 'unknown command "down"; try: drydock up'],
   ])('refuses %j in one line, with exit code 2', async (args, message) => {
