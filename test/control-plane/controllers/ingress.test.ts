@@ -395,6 +395,7 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
   const at = (value: string, more = {}) => [{ path: { type: 'PathPrefix', value }, ...more }];
   const prefix = (replacePrefixMatch: string) => ({ path: { type: 'ReplacePrefixMatch', replacePrefixMatch } });
   const note = { type: 'RequestHeaderModifier', requestHeaderModifier: { set: [{ name: 'X-Note', value: 'hi' }] } };
+  const add = { type: 'RequestHeaderModifier', requestHeaderModifier: { add: [{ name: 'X-Note', value: 'hi' }] } };
   await apply(
     await tlsSecret('shop', 'shop.localhost'),
     gateway,
@@ -407,6 +408,8 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
       { matches: at('/', { queryParams: [{ name: 'beta', value: '1' }] }), backendRefs: to('b') },
       { matches: at('/api'), filters: [{ type: 'URLRewrite', urlRewrite: prefix('/') }, note], backendRefs: to('b') },
       { matches: at('/old'), filters: [{ type: 'RequestRedirect', requestRedirect: prefix('/new') }] },
+      { matches: at('/add'), filters: [add], backendRefs: to('b') },
+      { matches: at('/half'), backendRefs: [...to('b'), ...to('c', { namespace: 'far' })] },
       { matches: at('/far'), backendRefs: to('c', { namespace: 'far' }) },
     ]),
   );
@@ -419,6 +422,10 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
     https://shop.localhost/new?beta=1
     https://shop.localhost/api/items?x
     https://shop.localhost/old/x?y
+    https://shop.localhost/add
+    https://shop.localhost/add -H X-Note:own
+    https://shop.localhost/half
+    https://shop.localhost/half
     https://shop.localhost/far`;
   expect(await ask('door-nginx', requests)).toMatchInlineSnapshot(`
     "shop.localhost/x?y → 301 https://shop.localhost/x?y
@@ -429,6 +436,10 @@ it('installs the Gateway API on request, and serves its matches, filters and gra
     https://shop.localhost/new?beta=1 → b shop.localhost/new?beta=1 https [] 200
     https://shop.localhost/api/items?x → b shop.localhost/items?x https [hi] 200
     https://shop.localhost/old/x?y → 302 https://shop.localhost/new/x?y
+    https://shop.localhost/add → b shop.localhost/add https [hi] 200
+    https://shop.localhost/add -H X-Note:own → b shop.localhost/add https [own,hi] 200
+    https://shop.localhost/half → b shop.localhost/half https [] 200
+    https://shop.localhost/half → 500
     https://shop.localhost/far → 500
     "
   `);

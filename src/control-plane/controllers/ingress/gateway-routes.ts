@@ -14,7 +14,7 @@ import type { NewCondition } from '../shared/conditions.ts';
 import { gatewayCondition, type Refusal } from './gateway-api.ts';
 import { type Place, readRule, UnsupportedRule } from './http-rule.ts';
 import type { FoundCertificate, References } from './references.ts';
-import { type Backend, covers, pathsMax, type Route } from './route.ts';
+import { type Backend, covers, failingAddress, pathsMax, type Route } from './route.ts';
 
 /** What Gateways and routes may refer to. */
 export interface Surroundings {
@@ -99,7 +99,7 @@ export function attach(route: HttpRoute, parent: ParentRef, gateway: Gateway, ar
   }
 }
 
-/** A rule without a usable backend answers 500, as the Gateway API says. */
+/** The requests for a missing backend get 500, as the Gateway API says. */
 function routesOfRule(
   { matches = [], filters = [], backendRefs = [] }: HttpRule,
   backends: readonly Backend[],
@@ -112,7 +112,8 @@ function routesOfRule(
   return (matches.length === 0 ? [{}] : matches).map((match) => ({
     ...readRule(match, filters, place),
     ...(isBroken ? { lines: ['return 500;'] } : {}),
-    backends: redirects ? [] : backends,
+    backends:
+      redirects || isBroken ? [] : backends.map(({ address = failingAddress, weight }) => ({ address, weight })),
   }));
 }
 

@@ -32,8 +32,10 @@ export function readRule(
   const headers: (readonly [string, string])[] = [];
   for (const filter of filters) {
     const { requestRedirect: redirect = {}, urlRewrite: rewrite = {} } = filter;
-    if (filter.type === 'RequestHeaderModifier') headers.push(...requestHeaders(filter.requestHeaderModifier ?? {}));
-    else if (filter.type === 'ResponseHeaderModifier')
+    if (filter.type === 'RequestHeaderModifier') {
+      headers.push(...requestHeaders(filter.requestHeaderModifier ?? {}));
+      lines.push(...addedValueLines(filter.requestHeaderModifier ?? {}));
+    } else if (filter.type === 'ResponseHeaderModifier')
       lines.push(...responseLines(filter.responseHeaderModifier ?? {}));
     else if (filter.type === 'URLRewrite') {
       if (rewrite.hostname !== undefined) headers.push(['Host', plain(rewrite.hostname)]);
@@ -71,9 +73,19 @@ function testsOf({ method, headers = [], queryParams = [] }: HttpMatch): readonl
 
 function requestHeaders({ set = [], add = [], remove = [] }: HeaderChanges): readonly (readonly [string, string])[] {
   return [
-    ...[...set, ...add].map(({ name, value }) => [headerName(name), plain(value)] as const),
+    ...set.map(({ name, value }) => [headerName(name), plain(value)] as const),
+    ...add.map(({ name }, index) => [headerName(name), `$added_${index}`] as const),
     ...remove.map((name) => [headerName(name), ''] as const),
   ];
+}
+
+/** Sets the variable of each added header: the request's own value, if it has one, and then the new one. */
+function addedValueLines({ add = [] }: HeaderChanges): readonly string[] {
+  return add.flatMap(({ name, value }, index) => {
+    const own = headerVariable(name);
+    const set = (text: string): string => `set $added_${index} ${quoted(text)};`;
+    return [set(plain(value)), ...(own === undefined ? [] : [`if (${own} != "") { ${set(`${own},${value}`)} }`])];
+  });
 }
 
 function responseLines({ set = [], add = [], remove = [] }: HeaderChanges): readonly string[] {

@@ -1,5 +1,14 @@
 import { serverText } from '../../../base/index.ts';
-import { covers, filesFolder, type Listener, passthroughAddress, quoted, type Route, useCache } from './route.ts';
+import {
+  covers,
+  failingAddress,
+  filesFolder,
+  type Listener,
+  passthroughAddress,
+  quoted,
+  type Route,
+  useCache,
+} from './route.ts';
 
 /** How the user's computer reaches a port of an nginx. */
 export interface OutsidePort {
@@ -61,6 +70,8 @@ export function nginxConfig(listeners: readonly Listener[], outside: readonly Ou
     ),
   );
   const redirectedTo = outside.filter(({ port }) => servers.some((line) => line.includes(portVariable(port))));
+  const routes = listeners.flatMap((listener) => listener.routes);
+  const needsFailing = routes.some(({ backends }) => backends.some(({ address }) => address === failingAddress));
   const http = block('http', [
     ...settings,
     ...(servers.some((line) => line.endsWith(useCache)) ? cacheSettings : []),
@@ -68,6 +79,7 @@ export function nginxConfig(listeners: readonly Listener[], outside: readonly Ou
     ...shared.maps,
     ...[...shared.upstreams].flatMap(([lines, name]) => block(`upstream ${name}`, lines.split('\n'))),
     ...servers,
+    ...(needsFailing ? block('server', [`listen ${failingAddress};`, 'access_log off;', 'return 500;']) : []),
   ]);
   return ['events {}', ...http, ''].join('\n');
 }

@@ -15,6 +15,9 @@ export interface Backend {
   readonly weight: number;
 }
 
+/** A backend inside nginx that answers 500. */
+export const failingAddress = '127.0.0.1:10246';
+
 /** A variable of nginx, such as `$http_x_version`, and a regular expression that it has to match. */
 export type Test = readonly [variable: string, pattern: string];
 
