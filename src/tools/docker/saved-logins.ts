@@ -2,6 +2,8 @@ import { decodeBase64, decodeText, encodeBase64, encodeText, ownValue } from '..
 import type { Machine } from '../shared/index.ts';
 import { findLabAccess } from './lab-engine.ts';
 
+const savedPassword = 'any-password';
+
 /** config.json in the lab's folder. The real docker reads and writes the same file. */
 export interface ClientSettings {
   readonly auths?: Readonly<Record<string, { readonly auth?: string } | undefined>>;
@@ -20,14 +22,21 @@ export function loginKey(server = 'docker.io'): string {
   return host === 'docker.io' || host === 'index.docker.io' ? 'https://index.docker.io/v1/' : host;
 }
 
-/** Changes config.json, and returns its path. */
+/** Changes config.json, and returns its path. It saves no password: the lab takes any, and users type real ones. */
 export async function changeClientSettings(
   machine: Machine,
   change: (settings: ClientSettings) => ClientSettings,
 ): Promise<string> {
-  const text = JSON.stringify(change(await readClientSettings(machine)), null, '\t');
+  const settings = change(await readClientSettings(machine));
+  const auths = Object.entries(settings.auths ?? {}).map(([server, entry]) => {
+    const username = usernameOf(entry?.auth);
+    return [server, username ? { auth: encodeBase64(encodeText(`${username}:${savedPassword}`)) } : entry];
+  });
+  const text = JSON.stringify({ ...settings, auths: Object.fromEntries(auths) }, null, '\t');
   return writeConfigFile(machine, 'config.json', text);
 }
+
+const usernameOf = (auth = ''): string => decodeText(decodeBase64(auth) ?? new Uint8Array()).split(':')[0] ?? '';
 
 /** Writes a private file and returns its path. Leaves an equal file alone, because another docker may be reading it. */
 export async function writeConfigFile(machine: Machine, name: string, text: string): Promise<string> {
@@ -43,8 +52,8 @@ export async function writeConfigFile(machine: Machine, name: string, text: stri
 export async function savedLogins(machine: Machine): Promise<Readonly<Record<string, Login>>> {
   return Object.fromEntries(
     Object.entries((await readClientSettings(machine)).auths ?? {}).flatMap(([serveraddress, entry]) => {
-      const [username, ...rest] = decodeText(decodeBase64(entry?.auth ?? '') ?? new Uint8Array()).split(':');
-      return username ? [[serveraddress, { username, password: rest.join(':'), serveraddress }]] : [];
+      const username = usernameOf(entry?.auth);
+      return username ? [[serveraddress, { username, password: savedPassword, serveraddress }]] : [];
     }),
   );
 }

@@ -7,6 +7,18 @@ const push = (name: string, text: string): string =>
 /** `playDocker` drops lines that begin with `hint:`. */
 const withHint = "2>&1 | sed 's/^hint/HINT/'";
 
+it.skipIf(!canPlay)('a login saves no password, and removes an earlier one', { timeout: 120_000 }, async () => {
+  const config = '"$DRYDOCK_KUBECONFIG.docker/config.json"';
+  const logins = `grep -o '"auth": *"[^"]*' ${config} | cut -d'"' -f4 | while read auth; do echo $auth | base64 -d; echo; done`;
+  await expectOutputs([
+    ['echo hunter2 | docker login -u me --password-stdin', /Login Succeeded/],
+    [logins, /^me:any-password\n$/],
+    [`echo '{"auths":{"old.example":{"auth":"${btoa('old:hunter2')}"}}}' > ${config}`, /^$/],
+    [`docker login -u me -p hunter2 >/dev/null 2>&1; ${logins}`, /^old:any-password\nme:any-password\n$/],
+    [push('me/app', 'hello'), /me\/app:latest\n$/],
+  ]);
+});
+
 it.skipIf(!canPlay)('localhost and 127.0.0.1 are one registry', { timeout: 120_000 }, async () => {
   await expectOutputs([
     [push('localhost:5000/h:1', 'first'), /localhost:5000\/h:1\n$/],

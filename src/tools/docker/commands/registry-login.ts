@@ -33,7 +33,7 @@ export const loginCommand = dockerCommand({
       );
     const login = reuses ? saved : await askForRest(docker, { username, password, serveraddress });
     const { Status } = await docker.engine.post<{ Status: string }>('/auth', {}, login);
-    if (saved?.username !== login.username || saved.password !== login.password) {
+    if (!reuses) {
       const auth = encodeBase64(encodeText(`${login.username}:${login.password}`));
       const file = await changeClientSettings(machine, (settings) => ({
         ...settings,
