@@ -52,7 +52,7 @@ export class DrivePathHints {
     const isMistake = (folder: string): boolean =>
       unlessFileError(() => files.find(folder)) === undefined
         ? exitCode !== 0
-        : mountedDrives(files).includes(folder.slice(-1).toUpperCase()); // `mkdir -p` has made it, but only in memory
+        : mountedDrives(files).includes(folder.slice(-1).toUpperCase()); // `mkdir -p` has made it, but not on the drive
     const mistaken = [...this.sought].filter(isMistake);
     if (mistaken[0] === undefined) return undefined;
 

@@ -1,4 +1,4 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path, { type PlatformPath } from 'node:path';
 import type { ShellPlace } from '../../formats/messages/index.ts';
 import { createFolderNode, DirectVolume, type MountPoint, readOnlyMount } from '../../linux/kernel/index.ts';
@@ -57,6 +57,22 @@ export function mountFolders(place: ShellPlace, ownFolder: string): TerminalFold
     workingFolder: (start && terminalPath([...sources], start)) ?? learner.home,
     kubeconfig: kubeconfig.join(':'),
   };
+}
+
+const firstFilesOfEtc = {
+  passwd: `root:x:0:0:root:/root:/bin/bash\n${learner.name}:x:${learner.id}:${learner.id}::${learner.home}:/bin/bash\n`,
+  group: `root:x:0:\n${learner.name}:x:${learner.id}:\n`,
+  hosts: '127.0.0.1\tlocalhost\n',
+};
+
+/** Opens the terminal's `/`, which keeps all that is written outside of the mounts. Restores missing files of `/etc`. */
+export function openRootVolume(ownFolder: string): DirectVolume {
+  const root = path.join(ownFolder, 'rootfs');
+  mkdirSync(path.join(root, 'etc'), { recursive: true, mode: 0o700 });
+  const present = readdirSync(path.join(root, 'etc'));
+  for (const [name, text] of Object.entries(firstFilesOfEtc))
+    if (!present.includes(name)) writeFileSync(path.join(root, 'etc', name), text);
+  return new DirectVolume(openDirectFolder(root), learner.id, '/');
 }
 
 /** A folder of the computer at one of these paths would hide the terminal's own files. */

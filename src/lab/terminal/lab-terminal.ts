@@ -123,6 +123,7 @@ export class LabTerminal implements TerminalContext {
     if (settings.isScripted) this.recorder.dispose(); // it then sends nothing
     this.system = createSystem(
       this,
+      this.ownFolder,
       this.mounts,
       terminalPrograms(this, this.tools, this.recorder),
       notify,

@@ -15,7 +15,6 @@ import {
   readOnlyMount,
   System,
   unlessFileError,
-  Volume,
 } from '../../linux/kernel/index.ts';
 import type { Tls } from '../../platform/index.ts';
 import { createRealWorld } from '../../platform/real/index.ts';
@@ -27,11 +26,10 @@ import { findNamedProxy, findTerminalProxy } from './computer/proxy.ts';
 import { checkCmdVariables } from './cmd-variables.ts';
 import type { TerminalContext } from './context.ts';
 import { DrivePathHints } from './drive-paths.ts';
-import { learner, mapComputerPath } from './folders.ts';
+import { learner, mapComputerPath, openRootVolume } from './folders.ts';
 import { createHiddenProgramNote } from './hidden-program-note.ts';
 import { missingCommandHint } from './missing-command.ts';
 import { mapLessonFile } from './lesson-file-names.ts';
-import { MemoryFilesHint } from './memory-files-hint.ts';
 import { OptFolderHint } from './opt-folder-hint.ts';
 import { commandsLayer, computerBin } from './programs.ts';
 import { checkTypedPath } from './windows-paths.ts';
@@ -39,14 +37,8 @@ import type { UnsavedFiles } from './unsaved-files.ts';
 
 const hostname = 'drydock';
 
-const rootLayer = {
-  '/': { owner: learner.id },
-  '/bin': { link: 'usr/bin' },
-  '/etc/': { owner: learner.id },
-  '/etc/passwd': `root:x:0:0:root:/root:/bin/bash\n${learner.name}:x:${learner.id}:${learner.id}::${learner.home}:/bin/bash\n`,
-  '/etc/group': `root:x:0:\n${learner.name}:x:${learner.id}:\n`,
-  '/etc/hosts': { text: '127.0.0.1\tlocalhost\n', mode: 0o666 },
-};
+/** The names in `/` that are protected beside the mounts. */
+const rootLayer = { '/bin': { link: 'usr/bin' }, '/etc/': { owner: learner.id } };
 
 /**
  * Makes what the terminal's processes share, as a container's runtime does. It adds its own mounts to `mounts`, and the
@@ -54,6 +46,7 @@ const rootLayer = {
  */
 export function createSystem(
   context: TerminalContext,
+  ownFolder: string,
   mounts: Map<string, MountPoint>,
   programs: ReadonlyMap<string, Program>,
   notify: (text: string) => void,
@@ -65,13 +58,14 @@ export function createSystem(
   const rootOf = (layer: Layer): FolderNode => buildImage({ config: {}, layers: [layer] }).root;
   const imageRoot = rootOf(rootLayer);
   mounts.set('/dev', deviceMount);
-  mounts.set('/usr', readOnlyMount(rootOf(commandsLayer(programs)), 'drydock', 'usr'));
+  const commands = rootOf(commandsLayer(programs));
+  mounts.set('/usr', readOnlyMount(commands, 'drydock', 'usr'));
+  mounts.set('/bin', readOnlyMount(commands, 'drydock', 'usr/bin'));
   mounts.set(computerBin, readOnlyMount(computerFolder(), 'computer'));
-  const files = new FileSystem(new Volume(imageRoot, { namesLimits: true }), mounts, () => clock.nowMs());
+  const files = new FileSystem(openRootVolume(ownFolder), mounts, () => clock.nowMs());
   const user = { uid: learner.id, gid: learner.id, groups: [learner.id], home: learner.home, capabilities: [] };
   files.user = user;
   const pathHints = [new DrivePathHints(context.t, files), new OptFolderHint(context.t, files)];
-  const memoryHint = new MemoryFilesHint(context.t, files.rootVolume);
   files.mapPath = (file) => {
     for (const hint of pathHints) hint.noteLookup(file);
     return mapComputerPath(mounts, file);
@@ -111,8 +105,7 @@ export function createSystem(
         startLine(line) {
           for (const hint of pathHints) hint.startLine(line);
         },
-        endLine: (exitCode) =>
-          pathHints.map((hint) => hint.endLine(exitCode)).find((text) => text !== undefined) ?? memoryHint.endLine(),
+        endLine: (exitCode) => pathHints.map((hint) => hint.endLine(exitCode)).find((text) => text !== undefined),
       },
       outputObserver,
       checkTypedPath(word, workingFolder, command) {

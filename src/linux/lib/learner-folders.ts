@@ -8,7 +8,7 @@ import type { Process } from '../kernel/process/process.ts';
 export function isAboveLearnerFolders(process: Process, path: string): boolean {
   const { files, spec } = process.system;
   const found = spec.profile.protectsFolders ? unlessFileError(() => files.find(process.path(path), false)) : undefined;
-  if (found === undefined || found.volume.move !== undefined) return false;
+  if (found === undefined || (found.volume.move !== undefined && found.volume !== files.rootVolume)) return false;
   const below = joinPath(found.path, '');
   return [...files.mounts].some(([at, { volume }]) => volume.move !== undefined && at.startsWith(below));
 }

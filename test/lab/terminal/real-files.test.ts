@@ -133,22 +133,20 @@ describe.skipIf(process.platform === 'win32')("The terminal keeps an ordinary us
     expect(runHarmless(script)).toBe(`${'1\n'.repeat(commands.length)}kept\nlearner\n`);
   });
 
-  it('from a move into memory or onto a device', () => {
-    expect(runHarmless('mv a "$NOPE/"; mv a /dev/null')).toBe(
-      "mv: cannot move 'a' to '/a': / is only in memory, and is lost when the terminal closes. Use cp\n" +
-        "mv: cannot move 'a' to '/dev/null': Read-only file system\n",
+  it('after a move to the root, and from one onto a device', () => {
+    expect(runHarmless('mv a "$NOPE/"; mv /a .; mv a /dev/null')).toBe(
+      "mv: cannot move 'a' to '/dev/null': Read-only file system\n",
     );
   });
 
   it('when a write fails half way, also in a hard link and in a read-only folder', () => {
-    const script =
-      'for to in a b locked/g new; do cp big $to; done; mkdir /m; cp a big /m; mv /m o 2>/dev/null || ls /m';
+    const script = 'for to in a b locked/g new; do cp big $to; done';
     const prepare = (folder: string): void => {
       fs.writeFileSync(path.join(folder, 'big'), 'x'.repeat(200_000));
       fs.linkSync(path.join(folder, 'b'), path.join(folder, 'b2'));
     };
     expect(runHarmless(script, prepare, 'ulimit -f 100')).toBe(
-      `${['a', 'b', 'locked/g', 'new'].map((to) => `cp: error writing '${to}': File too large\n`).join('')}a\nbig\n`,
+      ['a', 'b', 'locked/g', 'new'].map((to) => `cp: error writing '${to}': File too large\n`).join(''),
     );
   });
 
@@ -178,13 +176,12 @@ describe.skipIf(process.platform === 'win32')("The terminal keeps an ordinary us
   });
 
   it('and names its own limits', () => {
-    expect(runHarmless('truncate -s 2G a; truncate -s 65M /big')).toBe(
-      "truncate: a: Drydock's limit is reached: one terminal may add 1024 MiB to this folder\n" +
-        "truncate: /big: Drydock's limit is reached: a file in memory may have 64 MiB\n",
+    expect(runHarmless('truncate -s 2G a')).toBe(
+      "truncate: a: Drydock's limit is reached: one terminal may add 1024 MiB to this folder\n",
     );
   });
 
-  it('through a move to its home and back, and from memory', () => {
+  it('through a move to its home and back, and from /', () => {
     expect(
       runHarmless(
         'mv d ro la ~ && mv ~/{d,ro,la} . && cp -a e old ld / && rm -r e old ld && mv /e /old /ld . && ls /e',

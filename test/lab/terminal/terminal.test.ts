@@ -138,18 +138,14 @@ describe("The lab's terminal", () => {
     expect(await type('kubectl exec none -- ls /opt')).not.toContain('hint: this shell');
   });
 
-  it.each([
-    ['mkdir -p /opt/course/1; echo a > /opt/course/1/answer', '/opt'],
-    ['cd /; touch data', '/data'],
-    ['echo a > /etc/answer; false', '/etc/answer'],
-  ])('says once that the files of %s are only in memory', async (line, made) => {
-    const fresh = await open();
-    expect(await type('echo a > ~/a; echo a > /tmp/a; echo >> /etc/hosts', fresh)).not.toContain('hint:');
-    expect((await type(line, fresh)).match(/hint: .*/g)).toEqual([
-      `hint: ${made} lasts only as long as this terminal. To keep a file, write it in your workspace or in ~, such as ~/answer.txt`,
-    ]);
-    expect(await type('mkdir /more', fresh)).not.toContain('hint:');
-    await fresh.close();
+  it('keeps the files below / for the next terminal', async () => {
+    const start = { settings: { ...settings, ownFolder: path.join(folder, 'kept') } };
+    const first = await open(start);
+    await first.run('mkdir -p /opt/course; echo a > /opt/course/a; ln -s /opt/course/a /b; echo c > /etc/hosts');
+    await first.close();
+    const next = await open(start);
+    expect(await next.run('cat /opt/course/a /b /etc/hosts')).toBe('a\na\nc\n');
+    await next.close();
   });
 
   it('says where to write after vi could not save to /opt', async () => {

@@ -1,4 +1,3 @@
-import { serverText } from '../../../base/index.ts';
 import { mayWrite } from '../../kernel/files/file-rights.ts';
 import type { FileSystem } from '../../kernel/files/file-system.ts';
 import { FileError, type FileSystemNode, unlessFileError } from '../../kernel/files/inodes.ts';
@@ -18,11 +17,6 @@ export async function moveByCopy(process: Process, from: string, to: string, onA
   const destination = process.path(to);
   const folder = files.get(folderName(destination));
   files.checkAccess(folder.path, mayWrite);
-  if (files.get(process.path(from), false).volume.move !== undefined && folder.volume.move === undefined)
-    throw new FileError(
-      'EXDEV',
-      serverText('{0} is only in memory, and is lost when the terminal closes. Use cp', folder.path),
-    );
   const old = files.find(destination, false)?.node;
   if (old?.kind === 'folder' && old.entries.size > 0) throw new FileError('ENOTEMPTY');
   const stamps = new Map<string, string>();

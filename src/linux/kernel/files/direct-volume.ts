@@ -266,7 +266,7 @@ class DirectFolderNode extends DirectNode implements FolderNode, FolderEntries {
 }
 
 /**
- * The computer's own path for an absolute path, whose last parts need not exist. Undefined if it is only in memory, or
+ * The computer's own path for an absolute path, whose last parts need not exist. Undefined if it is in no mounted folder, or
  * leads through a link to nothing: the computer might follow that link to a place that is not mounted.
  */
 export function computerPathAt(files: FileSystem, path: string): string | undefined {
@@ -276,8 +276,9 @@ export function computerPathAt(files: FileSystem, path: string): string | undefi
     let existing = path;
     for (; files.find(existing, false) === undefined; existing = folderName(existing))
       missing.unshift(baseName(existing));
-    const { node } = files.get(existing);
-    if (!(node instanceof DirectNode)) return undefined;
+    const { node, volume } = files.get(existing);
+    // Any word with a slash, such as /api/v1, would lead into the root.
+    if (!(node instanceof DirectNode) || volume === files.rootVolume) return undefined;
     return node.owner.call((folder) => folder.computerPath([node.path, ...missing].filter(Boolean).join('/')));
   });
 }
