@@ -86,7 +86,7 @@ export class DiskError extends Error {
   }
 }
 
-/** A folder that the user has given to a container. Paths are relative, with `/`. Links are never listed or followed. */
+/** A folder that the user has given to a container. Paths are relative, with `/`. Links are never followed. */
 export interface MachineFolder {
   /** The name of the file, if the user has given only one. */
   readonly onlyFile: string | undefined;
@@ -100,12 +100,16 @@ export interface MachineFolder {
    * refuses, or if what is there does not have the `known` version.
    */
   write(path: string, bytes: Uint8Array | undefined, known: string | undefined, mode?: number): Promise<string>;
-  /** Removes a file or an empty folder, if it still has the `known` version. Never rejects. */
+  /** Creates a symbolic link at a free place. Resolves with its version. Rejects if the system refuses. */
+  link(path: string, target: string): Promise<string>;
+  /** Removes a file, a link or an empty folder, if it still has the `known` version. Never rejects. */
   remove(path: string, known: string): Promise<void>;
 }
 
 export interface MachineFile {
   readonly isFolder: boolean;
+  /** Only a symbolic link has one. */
+  readonly linkTarget?: string;
   readonly sizeBytes: number;
   readonly modifiedAtMs: number;
   readonly mode: number;

@@ -1,10 +1,10 @@
 import type { Stats } from 'node:fs';
-import { lstat, mkdir, readdir, readFile, realpath, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile, readlink, realpath, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { MachineFile, MachineFolder } from '../world.ts';
 import { createDiskSpace } from './disk-space.ts';
 import { system } from './systems/index.ts';
-import { rm, rmdir, unlink } from './systems/retrying-fs.ts';
+import { createSymlink, rm, rmdir, unlink } from './systems/retrying-fs.ts';
 
 /** Every look at the folder asks for each of its files. */
 const filesMax = 10_000;
@@ -24,7 +24,7 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
     const file = path.join(root, relative);
     const [parent, there] = [path.dirname(file), await look(file)];
     const isOdd = path.sep === '\\' && /[\\:]|[. ](\/|$)/.test(relative);
-    if (isOdd || (await realpath(parent)) !== parent || (there && !isPlain(there)))
+    if (isOdd || (await realpath(parent)) !== parent || (there && !isPlain(there) && !there.isSymbolicLink()))
       throw new Error(`${file} has a name that this computer does not take, or is behind a link`);
     if ((there && factsOf(there).version) !== known) throw new Error(`${file} was changed outside of the container`);
     return { file, mode: there?.mode };
@@ -36,8 +36,10 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
       const found = new Map<string, MachineFile>();
       const visit = async (relative: string): Promise<void> => {
         const file = await look(path.join(root, relative));
-        if (file === undefined || !isPlain(file)) return;
-        if (relative !== '') found.set(relative, factsOf(file));
+        const target = file?.isSymbolicLink() ? await readlink(path.join(root, relative)).catch(() => '') : '';
+        if (file === undefined || (!isPlain(file) && target === '')) return;
+        const link = target === '' ? {} : { linkTarget: target.replaceAll(path.sep, '/') };
+        if (relative !== '') found.set(relative, { ...factsOf(file), ...link });
         if (found.size > filesMax) throw new Error(`${place} has more than ${filesMax} files. Mount a smaller folder`);
         if (file.isDirectory())
           for (const name of await readdir(path.join(root, relative))) await visit(path.posix.join(relative, name));
@@ -54,6 +56,11 @@ export async function openMachineFolder(place: string): Promise<MachineFolder> {
         await writeFile(unfinished, bytes, { mode, flag: 'wx' })
           .then(() => system.replaceFile(unfinished, file))
           .finally(() => rm(unfinished, { force: true }));
+      return factsOf(await lstat(file)).version;
+    },
+    async link(relative, target) {
+      const { file } = await placeOf(relative, undefined);
+      await createSymlink(target, file);
       return factsOf(await lstat(file)).version;
     },
     remove: (relative, known) =>

@@ -3,6 +3,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  readlinkSync,
   renameSync,
   rmSync,
   symlinkSync,
@@ -57,15 +58,17 @@ async function mount(...names: string[]) {
           node?.kind === 'file' ? decodeText(fileBytes(node)) : node?.kind === 'folder' ? '/' : '@',
         ]),
       ),
-    outside: (): Record<string, string> =>
-      Object.fromEntries(
-        readdirSync(root, { recursive: true, withFileTypes: true }).map((entry) => {
-          const file = path.join(entry.parentPath, entry.name);
-          const text = entry.isFile() ? readFileSync(file, 'utf8') : entry.isDirectory() ? '/' : '@';
-          return [path.relative(root, file).replaceAll(path.sep, '/'), text];
-        }),
-      ),
+    outside: (): Record<string, string> => Object.fromEntries(entriesBelow(root, '')),
   };
+}
+
+/** A recursive readdir would follow links. */
+function entriesBelow(root: string, prefix: string): (readonly [string, string])[] {
+  return readdirSync(path.join(root, prefix), { withFileTypes: true }).flatMap((entry) => {
+    const name = prefix + entry.name;
+    if (entry.isDirectory()) return [[name, '/'] as const, ...entriesBelow(root, `${name}/`)];
+    return [[name, entry.isFile() ? readFileSync(path.join(root, name), 'utf8') : '@'] as const];
+  });
 }
 
 it('writes a file that takes the name of a moved folder', async () => {
@@ -112,7 +115,34 @@ it("keeps a moved file if the user's folder wins its new name", async () => {
   for (let round = 0; round < 2; round++) await save();
   expect([outside(), inside()]).toEqual([
     { a: 'a\n', d: '/', 'd/link': '@' },
-    { a: 'a\n', d: '/' },
+    { a: 'a\n', d: '/', 'd/link': '@' },
+  ]);
+});
+
+it("carries the user's links in, and never reads through them", async () => {
+  const { root, run, save, inside } = await mount('tool/cli.js');
+  writeFileSync(path.join(home, 'private'), 'secret');
+  symlinkSync('tool/cli.js', path.join(root, 'bin'));
+  symlinkSync(path.join(home, 'private'), path.join(root, 'out'));
+  await save();
+  await run('cat bin out > seen');
+  expect(inside()).toEqual({ bin: '@', out: '@', seen: 'tool/cli.js\n', tool: '/', 'tool/cli.js': 'tool/cli.js\n' });
+  rmSync(path.join(root, 'bin'));
+  await save();
+  expect(inside()).not.toHaveProperty('bin');
+});
+
+it("carries the container's links out, and never writes through them", async () => {
+  const { root, run, save, outside } = await mount('a');
+  const other = mkdtempSync(path.join(home, 'other'));
+  await run(`mkdir .bin; ln -s ../b .bin/a; ln -s ${other} out`);
+  await save();
+  await run('ln -sf ../a .bin/a; rm out; mkdir out; echo x > out/x');
+  await save();
+  expect(readlinkSync(path.join(root, '.bin', 'a'))).toBe(path.join('..', 'a'));
+  expect([outside(), readdirSync(other)]).toEqual([
+    { a: 'a\n', '.bin': '/', '.bin/a': '@', out: '/', 'out/x': 'x\n' },
+    [],
   ]);
 });
 
@@ -176,8 +206,8 @@ it("makes the user's folder equal to the container's, and loses no file while wr
       expect(firstLines(outside())).toEqual(expect.arrayContaining(kept));
       disk.refuses = () => false;
       await save();
-      // Links stay in the container, and what they hide stays in the user's folder.
-      const links = Object.keys(view).filter((name) => view[name] === '@');
+      // What a link hides in the container stays in the user's folder.
+      const links = Object.keys(view).filter((name) => view[name] === '@' && (outside()[name] ?? '@') !== '@');
       const shown = (tree: Record<string, string>) =>
         Object.entries(tree).filter(([name]) => !links.some((link) => `${name}/`.startsWith(`${link}/`)));
       expect([inside(), new Map(shown(outside()))]).toEqual([view, new Map(shown(view))]);

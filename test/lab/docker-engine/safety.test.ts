@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import {
   mkdirSync,
   mkdtempSync,
@@ -88,6 +89,10 @@ it('takes no push under the address of a mirror, but serves pushed images there'
   );
 });
 
+/** A mounted folder neither shows nor replaces a named pipe. Windows has none among its files. */
+const makeUnwritable = (place: string) => execFileSync('mkfifo', [place]);
+const itWithPipes = it.skipIf(process.platform === 'win32');
+
 it('carries changes of a mounted folder out, but never through its links', async () => {
   const [site, secrets] = [path.join(lab.home, 'site'), path.join(lab.home, 'secrets')];
   for (const folder of [site, secrets]) mkdirSync(folder);
@@ -95,28 +100,24 @@ it('carries changes of a mounted folder out, but never through its links', async
   writeFileSync(path.join(site, 'old'), 'text');
   symlinkSync(secrets, path.join(site, 'out'));
   symlinkSync(path.join(secrets, 'key'), path.join(site, 'key'));
-  expect(await docker.run(shell('cd /s; ls; mv old new; ln -s /etc link', `${site}:/s`))).toBe('old');
-  // The move can't be carried out, so the user keeps the file.
-  expect(await docker.run(shell('cd /s; mkdir out; echo x > out/key; mv new key', `${site}:/s`))).toMatch(
-    /is behind a link$/,
-  );
-  expect(readdirSync(site)).toEqual(['key', 'new', 'out']);
-  expect(['new', 'key'].map((name) => readFileSync(path.join(site, name), 'utf8'))).toEqual(['text', 'secret']);
-  expect(await docker.run(shell('rm /s/new', `${site}:/s:ro`))).toMatch(/Read-only file system$/);
+  expect(await docker.run(shell('cd /s; ls; mv old new; ln -s /etc link', `${site}:/s`))).toBe('key  old  out');
+  const script = 'cd /s; cat key; echo x > out/key; rm out; mkdir out; echo x > out/key; mv new key';
+  expect(await docker.run(shell(script, `${site}:/s`))).not.toMatch(/^secret/m);
+  expect(readdirSync(site)).toEqual(['key', 'link', 'out']);
+  expect([site, secrets].map((folder) => readFileSync(path.join(folder, 'key'), 'utf8'))).toEqual(['text', 'secret']);
+  expect(await docker.run(shell('rm /s/key', `${site}:/s:ro`))).toMatch(/Read-only file system$/);
 });
 
-it('says why docker cp fails behind a link of a mounted folder', async () => {
-  const [linked, outside] = [path.join(lab.home, 'linked'), path.join(lab.home, 'outside')];
+itWithPipes('says why docker cp fails in a mounted folder', async () => {
+  const linked = path.join(lab.home, 'linked');
   mkdirSync(linked);
-  writeFileSync(outside, 'secret');
-  symlinkSync(outside, path.join(linked, 'key'));
+  makeUnwritable(path.join(linked, 'key'));
   await docker.send('POST /containers/create?name=linked', shell('sleep 999', `${linked}:/s`));
   await docker.send('POST /containers/linked/start');
   const from = () => docker.send('GET /containers/linked/archive?path=/s/key');
   const refused = { status: 409, text: expect.stringMatching(/can't write to the mounted folder: .* behind a link/) };
   expect((await from()).status).toBe(404);
   expect(await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ key: 'new' }))).toEqual(refused);
-  expect(readFileSync(outside, 'utf8')).toBe('secret');
   // The refused file is gone, and the next copy works.
   expect((await from()).status).toBe(404);
   expect((await docker.send('PUT /containers/linked/archive?path=/s', await tarOf({ next: 'new' }))).status).toBe(200);
@@ -154,11 +155,11 @@ it('removes nothing behind a link when the user deletes the folder that it hides
   expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
 });
 
-it("keeps a file whose move can't be carried out, even if a new file takes its name", async () => {
+itWithPipes("keeps a file whose move can't be carried out, even if a new file takes its name", async () => {
   const logs = path.join(lab.home, 'logs');
   mkdirSync(logs);
   writeFileSync(path.join(logs, 'log'), 'text');
-  symlinkSync(lab.home, path.join(logs, 'older'));
+  makeUnwritable(path.join(logs, 'older'));
   const script = 'cd /s; mkdir older; mv log older/; echo new > log';
   expect(await docker.run(shell(script, `${logs}:/s`))).toMatch(/is behind a link$/);
   expect(readFileSync(path.join(logs, 'log'), 'utf8')).toBe('text');
@@ -201,7 +202,7 @@ it('changes no file if the archive of docker cp is cut off or refused', async ()
   expect(names.map((name) => readFileSync(path.join(whole, name), 'utf8'))).toEqual(names);
 });
 
-it.each([
+itWithPipes.each([
   ['mv /in/a /out/b; rm -r /in/d', { 'out/b': 'a' }],
   ['mv /in/a /out/link', { 'in/a': 'a', 'in/d/s': 's' }],
   ['mv /in/a /out/link; printf new > /in/a', { 'in/a': 'new', 'in/a.1.drydock': 'a', 'in/d/s': 's' }],
@@ -212,7 +213,7 @@ it.each([
   const all = mkdtempSync(path.join(lab.home, 'all'));
   for (const name of ['in/d', 'out']) mkdirSync(path.join(all, name), { recursive: true });
   for (const name of ['in/a', 'in/d/s']) writeFileSync(path.join(all, name), path.basename(name));
-  symlinkSync('nowhere', path.join(all, 'out/link')); // so nothing can be written there
+  makeUnwritable(path.join(all, 'out/link'));
   const [from, to] = [path.join(all, 'in'), path.join(all, 'out')];
   // This one shares the folder, and saves it once more at its end.
   await docker.send('POST /containers/create?name=beside', shell('sleep 999', `${from}:/in`));
@@ -237,11 +238,11 @@ it('copies onto a file that is mounted alone', async () => {
   await docker.send('DELETE /containers/alone');
 });
 
-it("copies while a container's own file can't be carried out, and loses no file", async () => {
+itWithPipes("copies while a container's own file can't be carried out, and loses no file", async () => {
   const stuck = path.join(lab.home, 'stuck');
   mkdirSync(stuck);
   writeFileSync(path.join(stuck, 'old'), 'text');
-  symlinkSync(lab.home, path.join(stuck, 'key'));
+  makeUnwritable(path.join(stuck, 'key'));
   await docker.send('POST /containers/create?name=stuck', shell('mv /s/old /s/key; sleep 999', `${stuck}:/s`));
   await docker.send('POST /containers/stuck/start');
   const from = async () => (await docker.send('GET /containers/stuck/archive?path=/s/key')).status;
@@ -253,10 +254,10 @@ it("copies while a container's own file can't be carried out, and loses no file"
   expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
 });
 
-it("never takes back a file that the container changes meanwhile and that can't be carried out", async () => {
+itWithPipes("never takes back a file that the container changes meanwhile and that can't be carried out", async () => {
   const busy = path.join(lab.home, 'busy');
   mkdirSync(busy);
-  symlinkSync(lab.home, path.join(busy, 'key'));
+  makeUnwritable(path.join(busy, 'key'));
   const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
   await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
   await docker.send('POST /containers/busy/start');
@@ -429,10 +430,12 @@ it('creates the missing parents of bind mounts, and says why it cannot', async (
   expect(await docker.run(shell('true', `${place('a/file/x/y')}:/a`))).toMatch(/^error while mounting .*mkdir/);
 });
 
-it('copies patterns as BuildKit does', async () => {
+it('copies patterns as BuildKit does, but never one file over another', async () => {
   const build = (lines: string) =>
     docker.build('patterns', { Dockerfile: `FROM alpine\n${lines}`, 'a.json': 'a', 'b.json': 'b' });
-  await build('WORKDIR /app\nCOPY *.json /app\nCOPY yarn.lock* ./\nCOPY *.json /file');
+  await build('WORKDIR /app\nCOPY *.json /app\nCOPY yarn.lock* ./\nCOPY b*.json /file');
   expect(await docker.run({ Image: 'patterns', Cmd: ['sh', '-c', 'echo *; cat /file'] })).toBe('a.json b.json\nb');
+  for (const sources of ['*.json', 'a.json b.json'])
+    expect((await build(`COPY ${sources} /app`)).error).toMatch('/app is not a folder, so only the last');
   expect((await build('COPY target/*.jar /')).error).toMatch('lstat /target: no such file');
 });

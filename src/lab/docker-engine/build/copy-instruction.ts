@@ -68,6 +68,7 @@ export async function planCopy(
         : {};
       const put = (path: string, node: FileSystemNode) =>
         putNode(files, path, { ...node, ...owner, ...mode } as FileSystemNode, pause);
+      let hasWrittenPlace = false;
       for (const path of paths) {
         const { node } = from.get(path);
         const isFolderThere = files.find(place)?.node.kind === 'folder';
@@ -77,7 +78,15 @@ export async function planCopy(
         }
         if (paths.size > 1 && node.kind === 'folder' && files.find(place)?.node.kind === 'file')
           fail(`cannot copy to non-directory: ${place}`);
-        if (!isFolderThere && (node.kind === 'folder' || !isIntoFolder)) await put(place, node);
+        if (!isFolderThere && (node.kind === 'folder' || !isIntoFolder)) {
+          // BuildKit keeps the last file without a word. The classic builder refuses too.
+          if (hasWrittenPlace)
+            fail(
+              serverText('{0} is not a folder, so only the last of these files would be kept. End it with a /', target),
+            );
+          await put(place, node);
+          hasWrittenPlace = true;
+        }
         if (isFolderThere || node.kind === 'folder' || isIntoFolder)
           for (const entry of entriesOf(from, path)) if (entry.node) await put(joinPath(place, entry.path), entry.node);
       }

@@ -2,6 +2,7 @@ import { createMutex, type Disposable, messageOf, serverText, toDisposable } fro
 import {
   createFileNode,
   createFolderNode,
+  type FileSystem,
   type FileSystemNode,
   folderName,
   Volume,
@@ -9,6 +10,7 @@ import {
 import type { MachineFolder, Reservation } from '../../../platform/index.ts';
 import { DockerError, refuse } from '../docker-error.ts';
 import type { Pause } from '../engine-options.ts';
+import { BoundLinks } from './bound-links.ts';
 import { type Agreement, carryOut, type Failures, spareName } from './carry-out.ts';
 import { changesOf, emptyTree, filesOf, putNode, removeAll, type TreeEntry, treeBytesMax } from './file-tree.ts';
 import type { KeptTree } from './kept-tree.ts';
@@ -44,12 +46,10 @@ export async function bindFolder(
   // What only makes the volume equal to the user's folder needs no room there.
   const remove = (path: string) => room.bypass(pause, (paused) => removeAll(files, path, paused));
   const agreed = new Map<string, Agreement>();
+  const links = new BoundLinks(folder, files);
   const modes = new WeakMap<FileSystemNode, number>();
   const neighbours = new Set<{ readonly neighbour: BoundFolder }>();
   const { versionOf, countRemovedNames } = watchChanges(volume);
-
-  /** True if the container has moved the folder of this path, or has put a link in its place. */
-  const isDisplaced = (path: string) => files.find(folderName(`/${path}`))?.path !== folderName(`/${path}`);
 
   /** The container's files that have had to make room for the user's changes. */
   const dropped = new Set<FileSystemNode>();
@@ -74,13 +74,14 @@ export async function bindFolder(
   };
 
   const carryIn = async () => {
-    const listed = await folder.list();
+    const all = await folder.list();
+    const listed = new Map([...all].filter(([, { linkTarget }]) => linkTarget === undefined));
     const mayBeOnlyCopy = findOnlyCopies();
     let failure: Error | undefined;
     if ([...listed.values()].reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > treeBytesMax)
       refuse(413, `the folder is larger than ${treeBytesMax / 2 ** 20} MiB. Mount a smaller one`);
     for (const path of [...agreed.keys()].reverse())
-      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(path)) await clear(path, mayBeOnlyCopy);
+      if (!listed.has(path) && agreed.delete(path) && !isDisplaced(files, path)) await clear(path, mayBeOnlyCopy);
     for (const [path, { isFolder, version, modifiedAtMs, mode }] of listed) {
       if (agreed.get(path)?.outside === version) continue;
       const bytes = isFolder ? undefined : await folder.read(path).catch(() => null);
@@ -90,7 +91,7 @@ export async function bindFolder(
         ? createFolderNode(undefined, 0o777, modifiedAtMs)
         : createFileNode(undefined, bytes, 0o777, modifiedAtMs);
       const place = `/${path}`;
-      if (isDisplaced(path)) continue;
+      if (isDisplaced(files, path)) continue;
       const there = files.find(place, false)?.node;
       if (there?.kind !== node.kind || (!isFolder && there !== agreed.get(path)?.node) || mayBeOnlyCopy(there))
         await clear(path, mayBeOnlyCopy);
@@ -109,6 +110,7 @@ export async function bindFolder(
     for (const [path, { node }] of agreed)
       if (dropped.has(node) && files.find(`/${path}`, false)?.node !== node) agreed.delete(path);
     dropped.clear();
+    links.carryIn(all);
     if (failure !== undefined) throw failure;
   };
   const listInside = async () => {
@@ -131,9 +133,11 @@ export async function bindFolder(
     room.spend(() =>
       carryIn().finally(async () => {
         failures.clear(); // those of an earlier try
+        await links.removeOutdated();
         const tree = await listInside();
         held = new Set(leaving(tree).filter((node) => !released?.has(node)));
-        return carryOut({ folder, agreed, modes, versionOf, held }, tree, failures);
+        await carryOut({ folder, agreed, modes, versionOf, held }, tree, failures);
+        await links.createMissing(tree, (path) => agreed.has(path));
       }),
     );
   /** Saves, and returns what could not be written. The container's own saves report the other errors. */
@@ -196,4 +200,9 @@ function watchChanges(volume: Volume): { versionOf(node: FileSystemNode): string
   const versionOf = (node: FileSystemNode) =>
     node.kind === 'file' ? `${node.modifiedAtMs} ${node.lengthBytes} ${writes.get(node)}` : '';
   return { versionOf, countRemovedNames: () => removedNames };
+}
+
+/** True if the container has moved the folder of this path, or has put a link in its place. */
+function isDisplaced(files: FileSystem, path: string): boolean {
+  return files.find(folderName(`/${path}`))?.path !== folderName(`/${path}`);
 }

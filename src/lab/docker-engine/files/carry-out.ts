@@ -29,7 +29,7 @@ export type Failures = Map<string, { readonly node: FileSystemNode; readonly err
 export async function carryOut(binding: Binding, tree: readonly TreeEntry[], failures: Failures): Promise<void> {
   const { folder, agreed, versionOf } = binding;
   const present = new Map<string, FileSystemNode>();
-  // Links stay in the container. So what a link hides there stays in the user's folder.
+  // A link never replaces a file. So what it hides in the container stays in the user's folder.
   const hiding = new Map<string, FileSystemNode>();
   for (const { path, node } of tree) {
     if (node?.kind === 'file' || node?.kind === 'folder') present.set(path, node);

@@ -11,6 +11,8 @@ import { busyCodes, retryBriefly, retryWhileBusy } from './busy-files.ts';
 
 /** Copying over a file deletes it first. */
 export const cp = retrying(fs.cp);
+/** On Windows it needs Developer Mode or an administrator. */
+export const createSymlink = retrying(fs.symlink);
 export const mkdir = retrying(fs.mkdir);
 export const mkdtemp = retrying(fs.mkdtemp);
 export const readdir = retrying(fs.readdir);
