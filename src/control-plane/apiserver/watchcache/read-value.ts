@@ -1,5 +1,4 @@
-import { decodeText, deepFreeze, encodeText, messageOf, serverText, toByteString } from '../../../base/index.ts';
-import { refuseLargeNumbers } from '../../../formats/index.ts';
+import { deepFreeze, encodeText, messageOf, serverText, toByteString } from '../../../base/index.ts';
 import {
   apiVersionOf,
   decodeStrict,
@@ -55,7 +54,6 @@ export function valueReader(definition: ResourceDefinition, cipher: ValueCipher)
           stored.object === undefined ? reviveStoredValue(cipher.decrypt(key, stored.bytes()), modRevision) : stored;
         if (isWrittenHere(value, modRevision)) return value.object as KubernetesObject;
         if (value.object === undefined) return new Unreadable(key, whyNoObject(value.bytes()));
-        refuseLargeNumbers(decodeText(value.bytes()));
         return deepFreeze(checked(definition, identified(value.object as KubernetesObject, keyValue, namespace, name)));
       } catch (error) {
         return new Unreadable(key, messageOf(error));

@@ -1,5 +1,6 @@
-import { encodeText } from '../../../base/index.ts';
+import { decodeText, encodeText } from '../../../base/index.ts';
 import type { Received, Sent } from '../../../control-plane/etcd/wire/index.ts';
+import { LargeNumberError, refuseLargeNumbers } from '../../../formats/index.ts';
 import { flag, type FlagValues } from '../../shared/index.ts';
 import { command, numberOf, onlyArgument } from '../command.ts';
 import { badArguments, EtcdctlExit } from '../exit.ts';
@@ -96,14 +97,25 @@ export function putRequest(
     throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   if (key === undefined || (!ignoreValue && text === undefined && !input?.length))
     throw badArguments('put command needs 1 argument and input from stdin or 2 arguments');
+  const value = text === undefined ? input : encodeText(text);
+  if (key.startsWith('/registry/')) refuseRoundedObject(decodeText(value ?? new Uint8Array()));
   return {
     key: encodeText(key),
-    value: text === undefined ? input : encodeText(text),
+    value,
     lease: numberOf(lease, 'lease', (problem) => badArguments(`bad lease ID (${problem}), expecting ID in Hex`)),
     prevKv,
     ignoreValue,
     ignoreLease,
   };
+}
+
+/** etcd keeps any text, but the API server would read a large number in an object with other digits. */
+function refuseRoundedObject(text: string): void {
+  try {
+    refuseLargeNumbers(text);
+  } catch (error) {
+    if (error instanceof LargeNumberError) throw new EtcdctlExit('invalidInput', error.message);
+  }
 }
 
 /** The request of `get`. */
