@@ -5,3 +5,5 @@ throw-away:
   - { of: ps -a, mark: Exited (1) }
 shell:
   - { of: ps, mark: sleep infinity }
+copy:
+  - { of: stop, translate: "hint:" }

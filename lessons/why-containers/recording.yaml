@@ -61,7 +61,7 @@ steps:
   shell:
     - run: docker run --name box -d alpine sleep infinity
       output: |
-        | 13b40954ecb5ee9436cf8f3146c0b456a52d94a13118ac097b6b90ef22c0aab0
+        | 461b42b8783c3e00cfe39294d06f1f70ed2cbd33eb3355b6c1241b1bf3c6f23c
     - run: docker exec -it box sh
     - run: ps
       prompt: "/ #"
@@ -75,8 +75,10 @@ steps:
       prompt: "/ #"
   copy:
     - run: docker stop box
+      rule: a50f8c
       output: |
         | hint: box: The quick end is simulated. PID 1 has no handler for the signal, so real Docker would wait, then kill it.
+        K 힌트: box: 바로 종료된 것은 시뮬레이션입니다. PID 1에 시그널 핸들러가 없어서 실제 도커는 기다린 뒤 강제 종료합니다.
         | box
     - run: docker cp box:/etc/os-release files/copy.txt
       output: |

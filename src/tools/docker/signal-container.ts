@@ -17,24 +17,26 @@ export async function signalContainer(
     if (error !== undefined) throw new DaemonError(500, error);
     // A script that has chosen the quick end needs no reminder.
     if (note === undefined || (note.type === 'simulated' && !machine.errors.isTerminal)) continue;
-    await warn(`hint: ${name}: ${textOf(note, machine.errors.t)}`);
+    await warn(hintOf(note, name, machine.errors.t));
   }
 }
 
-function textOf(note: SignalNote, t: Translate): string {
+function hintOf(note: SignalNote, name: string, t: Translate): string {
   switch (note.type) {
     case 'waits': {
       const { sentence, more } = explainStopWait(note.wait);
-      return `${say(sentence, t)} ${say(more, t)}`;
+      return `hint: ${name}: ${say(sentence, t)} ${say(more, t)}`;
     }
     case 'ignored':
       return t(
-        'PID 1 has no handler for {0}, so it ignores the signal. Handle it in the program, or use docker run --init.',
+        'hint: {0}: PID 1 has no handler for {1}, so it ignores the signal. Handle it in the program, or use docker run --init.',
+        name,
         `SIG${note.signal}`,
       );
     case 'simulated':
       return t(
-        'The quick end is simulated. PID 1 has no handler for the signal, so real Docker would wait, then kill it.',
+        'hint: {0}: The quick end is simulated. PID 1 has no handler for the signal, so real Docker would wait, then kill it.',
+        name,
       );
   }
 }

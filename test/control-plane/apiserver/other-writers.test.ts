@@ -67,7 +67,7 @@ it('a server starts although an object that it needs is garbage, and makes it ag
 });
 
 it.each([
-  ['folders', 'xs'],
+  ['faults', 'xs'],
   ['apiextensions.k8s.io', 'customresourcedefinitions'],
   ['apiregistration.k8s.io', 'apiservices'],
 ])(

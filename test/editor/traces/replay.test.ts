@@ -127,9 +127,9 @@ describe('the replay of a command', () => {
         "The API server saves the change in etcd, and answers. The rest happens without you.",
         "The ReplicaSet controller sees that a pod is missing, and creates it. It has no node yet.",
         "The scheduler chooses node-N for the pod, and tells only the API server.",
-        "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
         "The kubelet of node-N sees it through its watch, and has the runtime start the containers.",
         "The kubelet of node-N tells the API server: web-X is ready.",
+        "The kubelet has the runtime stop the containers. Then it tells the API server to remove the pod.",
       ]
     `);
     expect(replay?.pods.map(({ isNew }) => isNew)).toEqual([false, true]);
