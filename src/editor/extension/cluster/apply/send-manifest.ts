@@ -70,8 +70,11 @@ export interface SentManifest {
   readonly before: KubernetesObject | undefined;
   readonly object: KubernetesObject;
   readonly result: 'created' | 'configured' | 'unchanged';
-  /** never applied: fields that the file lacks have stayed. too large: `kubectl apply` would refuse it. */
-  readonly warning: 'never applied' | 'too large' | undefined;
+  /**
+   * being deleted: the object will be gone all the same. never applied: fields that the file lacks have stayed.
+   * too large: `kubectl apply` would refuse it.
+   */
+  readonly warning: 'being deleted' | 'never applied' | 'too large' | undefined;
 }
 
 /** Sends one write for the manifest's object. */
@@ -171,8 +174,14 @@ async function applyTo(
     before,
     object,
     result: before === undefined ? 'created' : isSame ? 'unchanged' : 'configured',
-    warning: isTooLarge ? 'too large' : before === undefined || wasApplied(before) ? undefined : 'never applied',
+    warning: warningOf(before, isTooLarge),
   };
+}
+
+function warningOf(before: KubernetesObject | undefined, isTooLarge: boolean): SentManifest['warning'] {
+  if (before?.metadata.deletionTimestamp !== undefined) return 'being deleted';
+  if (isTooLarge) return 'too large';
+  return before === undefined || wasApplied(before) ? undefined : 'never applied';
 }
 
 const create = (write: Write, object: KubernetesObject): Promise<KubernetesObject> =>

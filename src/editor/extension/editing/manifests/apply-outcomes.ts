@@ -79,6 +79,8 @@ function tellWarnings(applied: readonly Success[]): void {
     void showWarning(t('Applied, with a warning from the API server: {0}', fromServer.join(' · ')));
   const namesWith = (wanted: Success['warning']): string =>
     applied.flatMap(({ name, warning }) => (warning === wanted ? [name] : [])).join(', ');
+  const beingDeleted = namesWith('being deleted');
+  if (beingDeleted !== '') void showWarning(t('{0}: still being deleted. Apply again when it is gone.', beingDeleted));
   const [neverApplied, tooLarge] = [namesWith('never applied'), namesWith('too large')];
   if (neverApplied !== '')
     void showWarning(

@@ -235,6 +235,14 @@ export function describeApply({ home, admin }: AnyServer, numRuns: number, realK
       expect((await editor(deployment('created'), {})).warning).toBeUndefined();
     });
 
+    it('warns of an object that is being deleted, as kubectl does', async () => {
+      const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'leaving', finalizers: ['a.example/b'] } };
+      await editor(map, {});
+      await kubectl('delete', 'configmap', 'leaving', '--wait=false');
+      expect((await editor(map, {})).warning).toBe('being deleted');
+      await kubectl('patch', 'configmap', 'leaving', '--type=merge', '-p', '{"metadata":{"finalizers":null}}');
+    });
+
     it('follows a file that is too large for the annotation, and warns of it', async () => {
       const map = (data: object) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'large' }, data });
       const large = '한'.repeat(100_000);
