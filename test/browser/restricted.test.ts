@@ -35,7 +35,7 @@ spec:
 `;
 
 /** A folder that came from somewhere: the user, who reads Korean, does not trust it at first, and later does. */
-it('nothing of a folder reaches the lab before it is trusted', async ({ walk }) => {
+it('nothing of a folder is written to the lab before it is trusted', async ({ walk }) => {
   const { scratch, step } = walk;
   const workspace = path.join(scratch, 'from-elsewhere');
   cpSync(path.join(root, 'media', 'my-lesson'), path.join(workspace, '.drydock', 'lessons', 'my-lesson'), {
@@ -95,20 +95,24 @@ it('nothing of a folder reaches the lab before it is trusted', async ({ walk }) 
     await webviewWith(page, 'body:has-text("own")');
     await runCommand(page, 'View: Close All Editors');
   });
-  await step('Apply, Delete, a restore, an import and a new lesson get the same sentence and button', async () => {
-    await isRefused(() => applyInExplorer(page, 'own.yaml'));
-    await openFile(page, 'own.yaml');
-    await isRefused(() => lens(t('Apply')).click());
-    await picture('31-refused');
-    for (const title of [
-      'Delete Manifests from Cluster',
-      'Restore Cluster from a File',
-      'Import',
-      'Write a New Lesson',
-    ])
-      await isRefused(() => runCommand(page, `Drydock: ${title}`));
-    await runCommand(page, 'Notifications: Clear All Notifications');
-  });
+  await step(
+    'Apply, Diff, Delete, a restore, an import and a new lesson get the same sentence and button',
+    async () => {
+      await isRefused(() => applyInExplorer(page, 'own.yaml'));
+      await openFile(page, 'own.yaml');
+      await isRefused(() => lens(t('Apply')).click());
+      await picture('31-refused');
+      await isRefused(() => runCommand(page, 'Drydock: Diff'));
+      for (const title of [
+        'Delete Manifests from Cluster',
+        'Restore Cluster from a File',
+        'Import',
+        'Write a New Lesson',
+      ])
+        await isRefused(() => runCommand(page, `Drydock: ${title}`));
+      await runCommand(page, 'Notifications: Clear All Notifications');
+    },
+  );
   await step('the terminal is the lab’s, without the folder and the computer’s programs', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();

@@ -79,6 +79,8 @@ describe('the marks of a folder that is still untrusted', { timeout: 240_000 }, 
     await expect(lab.run(sixTimesSeven)).rejects.toThrow(trustHoldText);
 
     const record = recordOf(lab);
+    rmSync(lab.file('lab', trustRecordFile));
+    await expect.poll(() => recordOf(lab), patiently).toEqual(record);
     writeFileSync(lab.file('lab', trustRecordFile), JSON.stringify(withTrusted(record, record.held)));
     await expectReleased(lab);
     await shows(lab, 'docker logs mine').toMatch(/42\n$/);

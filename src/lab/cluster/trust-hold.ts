@@ -128,7 +128,10 @@ export class LabTrustHold implements TrustHold, Disposable {
 
   /** Only a folder that the file names as trusted is released, so a lost or damaged file releases none. */
   private async look(): Promise<void> {
-    const trusted = (await this.read().catch(() => undefined))?.trusted ?? [];
+    const stored = await this.read().catch(() => undefined);
+    // The editor learns of the hold from that file.
+    if (stored === undefined && !this.isDisposed) return this.save(this.record).catch(() => this.set(this.record));
+    const trusted = stored?.trusted ?? [];
     const folders = this.record.held.filter(({ name }) => trusted.includes(name));
     this.set(withTrusted(this.record, folders));
   }

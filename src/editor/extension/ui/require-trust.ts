@@ -1,4 +1,4 @@
-/** The one place that decides what Restricted Mode refuses. The cluster knows nothing of trust. */
+/** The gate of Restricted Mode: one refusal, with a button to trust the folder. */
 import * as vscode from 'vscode';
 import { t } from './l10n.ts';
 import { showInformation } from './notifications.ts';

@@ -160,6 +160,7 @@ export function createManifestActions(
       return outcomes;
     },
     async diff(session, ...manifests) {
+      requireTrustFor(manifests);
       keepLessonsInLab(session, manifests);
       for (const { uri, manifest } of manifests) problems.clear(uri, manifest.index);
       const { diffManifests } = await import('./file-diff.ts');
