@@ -30,25 +30,27 @@ export function bigintOfDigits(value: number): bigint {
   return BigInt(Number.isSafeInteger(value) || Math.abs(value) >= 1e21 ? value : String(value));
 }
 
-/** The refusal of a large number. */
+/** The refusal of a large number. It omits the rounded number, which no mask would find if the number is a password. */
 export function largeNumberError(whole: bigint, mark: Mark = { line: 0, column: 0 }): LargeNumberError {
   const text = serverText(
-    'Drydock would round the number {0} to {1}, because it has too many digits. If the field takes a string, put it in quotes',
+    'Drydock would round the number {0}, because it has too many digits. If the field takes a string, put it in quotes',
     whole,
-    Number(whole),
   );
   return new LargeNumberError(text, mark);
 }
 
-/** True for a bound in a CustomResourceDefinition, such as `maximum: 9223372036854775807`. Kubernetes rounds it too. */
-export function isSchemaBound(key: string | undefined, text: string): boolean {
-  return (key === 'maximum' || key === 'minimum') && text.includes('openAPIV3Schema');
+/**
+ * True for a bound in a CustomResourceDefinition, such as `maximum: 9223372036854775807`. Kubernetes rounds it too.
+ * `parents` has the keys of the maps around the number.
+ */
+export function isSchemaBound(key: string | undefined, parents: readonly (string | undefined)[]): boolean {
+  return (key === 'maximum' || key === 'minimum') && parents.includes('openAPIV3Schema');
 }
 
 /** The smallest large number has 16 digits. */
 const manyDigits = /\d{16}/;
-/** A string with its text, or a number with its fraction and exponent: `"id"`, `-12`, `1.5e3`. */
-const jsonToken = /"([^"\\]*(?:\\.[^"\\]*)*)"|(-?\d+)([.eE][-+.\deE]*)?/g;
+/** A string with its text, a number with its fraction and exponent, or a brace: `"id"`, `-12`, `1.5e3`, `{`. */
+const jsonToken = /"([^"\\]*(?:\\.[^"\\]*)*)"|(-?\d+)([.eE][-+.\deE]*)?|[{}]/g;
 
 /** JSON.parse, but a large number throws a LargeNumberError, or gets its value from `onLargeNumber`. */
 export function parseExactJson(text: string, onLargeNumber?: OnLargeNumber): unknown {
@@ -57,10 +59,12 @@ export function parseExactJson(text: string, onLargeNumber?: OnLargeNumber): unk
 
   const prefix = prefixFor(text);
   let key: string | undefined;
+  const parents: (string | undefined)[] = [];
   const marked = text.replace(jsonToken, (token, string?: string, digits?: string, fraction?: string, at = 0) => {
-    key = string ?? key;
+    key = token === '}' ? parents.pop() : (string ?? key);
+    if (token === '{') parents.push(key);
     if (digits === undefined || fraction !== undefined || !isLargeNumber(BigInt(digits))) return token;
-    if (isSchemaBound(key, text)) return token;
+    if (isSchemaBound(key, parents)) return token;
     if (onLargeNumber === undefined) throw largeNumberError(BigInt(digits), markAt(text, at));
     return `"${prefix}${digits}"`;
   });

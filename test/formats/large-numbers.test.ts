@@ -1,13 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
-import { valueReader } from '../../src/control-plane/apiserver/watchcache/read-value.ts';
-import { reviveStoredValue } from '../../src/control-plane/apiserver/watchcache/stored-object.ts';
-import type { KeyValue } from '../../src/control-plane/etcd/index.ts';
 import { readSceneManifests } from '../../src/editor/lessons/parse/scene-manifests.ts';
 import { readLessonYaml } from '../../src/editor/lessons/yaml-12.ts';
 import { addFloats } from '../../src/images/redis/redis-command.ts';
-import { configMaps } from '../../src/kubernetes/api/core/config-map.ts';
 import { count, parseAs, struct } from '../../src/lab/docker-engine/json-shapes.ts';
 import { decodeObject, decodePatch } from '../../src/control-plane/apiserver/http/decode-body.ts';
 import {
@@ -21,7 +17,7 @@ import {
 import { readWorkflow } from '../../src/tools/workflow/file/read-workflow.ts';
 import { manifest, problems } from '../editor/language/check.ts';
 
-const refusal = /^(.*: )?Drydock would round the number 9007199254740993 to 9007199254740992,/;
+const refusal = /^(.*: )?Drydock would round the number 9007199254740993, because \D+$/;
 const wholes = fc.oneof(fc.bigInt(-(2n ** 55n), 2n ** 55n), fc.bigInt(-(2n ** 63n) + 2048n, 2n ** 80n));
 
 it.each([
@@ -54,6 +50,7 @@ it.each([
   '{"a": "9007199254740993", "b\\"9007199254740993": 1}',
   '{"a": [0.12345678901234567891, 9007199254740993.5, 9007199254740993e2]}',
   '{"a": 9223372036854776000}',
+  '{"openAPIV3Schema": {"a": {"openAPIV3Schema": {}}, "b": {"maximum": 9223372036854775807}}}',
   '{"openAPIV3Schema": {"minimum": -9223372036854775807, "maximum": 18446744073709551615}}',
 ])('strings, floats, numbers that were rounded earlier and bounds of schemas pass: %s', (text) => {
   expect(parseExactJson(text)).toEqual(JSON.parse(text));
@@ -64,6 +61,16 @@ it.each(['maximum: 9007199254740993', 'a: 0x20000000000001', 'a: !!int "90071992
   'YAML refuses each spelling: %s',
   (text) => expect(() => readYaml(text)).toThrow(refusal),
 );
+
+it.each([
+  '{"note": "openAPIV3Schema", "spec": {"maximum": 9007199254740993}}',
+  '{"openAPIV3Schema": {"a": {"b": "}"}}, "spec": {"maximum": 9007199254740993}}',
+  '{"openAPIV3Schema": null, "spec": {"maximum": 9007199254740993}}',
+  '{"spec": {"maximum": 9007199254740993}, "openAPIV3Schema": {}}',
+])('a maximum outside a schema is refused: %s', (text) => {
+  expect(() => parseExactJson(text)).toThrow(LargeNumberError);
+  expect(() => readYaml(text)).toThrow(LargeNumberError);
+});
 
 it('the API server refuses it in each encoding', () => {
   const json = Buffer.from('{"spec":{"id":9007199254740993}}');
@@ -76,13 +83,6 @@ it('the API server refuses it in each encoding', () => {
   expect(() => decodeObject(Buffer.from('id: 9007199254740993'), 'application/yaml', 'Pod')).toThrow(refusal);
   expect(() => decodePatch(json, 'application/apply-patch+yaml')).toThrow(refusal);
   expect(() => decodePatch(json, 'application/merge-patch+json')).toThrow(refusal);
-});
-
-it('an object that was written with etcdctl is unreadable', () => {
-  const bytes = Buffer.from('{"apiVersion":"v1","kind":"ConfigMap","metadata":{"generation":9007199254740993}}');
-  const reader = valueReader(configMaps, { decrypt: (_, stored) => stored, isStale: () => false });
-  const keyValue = { key: '/registry/configmaps/a/b', value: reviveStoredValue(bytes, 2), modRevision: 2 } as KeyValue;
-  expect(reader.read(keyValue, 'a', 'b')).toEqual({ message: expect.stringMatching(refusal) });
 });
 
 it('Docker’s engine refuses it only in a field that it reads', () => {

@@ -7,7 +7,7 @@ import { runHere } from '../support/run-here.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const large = '9007199254740993';
-const refusal = `Drydock would round the number ${large} to 9007199254740992`;
+const refusal = `Drydock would round the number ${large}, because`;
 const thing = (id: string) =>
   `{"apiVersion":"a.example/v1","kind":"Thing","metadata":{"name":"a"},"spec":{"id":${id}}}`;
 const thingYaml = (id: string) => `apiVersion: a.example/v1\nkind: Thing\nmetadata: {name: a}\nspec: {id: ${id}}\n`;

@@ -24,7 +24,7 @@ export interface ReadOptions {
   readonly version?: YamlVersion;
   /** Gives all whole numbers as bigints, so that 1 and 1.0 differ. */
   readonly withBigints?: boolean;
-  /** Gives the value of a whole number that a float64 would round. Without it, such a number is refused. */
+  /** Gives the value of a whole number that a float64 would print with other digits. Without it, such a number is refused. */
   readonly onLargeNumber?: OnLargeNumber | undefined;
   /** A lower limit for the levels of lists and maps. */
   readonly depthMax?: number;
@@ -61,7 +61,6 @@ const endsOf = {
 
 /** Makes values from the tokens of a text. Go: go-yaml's parser and decoder, and sigs.k8s.io/yaml for keys. */
 export class Parser {
-  private readonly text: string;
   private readonly tokens: Scanner;
   private readonly options: ReadOptions;
   private readonly version: YamlVersion;
@@ -79,12 +78,13 @@ export class Parser {
   private tag: string | undefined;
   /** The last key of a map. */
   private key: string | undefined;
+  /** The keys whose values are being read. */
+  private readonly parents: (string | undefined)[] = [];
   /** The first thing that is good YAML, but can't be JSON. Errors of syntax come before it. */
   private misfit: YamlError | undefined;
 
   /** The lines of the text must end with \n. */
   constructor(text: string, options: ReadOptions) {
-    this.text = text;
     this.options = options;
     this.version = options.version ?? 2;
     this.tokens = new Scanner(text, this.version);
@@ -187,7 +187,7 @@ export class Parser {
   private readLargeNumber(whole: bigint, mark: Mark): number | bigint {
     const { onLargeNumber } = this.options;
     if (onLargeNumber !== undefined) return onLargeNumber(whole);
-    if (!isSchemaBound(this.key, this.text)) this.misfit ??= largeNumberError(whole, mark);
+    if (!isSchemaBound(this.key, this.parents)) this.misfit ??= largeNumberError(whole, mark);
     return Number(whole);
   }
 
@@ -257,7 +257,9 @@ export class Parser {
         (this.tag ? this.tag === '!!merge' || this.tag === '!' : start.kind !== 'quoted');
       const name = typeof key === 'object' ? undefined : this.keyText(key);
       this.key = name;
+      this.parents.push(name);
       const value = simple || (hasMark && tokens.take(':')) ? this.readUnless(ends, isBlock) : null;
+      this.parents.pop();
       if (isMerge) {
         if (firstMerge !== undefined) this.options.onRepeatedMerge?.(start, firstMerge);
         firstMerge ??= start;

@@ -42,7 +42,7 @@ describe('our etcdctl on our etcd', () => {
   it('refuses an object whose number the API server would round', async () => {
     const { run } = await openLab();
     const value = '{"id":9007199254740993}';
-    expect(await run(`put /registry/a ${value}`)).toMatch(/would round the number 9007199254740993 .*\[exit 3]$/s);
+    expect(await run(`put /registry/a ${value}`)).toMatch(/would round the number 9007199254740993, .*\[exit 3]$/s);
     expect(await run('get /registry/a')).toBe('[exit 0]');
     expect(await run(`put a ${value}`)).toBe('OK\n[exit 0]');
     expect(await run('put /registry/a no-json-9007199254740993')).toBe('OK\n[exit 0]');
