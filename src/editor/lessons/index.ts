@@ -36,6 +36,7 @@ export { parseLesson } from './parse/parse-lesson.ts';
 export { LessonError, parsePlaces, type Place } from './place.ts';
 export {
   carryOver,
+  hasWork,
   isBegunInUsersLab,
   type LessonProgress,
   noProgress,

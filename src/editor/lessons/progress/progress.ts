@@ -134,6 +134,13 @@ export function parseProgress(value: unknown): LessonProgress {
   };
 }
 
+/** True if the learner has done, chosen or written something. A lesson that was only opened or skipped has a record too. */
+export function hasWork(progress: LessonProgress): boolean {
+  const { doneSteps, reopenedSteps, commands, hints, choices, texts, values, note, ticks } = progress;
+  const entries = [doneSteps, reopenedSteps, commands, hints, choices, texts, values].flatMap(Object.keys);
+  return entries.length > 0 || note !== '' || ticks !== undefined;
+}
+
 /** True if the user's lab may have objects of the lesson. */
 export const isBegunInUsersLab = ({ isInOwnLab, isCleanedUp, sceneId, doneSteps }: LessonProgress): boolean =>
   !isInOwnLab && !isCleanedUp && (sceneId !== undefined || doneSteps.length > 0);

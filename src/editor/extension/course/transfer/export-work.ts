@@ -23,6 +23,13 @@ export async function exportWork(tools: TransferTools): Promise<void> {
       t(
         'All my work: one archive with your progress, your files, your own lessons and the terminal’s ~, to keep or to move. It has no cluster and no credentials, but it has the passwords that you wrote into files.',
       ),
+      ...(leavesOutOpenFolder()
+        ? [
+            t(
+              '“All my work” leaves out the files of the open folder, except for your lessons in it. Copy that folder yourself.',
+            ),
+          ]
+        : []),
       t(
         'Progress for a teacher: your steps, results and written sentences. It has no files, no notes, and no values that you entered, such as passwords.',
       ),
@@ -65,13 +72,14 @@ async function exportArchive(tools: TransferTools): Promise<void> {
   const unsaved = unsavedDocuments().map((document): LeftOut => ({ reason: 'unsaved', path: nameOf(document) }));
   const sentences = [
     t('The archive has your progress and your files ({0}).', fileCount),
-    ...(isInTab || !vscode.workspace.workspaceFolders?.length
-      ? []
-      : [t('Of the open folder, it has only the lessons.')]),
+    ...(leavesOutOpenFolder() ? [t('Of the open folder, it has only the lessons.')] : []),
     ...(practice.exam === undefined ? [] : [t('The running exam stays here. Its tasks’ files are in the archive.')]),
   ];
   void showResult(sentences.join(' '), [...unsaved, ...leftOut]);
 }
+
+/** On a computer, the open folder is the user's own project. */
+const leavesOutOpenFolder = (): boolean => isAvailable('folders') && Boolean(vscode.workspace.workspaceFolders?.length);
 
 const unsavedDocuments = (): vscode.TextDocument[] => vscode.workspace.textDocuments.filter(({ isDirty }) => isDirty);
 const nameOf = ({ uri }: vscode.TextDocument): string => path.posix.basename(uri.path);

@@ -2,6 +2,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import {
+  hasWork,
   isSecondCopy,
   type LessonProgress,
   mergeProgress,
@@ -164,7 +165,7 @@ async function addProgress(
   for (const id of exercises.keys()) await library.exercises.open(id);
   await adoptLatestExercise(tools, work);
 
-  const found = [...progress.keys()].filter((id) => !isSecondCopy(id, progress));
+  const found = [...progress].filter(([id, own]) => hasWork(own) && !isSecondCopy(id, progress)).map(([id]) => id);
   tell(t('Lessons imported: {0} of {1}', found.filter(isTaken).length, found.length));
 }
 

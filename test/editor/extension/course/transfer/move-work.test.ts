@@ -16,6 +16,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { type Header, pack } from 'tar-stream';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import * as vscode from 'vscode';
 import { readLessonAt } from '../../../../../scripts/lesson/course.ts';
 import { root } from '../../../../../scripts/root.ts';
 import { createPracticeStore } from '../../../../../src/editor/extension/course/library/practice-store.ts';
@@ -217,6 +218,43 @@ describe('the archive of all work', () => {
         'Credentials and command history: ~/.bash_history, ~/.ssh, /lessons/helm/tls.key, … (4) · ' +
         'Installed packages and caches: /lessons/helm/node_modules',
     ]);
+  });
+
+  it.each([
+    ['app/.git/modules/x/config', 'url = https://kim:token@example.com/x.git', false],
+    ['app/.git/modules/lib/x/config', 'url = https://ghp_0a1B2c3D4e5F6g7H8i9J0k@example.com/x.git', false],
+    ['app/.gitmodules', 'url = https://kim:token@example.com/x.git', false],
+    ['app.git/config', 'url = https://:token@example.com/x.git', false],
+    ['.config/git/credentials', 'https://kim:token@example.com', false],
+    ['.config/git/config', '[http]\n\textraHeader = PRIVATE-TOKEN: abc', false],
+    ['.gitconfig', '[github]\n\ttoken = abc', false],
+    ['app/.git/config', 'url = https://kim@bitbucket.org/kim/app.git', true],
+    ['app/.git/config', 'url = https://a-long-name-of-a-company@dev.azure.com/a/_git/app', true],
+    ['app/.git/config', 'url = ssh://git@example.com:22/app.git\nurl = https://example.com:8443/a@b', true],
+  ])('tells whether git’s %s with %j can move', async (name, text, canMove) => {
+    const files = { [`${terminal}/trusted/home/${name}`]: text };
+    const after = createLearner();
+    await after.import(await createLearner(files).export());
+    expect(after.read()).toEqual(canMove ? files : {});
+  });
+
+  it.each([
+    ['desktop', true],
+    ['tab', false],
+  ] as const)('says before the choice whether the open folder stays behind: %s', async (where, staysBehind) => {
+    const learner = createLearner({}, where);
+    await learner.export('nothing');
+    expect(learner.questions[0]?.detail?.includes('leaves out the files of the open folder')).toBe(staysBehind);
+  });
+
+  it('counts only the lessons that have work', async () => {
+    const learner = createLearner();
+    learner.progress.set('helm', { ...noProgress, doneSteps: ['one'] });
+    learner.progress.set('first-app', { ...noProgress, isInOwnLab: true, sceneId: 'opened', shownStep: 'one' });
+    learner.progress.set('project-1', noProgress);
+    const tell = vi.spyOn(vscode.window, 'setStatusBarMessage');
+    await createLearner().import(await learner.export());
+    expect(tell.mock.lastCall?.[0]).toBe('Lessons imported: 1 of 1');
   });
 
   it('keeps the untrusted terminal’s home apart from the trusted one', async () => {
