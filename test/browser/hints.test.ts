@@ -22,7 +22,7 @@ spec:
       containers:
         - name: web
           image: guestbook-web
-          env: [{ name: COLOUR, value: turquoise }, { name: LICENCE, value: Mango01tree }]
+          env: [{ name: COLOUR, value: turquoise }, { name: LICENCE, value: Mango01tree }, { name: DB_PASSWORD, value: quokka }]
 `,
   'ingress.yaml': `apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -122,6 +122,20 @@ it('a learner’s mistakes get hints', async ({ walk }) => {
     const report = await copyReport(page, 'help-revealed');
     assert.match(report, /turquoise/);
     assert.doesNotMatch(report, /Mango/);
+  });
+  await step('with all values checked, Enter keeps the secrets hidden', async () => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await partsOf(page).lens(t('Reveal values…')).click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'turquoise' }).waitFor();
+    await page.locator('.quick-input-header').getByRole('checkbox').click();
+    await page.locator('.quick-input-action .monaco-button:visible').click();
+    await page.locator('.monaco-dialog-box', { hasText: t('Reveal secrets too') }).waitFor();
+    await picture('help-reveal-secrets');
+    await page.keyboard.press('Enter');
+    const report = await copyReport(page, 'help-revealed-all');
+    assert.match(report, /Mango/);
+    assert.doesNotMatch(report, /quokka/);
+    await page.setViewportSize({ width: 1366, height: 768 });
     await runCommand(page, 'View: Close All Editors');
   });
   await step('after the last hint, the report has the step and its unmet checks, but no hint', async () => {

@@ -13,9 +13,34 @@ const blocksOf = (...revealed: number[]) =>
 
 it('lists each hidden value once, with its place', () => {
   expect(listHiddenValues(report, sayInEnglish).map(({ number, text, place }) => [number, text, place])).toEqual([
-    [1, 'turquoise', expect.stringMatching(/colour: '\*{3}$/)],
-    [2, data['app.py'].trimEnd(), expect.stringMatching(/app\.py: '\*{3}$/)],
-    [3, '```ab\\u{1b}', expect.stringMatching(/sign: '\*{3}$/)],
+    [1, 'turquoise', expect.stringMatching(/: colour: \*{3}$/)],
+    [2, data['app.py'].trimEnd(), expect.stringMatching(/: app\.py: \*{3}$/)],
+    [3, '```ab\\u{1b}', expect.stringMatching(/: sign: \*{3}$/)],
+  ]);
+});
+
+it('names the field or the line of each value, and marks the secrets and what contains one', () => {
+  const env = [
+    { name: 'MODE', value: 'quokka' },
+    { name: 'DB_PASSWORD', value: 'zq' },
+    { name: 'COPY', value: 'for Mango01tree only' },
+  ];
+  const container = { command: ['start', 'zebra finch'], env };
+  const pod = { body: { spec: { containers: [container] } }, reading: objectPlace(['Pod']) };
+  const secret = { body: { stringData: { door: 'Mango01tree' } }, reading: objectPlace(['Secret']) };
+  const typed = {
+    body: 'kubectl get pods\nkubectl get pods --all-namespaces; A=okapi B=tapir',
+    reading: 'script',
+  } as const;
+  const values = listHiddenValues(reportOf([pod, secret, typed]), sayInEnglish);
+  expect(values.map(({ place, isSecret }) => [place.replace(/^.*?: /, ''), isSecret])).toEqual([
+    ['command: ***', false],
+    ['MODE: ***', false],
+    ['DB_PASSWORD: ***', true],
+    ['COPY: ***', true],
+    ['door: ***', true],
+    ['kubectl get pods --all-namespaces; A=***', false],
+    ['… get pods --all-namespaces; A=*** B=***', false],
   ]);
 });
 

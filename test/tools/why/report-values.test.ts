@@ -359,3 +359,24 @@ it('masks a sentence in logs if it is the value of a variable', () => {
     'A="***"',
   ]);
 });
+
+it.each(['12345', '9876', 'admin', 'password', 'secret', 'root'])('masks the short secret %s in logs', (value) => {
+  const log = `login failed for ${value}, as "${value}"`;
+  const sources = [
+    ...inContainer(`env:\n- name: DB_PASSWORD\n  value: '${value}'`),
+    ...asObjectAndFile('Secret', `stringData:\n  door: '${value}'`),
+    ...typed(`kubectl run api --image=busybox --env=DB_PASSWORD=${value}`),
+  ];
+  const logs = [
+    ...sources.map((source) => showParts([log, source])),
+    ...[value, `${value}\n`, `mysql://kim:${value}@db/shop`].map((each) => showParts([log], { values: [each] })),
+  ];
+  expect(logs.map(([shown = '']) => withoutNotes(shown))).toEqual(logs.map(() => 'login failed for ***, as "***"'));
+});
+
+it('keeps names, keys, booleans and localhost that equal the value of a Secret', () => {
+  const log = 'postgres at localhost: ssl is true, cluster-admin has no DB_password';
+  const secrecy = { values: ['postgres', 'localhost', 'true', 'admin', 'password'], publicWords: ['postgres'] };
+  const manifest = { body: 'secretKeyRef:\n  key: password', reading: 'manifest' } as const;
+  expect(showParts([log, manifest], secrecy)).toEqual([log, manifest.body]);
+});

@@ -9,6 +9,8 @@ const leftOutBytesMax = 600;
 const cutBytesMin = 300;
 const nameBytesMax = 120;
 const placeLengthMax = 40;
+/** How far a list's key is searched above its item. */
+const piecesAboveMax = 40;
 
 const headings: Readonly<Record<Part['section'], Message>> = {
   task: message('The lesson’s task'),
@@ -25,8 +27,9 @@ const headings: Readonly<Record<Part['section'], Message>> = {
 export interface RevealableValue {
   readonly number: number;
   readonly text: string;
-  /** The part and the line in which it first stands, up to its mask. */
+  /** The part in which it first stands, and its field or its line up to the mask. */
   readonly place: string;
+  readonly isSecret: boolean;
 }
 
 interface ShownPart extends MaskedPart {
@@ -44,15 +47,28 @@ export function listHiddenValues(report: Report, say: Say): readonly RevealableV
       if (typeof piece === 'string' || values.has(piece.number) || checked.has(piece.note)) continue;
       checked.add(piece.note);
       if (!markdown.includes(piece.note)) continue;
-      const before = String(pieces[at - 1]).slice(-placeLengthMax);
-      const place = `${name ?? say(headings[section])}: ${before.replace(/\s+/g, ' ').trimStart()}***`;
+      const before = pieces.slice(Math.max(0, at - piecesAboveMax), at);
+      const place = `${name ?? say(headings[section])}: ${leadOf(before)}***`;
       values.set(piece.number, {
         number: piece.number,
         text: withVisibleControls(piece.text),
         place: withVisibleControls(place),
+        isSecret: piece.isSecret,
       });
     }
   return [...values.values()].toSorted((a, b) => a.number - b.number);
+}
+
+/** What names the mask that follows these pieces: its variable, the key of its list, or else the start of its line. */
+function leadOf(pieces: MaskedPart['pieces']): string {
+  const text = pieces.map((piece) => (typeof piece === 'string' ? piece : '***')).join('');
+  const above = text.split('\n').map((line) => line.replace(/^\s*(?:- +)*/, ''));
+  const line = (above.pop() ?? '').replace(/["']$/, '').replace(/\s+/g, ' ');
+
+  const variable = line === 'value: ' ? /^name: (\S+)$/.exec(above.at(-1) ?? '')?.[1] : undefined;
+  const list = line === '' ? above.findLast((each) => /^\S+:$/.test(each)) : undefined;
+  const lead = variable ? `${variable}: ` : list ? `${list} ` : line;
+  return lead.length <= placeLengthMax ? lead : `…${lead.slice(-placeLengthMax).replace(/^\S+(?= \S)/, '')}`;
 }
 
 /** The whole report, with the values of these numbers in place of their masks. */

@@ -1,6 +1,7 @@
 // The one place where a report is masked. Values are masked before YAML escapes them, and before anything is cut.
 import {
   createMasker,
+  createValueMasker,
   decodeText,
   encodeText,
   findSecrets,
@@ -13,7 +14,7 @@ import {
 import { toYaml } from '../../../formats/index.ts';
 import type { Say } from '../findings.ts';
 import { type Content, HiddenValue, type Mask, type MaskedPart, type Part } from './part.ts';
-import { echoesOf, type TextKind } from './values/echoes.ts';
+import { echoesOf, maskingInOutput, type TextKind } from './values/echoes.ts';
 import { KnownNames } from './values/known-names.ts';
 import { dataPlace, type Place, secretPlace } from './values/places.ts';
 import { CommandWords } from './values/read-command.ts';
@@ -45,8 +46,10 @@ const placeholder = /\*\ue000(\d+)\ue000/;
 export function maskParts(parts: readonly Part[], secrecy: Secrecy, say: Say): readonly MaskedPart[] {
   const typed = parts.flatMap(({ command }): Content[] => (command ? [{ body: command, reading: 'script' }] : []));
   const contents = [...parts, ...typed, ...secrecy.unshown];
-  const reader = createReader(collectNames(contents, secrecy));
-  const { owners, ...learned } = learnValues(contents, secrecy, reader);
+  const plainReader = createReader(collectNames(contents, secrecy));
+  const { owners, secrets, ...learned } = learnValues(contents, secrecy, plainReader);
+  const reader = maskingInOutput(plainReader, secrets, secrecy.publicWords);
+  const hasSecret = createSecretTest([...secrets, ...learned.passwords]);
 
   const masks: Mask[] = [];
   const numbers = new Map<string, number>();
@@ -61,7 +64,8 @@ export function maskParts(parts: readonly Part[], secrecy: Secrecy, say: Say): r
       owner === undefined
         ? [message('value {0}, {1} bytes', number, bytes), ...oddities(text)]
         : [message('a part of value {0}', number)];
-    masks.push({ number, note: `*** (${facts.map(say).join(', ')})`, text: found ?? text });
+    const isSecret = hasSecret(key);
+    masks.push({ number, note: `*** (${facts.map(say).join(', ')})`, text: found ?? text, isSecret });
     return `*\ue000${masks.length - 1}\ue000`;
   };
   const mask = createMasker({ ...secrecy, ...learned, describe });
@@ -96,12 +100,12 @@ function collectNames(contents: readonly Content[], secrecy: Secrecy): KnownName
   return names;
 }
 
-/** All values to hide in logs, those of them that are passwords, and for a part of a value the whole. */
+/** All values to hide in logs, those of them that are secrets or passwords, and for a part of a value the whole. */
 function learnValues(contents: readonly Content[], secrecy: Secrecy, reader: Reader) {
   const values = new Set(secrecy.values.flatMap((value) => secretValuesOf(value)));
   const passwords = new Set<string>();
   const wholes = new Map<string, TextKind>();
-  const secrets = new Set<string>();
+  const secrets = new Set(secrecy.values.flatMap((value) => [value.trim(), ...findSecrets(value)]));
   const comments = new Set<string>();
   const seen = new Set<string>();
   const learn = (text: string, spans: readonly Hidden[] = []): string => {
@@ -111,7 +115,7 @@ function learnValues(contents: readonly Content[], secrecy: Secrecy, reader: Rea
       const whole = typeof value === 'object' ? decodeText(value) : value;
       if (whole === undefined) comments.add(text.slice(start, end));
       else if (wholes.get(whole) !== 'value') wholes.set(whole, isMessage ? 'message' : 'value');
-      if (whole !== undefined && isSecret) secrets.add(whole);
+      if (whole !== undefined && isSecret) secrets.add(whole.trim());
     }
     return '';
   };
@@ -120,8 +124,7 @@ function learnValues(contents: readonly Content[], secrecy: Secrecy, reader: Rea
 
   const owners = new Map<string, string>();
   for (const [whole, kind] of wholes) {
-    // A short number is more often a port or a limit.
-    if (secrets.has(whole) && !/^\d{1,5}$/.test(whole)) for (const value of secretValuesOf(whole)) values.add(value);
+    if (secrets.has(whole.trim())) for (const value of secretValuesOf(whole)) values.add(value);
     for (const echo of echoesOf(whole, kind, reader.names))
       if (echo !== whole.trim() && !owners.has(echo)) owners.set(echo, whole);
       else values.add(echo);
@@ -130,7 +133,19 @@ function learnValues(contents: readonly Content[], secrecy: Secrecy, reader: Rea
   const inComments = [...comments].flatMap((comment) => echoesOf(comment, 'comment', reader.names));
   const fragments = [...owners.keys(), ...inComments];
   for (const whole of [...wholes.keys(), ...passwords, ...secrecy.values]) owners.delete(whole.trim());
-  return { values: [...values, ...passwords], fragments, passwords: [...passwords, ...cutPasswords], owners };
+  return { values: [...values, ...passwords], fragments, passwords: [...passwords, ...cutPasswords], owners, secrets };
+}
+
+/** Makes a function that tells whether a text is one of these secrets, or contains one. */
+function createSecretTest(secrets: readonly string[]): (text: string) => boolean {
+  const mask = createValueMasker(secrets);
+  // A long value may have a mask in each line of a log.
+  const answers = new Map(secrets.map((secret) => [secret, true]));
+  return (text) => {
+    const answer = answers.get(text) ?? mask(text) !== text;
+    answers.set(text, answer);
+    return answer;
+  };
 }
 
 /** A Secret also holds addresses and whole files, whose words must stay readable. */

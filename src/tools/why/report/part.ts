@@ -36,6 +36,8 @@ export interface Mask {
   readonly note: string;
   /** What it shows once the user reveals the value. */
   readonly text: string;
+  /** True if the value is or contains that of a Secret, of a secret-looking name, or another credential. */
+  readonly isSecret: boolean;
 }
 
 /** A part as texts that may be shown, and masks. */

@@ -4,12 +4,13 @@ import { readdirSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import manifest from '../../../../package.json' with { type: 'json' };
 import { root } from '../../../../scripts/root.ts';
 import { createReportTool, helpCommands } from '../../../../src/editor/extension/commands/help-commands.ts';
 import { lessonTaskOf } from '../../../../src/editor/extension/course/panel/lesson-task.ts';
 import { registerLazyTool } from '../../../../src/editor/extension/register-tool.ts';
+import { answerQuestionsWith, type Question } from '../../../../src/editor/extension/ui/ask.ts';
 import { keepExamMark, writeExamMark } from '../../../../src/editor/extension/views/terminal/exam-mark.ts';
 import { subjectOfQuestion } from '../../../../src/editor/extension/views/why/help-subject.ts';
 import { hiddenNamespacesOf } from '../../../../src/editor/extension/views/why/why-sources.ts';
@@ -131,6 +132,37 @@ describe('Ask for help', () => {
     expect(await check([])).toBe('A=*** B=***');
     expect(window.texts.refresh.mock.calls).toEqual([[shown], [shown]]);
     expect(runTool).toHaveBeenCalledOnce();
+  });
+
+  it('marks a secret, and asks once before it reveals it', async () => {
+    runTool.mockResolvedValue(JSON.stringify(reportOf([{ body: 'A=zebra DB_PASSWORD=quokka', reading: 'script' }])));
+    const window = windowOf();
+    await ask(window);
+    const [shown] = window.lessonPanel.showText.mock.calls[0] ?? [];
+    Object.assign(vscode.window, { activeTextEditor: { document: { uri: shown } } });
+    const questions: Question[] = [];
+    let labels: readonly string[] = [];
+    onTestFinished(() => answerQuestionsWith(undefined));
+    const checkAll = async (answer: string | undefined) => {
+      answerQuestionsWith((question) => {
+        questions.push(question);
+        return answer;
+      });
+      const choose = async (items: readonly vscode.QuickPickItem[]) => {
+        labels = items.map(({ label }) => label);
+        return items;
+      };
+      vi.spyOn(vscode.window, 'showQuickPick').mockImplementationOnce(choose as never);
+      await helpCommands(window as never)['drydock.revealReportValues']([]);
+      return /^A=.*/m.exec(withoutNotes(shown.text()))?.[0];
+    };
+    expect(await checkAll(undefined)).toBe('A=*** DB_PASSWORD=***');
+    expect(labels).toEqual(['Value 1', '$(lock) Value 2 (secret)']);
+    expect(questions[0]?.detail).toMatch(/Value 2: .*DB_PASSWORD=\*{3}$/);
+    expect(await checkAll('Keep secrets hidden')).toBe('A=zebra DB_PASSWORD=***');
+    expect(await checkAll('Reveal secrets too')).toBe('A=zebra DB_PASSWORD=quokka');
+    expect(await checkAll(undefined)).toBe('A=zebra DB_PASSWORD=quokka');
+    expect(questions).toHaveLength(3);
   });
 
   it('ignores the terminal of a lesson that is closed', async () => {

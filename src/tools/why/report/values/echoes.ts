@@ -1,6 +1,7 @@
 import { decodePercents } from '../../../../base/index.ts';
 import type { KnownNames } from './known-names.ts';
 import { isHarmless } from './read-value.ts';
+import type { Hidden, Reader } from './reading.ts';
 import { isMessageWord } from './vocabulary.ts';
 
 /** A shorter value would be found in a log by chance. */
@@ -38,6 +39,28 @@ export function echoesOf(text: string, kind: TextKind, names: KnownNames): reado
   ]);
   const isUsualMessage = (echo: string): boolean => wordsOf(echo).every(isMessageWord);
   return [...new Set(forms)].filter((echo) => isLong(echo) && !isUsualMessage(echo) && !isHarmless(echo, names));
+}
+
+/** A word of at least four characters. `cluster-admin` is one word. */
+const wholeWord = /[\w-]{4,}/g;
+/** Settings that Secrets often hold. They open nothing, and many causes need them. */
+const settingWords = ['true', 'false', 'localhost'];
+
+/**
+ * Returns a reader that also hides each word of an output that is a whole secret. The masker spares common words, such
+ * as `admin` and `password`, because it sees keys and names too.
+ */
+export function maskingInOutput(reader: Reader, secrets: ReadonlySet<string>, publicWords: readonly string[]): Reader {
+  const shown = new Set([...settingWords, ...publicWords]);
+  const readOutput = (text: string, offset: number): readonly Hidden[] =>
+    Array.from(text.matchAll(wholeWord))
+      .filter(([word]) => secrets.has(word) && !shown.has(word))
+      .map(({ 0: word, index }) => ({ start: offset + index, end: offset + index + word.length, value: word }));
+  return {
+    names: reader.names,
+    read: (text, reading, offset = 0) =>
+      reading === 'output' ? readOutput(text, offset) : reader.read(text, reading, offset),
+  };
 }
 
 const partsOf = (line: string): readonly string[] =>
