@@ -52,6 +52,28 @@ describe('The pod worker', () => {
     ]);
   });
 
+  it.each([
+    [10_000, ['second 20000']],
+    [29_500, ['second 2000']],
+    [30_000, ['second 2000', 'first 2000']],
+  ])('gives sidecars the rest of the grace period, when the app ends after %d ms', (endMs, expected) => {
+    const initContainers = ['first', 'second'].map((name) => ({ name, image: 'i', restartPolicy: 'Always' }));
+    const pod = podOf({ initContainers, containers: [{ name: 'app', image: 'i' }] });
+    const worker = new PodWorker({ pod, hostIp: 'h', nowMs: 0 });
+    const stops = (input: PodInput, nowMs = 0) =>
+      worker
+        .handle(input, nowMs)
+        .flatMap((effect) => (effect.type === 'stop' ? `${effect.container} ${effect.graceMs}` : []));
+    const run = { containerId: 'x', image: 'i', imageId: 'i', startedAtMs: 0 };
+    stops({ type: 'volumesMounted' });
+    stops({ type: 'sandboxReady', ip: '10.244.0.2' });
+    for (const container of ['first', 'second', 'app']) stops({ type: 'started', container, run });
+
+    expect(stops({ type: 'removed' })).toEqual(['app 30000']);
+    expect(stops({ type: 'exited', container: 'app', run: { ...run, exitCode: 137 } }, endMs)).toEqual(expected);
+    expect(stops({ type: 'woken' }, endMs + 100)).toEqual([]);
+  });
+
   it('never does a thing twice at once, starts nothing after the end, and always ends, whatever happens in whatever order', () => {
     const spec = fc.record({
       restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never'),

@@ -7,11 +7,9 @@ import { ContainerConfigError } from './config-error.ts';
 import { containerConfig } from './container-config.ts';
 import { endOfLog, runOf } from './container-run.ts';
 import type { DrivenPod } from './node-context.ts';
-import { type ContainerRun, containersOf, containerSpec, graceSecondsOf } from './pod-facts.ts';
+import { type ContainerRun, containersOf, containerSpec, graceMsMin, graceSecondsOf } from './pod-facts.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 
-/** A container gets at least this time to end after its preStop hook. Kubernetes: minimumGracePeriodInSeconds. */
-const graceMsMin = 2_000;
 /** About how long a real kubelet takes to notice that a pod has ended, and to take its address away. */
 const lingerMs = 2_000;
 

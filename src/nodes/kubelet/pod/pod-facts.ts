@@ -151,3 +151,9 @@ export function newContainer(spec: Container, kind: ContainerFacts['kind']): Con
     stopGraceMs: undefined,
   };
 }
+
+/**
+ * A container gets at least this time to end, after its preStop hook or its wait for other containers.
+ * Kubernetes: minimumGracePeriodInSeconds.
+ */
+export const graceMsMin: number = 2_000;

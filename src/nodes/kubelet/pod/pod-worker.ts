@@ -2,7 +2,7 @@ import { parseOptionalTime, type Pod, type PodSpec, type PodStatus } from '../..
 import { syncBackoffMs } from './crash-and-pull-backoff.ts';
 import { ContainerWorker } from './container-worker.ts';
 import { Effects, type PodEffect, type PodInput } from './effects.ts';
-import { type ContainerFacts, graceSecondsOf, type PodFacts, terminatedState } from './pod-facts.ts';
+import { type ContainerFacts, graceMsMin, graceSecondsOf, type PodFacts, terminatedState } from './pod-facts.ts';
 import { buildPodStatus } from './pod-status.ts';
 import { recoverContainers } from './recover.ts';
 import { describeResize, needsRestart, resizedContainers } from './resize.ts';
@@ -38,6 +38,8 @@ export class PodWorker {
   private failure: PodFacts['failure'];
   /** How long containers may take to end. Undefined while the pod is not ending. */
   private graceMs: number | undefined;
+  /** When the grace period is over. All containers share it. */
+  private graceEndMs = Infinity;
   private wakeAtMs: number | undefined;
   /** True if containers ran in a sandbox that ended with an earlier host, or was stopped by somebody else. */
   private lostSandbox = false;
@@ -173,7 +175,7 @@ export class PodWorker {
       this.wakeAtMs = nextMs;
       this.effects.push({ type: 'wake', atMs: nextMs });
     }
-    if (this.stage !== 'syncing') this.wind();
+    if (this.stage !== 'syncing') this.wind(nowMs);
   }
 
   /** Starts what is missing, one step at a time. Returns the time of the next look. */
@@ -269,17 +271,23 @@ export class PodWorker {
     if (this.stage === 'syncing') this.stage = 'terminating';
   }
 
-  /** Stops the main containers first, then the sidecars from last to first, then the sandbox. */
-  private wind(): void {
+  /**
+   * Stops the main containers first, then the sidecars from last to first, then the sandbox. A sidecar's wait counts
+   * against the grace period, and ends with it. Kubernetes: killContainer, waitForTurn.
+   */
+  private wind(nowMs: number): void {
     if (this.stage === 'stoppingSandbox') {
       if (this.sandbox === 'gone') this.finish();
       return;
     }
     const graceMs = this.graceMs ?? 30_000;
+    this.graceEndMs = Math.min(this.graceEndMs, nowMs + graceMs);
+    const restMs = Math.max(this.graceEndMs - nowMs, Math.min(graceMs, graceMsMin));
     const alive = (container: ContainerFacts) => container.phase.type === 'running' || container.operation !== 'none';
     const others = this.containers.all.filter((container) => container.kind !== 'sidecar' && alive(container));
-    const lastSidecar = this.containers.all.findLast((container) => container.kind === 'sidecar' && alive(container));
-    const ending = others.length > 0 ? others : lastSidecar === undefined ? [] : [lastSidecar];
+    const sidecars = this.containers.all.filter((container) => container.kind === 'sidecar' && alive(container));
+    const dueSidecars = nowMs < this.graceEndMs ? sidecars.slice(-1) : sidecars.toReversed();
+    const ending = others.length > 0 ? others : dueSidecars;
     for (const container of ending) {
       if (
         container.phase.type !== 'running' ||
@@ -288,7 +296,7 @@ export class PodWorker {
         continue;
       this.containers.stop(
         container,
-        graceMs,
+        container.kind === 'sidecar' ? restMs : graceMs,
         container.operation === 'stopping' ? '' : `Stopping container ${container.name}`,
       );
     }
