@@ -72,6 +72,8 @@ export interface PodItem extends ItemBase, PodStatus {
   readonly message?: string;
   /** A failed pod of a controller, such as a Job's or an evicted one. It stays for its log, but uses nothing, and nobody waits for it to be ready. */
   readonly isFailedTry?: true;
+  /** For a pod that was deleted: how long it may take to end. */
+  readonly graceSeconds?: number;
   readonly node?: string;
   readonly image: string;
   /** With init containers and sidecars. Missing if it has only one. */

@@ -17,6 +17,7 @@ import {
   type Pod,
   type PodTemplateSpec,
   isPodTerminal,
+  podGraceSeconds,
   podRequests,
   type Quantity,
   quantityMilliValue,
@@ -147,6 +148,7 @@ function podParts(pod: Pod): Omit<PodItem, 'kind' | 'uid' | 'apiVersion' | 'name
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
     ...(containerCount > 1 ? { containerCount } : {}),
+    ...(state === 'ending' ? { graceSeconds: podGraceSeconds(pod) } : {}),
     ...(isFailedTry ? { isFailedTry } : {}),
     ...(uses.length === 0 ? {} : { uses }),
   };

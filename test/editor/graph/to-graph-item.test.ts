@@ -30,6 +30,10 @@ describe('what the graph knows of an object', () => {
       state: 'ending',
     });
   });
+  it('a pod that was deleted has the grace period of its deletion', () => {
+    const deletion = { deletionTimestamp: '2026-01-05T10:00:00Z', deletionGracePeriodSeconds: 5 };
+    expect(pod({}, { terminationGracePeriodSeconds: 90 }, deletion)).toMatchObject({ graceSeconds: 5 });
+  });
   it('a pod asks for the memory of all its containers', () => {
     const containers = ['1Ki', '1k'].map((memory) => ({ name: memory, resources: { requests: { memory } } }));
     expect(pod({}, { containers })).toMatchObject({ memoryBytes: 2024 });

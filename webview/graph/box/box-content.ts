@@ -189,7 +189,10 @@ function sentencesOf(app: App, pod: Pod, { census }: Scene): Pick<BoxContent, 'b
     case 'ending':
       return {
         bold: translate('{0} was deleted and is terminating.', name),
-        text: translate('Its program gets up to 30 seconds to finish.'),
+        text:
+          item.graceSeconds === undefined
+            ? ''
+            : translate('Its program gets up to {0} s to finish.', item.graceSeconds),
       };
     case 'deleted':
       return { bold: translate('{0} was deleted.', name), text: '' };

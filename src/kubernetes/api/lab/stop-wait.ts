@@ -1,5 +1,5 @@
 import { type Message, message } from '../../../base/index.ts';
-import type { Event, Pod } from '../types.ts';
+import type { Container, Event, Pod } from '../types.ts';
 import { ignoredStopConditionPrefix } from '../well-known-labels.ts';
 
 /** A program that has been asked to stop may take so long before Drydock explains the wait. */
@@ -30,33 +30,73 @@ export const signalNotesHeader: string = 'x-drydock-signal-notes';
  * Finds a container that runs although the kubelet has begun to stop it. `events` are about this pod. In a namespace
  * that is being deleted, the kubelet can create none, so the pod's deletion stands for them.
  */
-export function findStopWait(
-  { metadata, spec, status }: Pod,
-  events: readonly Event[],
-  isNamespaceDeleted: boolean,
-): PodStopWait | undefined {
-  const graceSeconds = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
+export function findStopWait(pod: Pod, events: readonly Event[], isNamespaceDeleted: boolean): PodStopWait | undefined {
+  const { spec, status } = pod;
+  const containers = [...spec.containers, ...(spec.initContainers ?? [])];
   const ignored = status?.conditions?.find(({ type }) => type.startsWith(ignoredStopConditionPrefix));
-  if (ignored !== undefined)
-    return { cause: 'no-handler', graceSeconds, askedMs: Date.parse(ignored.lastTransitionTime ?? '') };
+  if (ignored !== undefined) {
+    const container = containers.find(({ name }) => ignored.type === ignoredStopConditionPrefix + name);
+    const kill = container && findKill(pod, container, events);
+    return { cause: 'no-handler', ...gracePeriodOf(pod, container, kill, ignored.lastTransitionTime) };
+  }
 
-  const { deletionTimestamp } = metadata;
-  const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-  for (const { name, lifecycle } of [...spec.containers, ...(spec.initContainers ?? [])]) {
-    const startedAt = statuses.find((each) => each.name === name)?.state?.running?.startedAt;
-    if (startedAt === undefined) continue;
-    const cause = lifecycle?.preStop === undefined ? 'slow' : 'hook';
-    if (isNamespaceDeleted && deletionTimestamp !== undefined)
-      return { cause, graceSeconds, askedMs: Date.parse(deletionTimestamp) - graceSeconds * 1000 };
-    // An event of the second in which a container has started may be about the run before it.
-    const isOfThisRun = ({ lastTimestamp = '' }: Event): boolean =>
-      lastTimestamp > startedAt || (lastTimestamp === startedAt && deletionTimestamp !== undefined);
-    const event = events.find(
-      (each) => each.reason === 'Killing' && each.involvedObject.fieldPath?.endsWith(`{${name}}`) && isOfThisRun(each),
-    );
-    if (event !== undefined) return { cause, graceSeconds, askedMs: Date.parse(event.lastTimestamp ?? '') };
+  for (const container of containers) {
+    if (runningSince(pod, container) === undefined) continue;
+    const cause = container.lifecycle?.preStop === undefined ? 'slow' : 'hook';
+    const deletion = isNamespaceDeleted ? deletionPeriodOf(pod) : undefined;
+    if (deletion !== undefined) return { cause, ...deletion };
+    const kill = findKill(pod, container, events);
+    if (kill !== undefined) return { cause, ...gracePeriodOf(pod, container, kill, kill.lastTimestamp) };
   }
   return undefined;
+}
+
+/** How long a deleted pod, or one that the kubelet stops, may take to end. */
+export function podGraceSeconds({ metadata, spec }: Pod): number {
+  return metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
+}
+
+type GracePeriod = Omit<PodStopWait, 'cause'>;
+
+/** The kubelet's words for a restart after a probe: "Container web failed liveness probe, will be restarted". */
+const failedProbePattern = / failed (liveness|startup) probe/;
+
+/** A probe that has failed may have a grace period of its own. A deletion can only shorten that. */
+function gracePeriodOf(pod: Pod, container: Container | undefined, kill: Event | undefined, askedAt = ''): GracePeriod {
+  const askedMs = Date.parse(askedAt);
+  const kind = failedProbePattern.exec(kill?.message ?? '')?.[1];
+  const probe = kind === 'liveness' ? container?.livenessProbe : container?.startupProbe;
+  const graceSeconds = kind === undefined ? undefined : probe?.terminationGracePeriodSeconds;
+  if (graceSeconds === undefined) return { graceSeconds: podGraceSeconds(pod), askedMs };
+
+  const deletion = deletionPeriodOf(pod);
+  const own = { graceSeconds, askedMs };
+  const endMs = (period: GracePeriod): number => period.askedMs + period.graceSeconds * 1000;
+  return deletion !== undefined && endMs(deletion) < endMs(own) ? deletion : own;
+}
+
+function deletionPeriodOf(pod: Pod): GracePeriod | undefined {
+  const { deletionTimestamp } = pod.metadata;
+  if (deletionTimestamp === undefined) return undefined;
+  const graceSeconds = podGraceSeconds(pod);
+  return { graceSeconds, askedMs: Date.parse(deletionTimestamp) - graceSeconds * 1000 };
+}
+
+/** The event `Killing` of a container's present run. */
+function findKill(pod: Pod, container: Container, events: readonly Event[]): Event | undefined {
+  const startedAt = runningSince(pod, container) ?? '';
+  // An event of the second in which a container has started may be about the run before it.
+  const isOfThisRun = ({ lastTimestamp = '' }: Event): boolean =>
+    lastTimestamp > startedAt || (lastTimestamp === startedAt && pod.metadata.deletionTimestamp !== undefined);
+  return events.find(
+    (each) =>
+      each.reason === 'Killing' && each.involvedObject.fieldPath?.endsWith(`{${container.name}}`) && isOfThisRun(each),
+  );
+}
+
+function runningSince({ status }: Pod, { name }: Container): string | undefined {
+  const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
+  return statuses.find((each) => each.name === name)?.state?.running?.startedAt;
 }
 
 /** The words for a wait, for the graph and the terminal. */
