@@ -14,8 +14,9 @@ import type { ContainerOwner } from '../../nodes/containers/index.ts';
 import type { Clock } from '../../platform/index.ts';
 
 /**
- * Tells the containers of lessons and exercises from the user's. They are those in a lesson's namespace, and those that
- * have appeared in the other places of an open lesson since it began.
+ * Decides whether a container belongs to a lesson or an exercise, and so gets the quick end. A container in a lesson's
+ * own namespace always does. A lesson may also use Docker or a shared namespace, such as `default`. A container there
+ * belongs to the lesson while the lesson is open, if it was created after the lesson began.
  */
 export class LessonContainers implements Disposable {
   private readonly parts = new DisposableStore();
