@@ -3,6 +3,7 @@ import {
   contentStamp,
   fileBytes,
   FileError,
+  isDescriptorNode,
   type FileNode,
   type FileSystemNode,
   type System,
@@ -55,6 +56,7 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       const options = { write: flags.writes, create: flags.creates, truncate: flags.truncates, mode: mode & 0o7755 };
       const { node, volume } = files.open(path, options);
       if (node.kind === 'file') node.onRead?.();
+      if (isDescriptorNode(node)) node.fileFor(system.spec.user); // throws if the user may not open it
       const standard = node.kind === 'device' ? ['stdin', 'stdout', 'stderr'].indexOf(node.device) : -1;
       if (standard >= 0) return standard;
       let descriptor = firstDescriptor;
@@ -83,6 +85,12 @@ function descriptorCalls(system: System): Pick<FileCalls, DescriptorCall> {
       const opened = get(descriptor, 'writes');
       const { node } = opened;
       if (node.kind === 'device' && node.device === 'full') throw new FileError('ENOSPC');
+      // A call can't wait for room. If the reader has closed, the bytes are not needed.
+      if (isDescriptorNode(node))
+        node
+          .fileFor(system.spec.user)
+          .write(bytes.slice())
+          ?.catch(() => undefined);
       if (node.kind !== 'file') return;
       const start = opened.flags.appends ? node.lengthBytes : position < 0 ? opened.position : position;
       checkRoom(node, start + bytes.length);

@@ -1,5 +1,6 @@
 import type { JsonObject } from '../../base/index.ts';
-import { joinPath, type SignalName, signalNumbers, spawnChild } from '../../linux/kernel/index.ts';
+import { joinPath, programMark, type SignalName, signalNumbers, spawnChild } from '../../linux/kernel/index.ts';
+import { readSetting } from '../../linux/lib/index.ts';
 import { type NpmCall, NpmError, fieldsOf, readManifest, upwards } from './npm-project.ts';
 
 /** `npm run NAME`: the script, with its pre and post scripts. Without a name, lists the scripts. */
@@ -71,7 +72,8 @@ export async function runLine(
     });
   const code = await process.block(child.exited);
   for (const name of signals) process.handle(name, undefined);
-  if (child.ranOutOfMemory) system.noteOutOfMemory(process);
+  const wasKilled = code === 128 + signalNumbers.KILL;
+  if (child.ranOutOfMemory || (wasKilled && child.childRanOutOfMemory)) system.noteOutOfMemory(process);
   if (sent === undefined || code !== 128 + signalNumbers[sent] || process.pid !== 1) return code;
   // npm now sends the signal to itself, which PID 1 survives.
   throw new NpmError(`path ${call.folder}\ncommand failed\nsignal SIG${sent}\ncommand sh -c ${line}`);
@@ -94,8 +96,12 @@ export function quote(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
-/** Lets the last command of a plain line replace the shell, as in ash and bash. So the program itself gets signals. */
+/**
+ * Lets the last command of a plain line replace the shell, as in ash and bash. So the program itself gets signals.
+ * Debian's dash stays in front of the program, and passes no signal on.
+ */
 function withExec(call: NpmCall, line: string): string {
+  if (readSetting(call.process, '/bin/sh') === `${programMark}dash\n`) return line;
   const words = line.split(' ');
   if (words.some((word) => word !== '&&' && /[;&|(`'"\\\n]/.test(word))) return line;
   let first = words.lastIndexOf('&&') + 1;

@@ -10,6 +10,7 @@ export const kill = defineCommand({
   usage: '[-SIGNAL | -s SIGNAL] PID...',
   syntax: 'operands',
   details: `SIGNAL is a name or a number (default: TERM). 0 only checks that PID exists.
+The PID 0 stands for the caller's process group.
 "kill -l" lists the signals, and "kill -l SIGNAL" translates one.`,
   run(process, _, operands) {
     return runKill(process, operands, (message) => process.complain(`kill: ${message}`));
@@ -35,7 +36,7 @@ export async function runKill(
   else if (first.startsWith('-') && first !== '--') name = first.slice(1);
   const pids = first.startsWith('-') ? rest : args;
   if (name === '0') {
-    const missing = pids.find((pid) => process.system.findListed(Number(pid)) === undefined);
+    const missing = pids.find((pid) => pid !== '0' && process.system.findListed(Number(pid)) === undefined);
     return missing === undefined ? 0 : complain(`can't kill pid ${missing}: No such process`);
   }
   const signal = parseSignal(name);
@@ -47,9 +48,11 @@ export async function runKill(
     const pid = Number(text);
     const target = process.system.findListed(pid);
     if (!Number.isInteger(pid)) status = await complain(`invalid number '${text}'`);
-    else if (pid < 0) {
+    else if (pid < 0 || text === '0') {
+      const group = pid === 0 ? process.group : -pid;
       for (const member of process.system.processes.filter(isAllowed))
-        if (pid === -1 ? member.pid !== 1 && member !== process : member.group === -pid) member.signal(signal);
+        if (pid === -1 ? member.pid !== 1 && member !== process : member.group === group)
+          member.signalFrom(process, signal);
     } else if (target === undefined) status = await complain(`can't kill pid ${pid}: No such process`);
     else if (target.signalFrom === undefined || !isAllowed(target))
       status = await complain(`can't kill pid ${pid}: Operation not permitted`);

@@ -2,6 +2,7 @@ import type { Process } from '../kernel/process/process.ts';
 import { accountNames } from '../lib/account-names.ts';
 import { clearScreen, keysOf, screenSize } from '../lib/full-screen.ts';
 import { printText } from '../lib/output.ts';
+import { exitOnStopSignals } from '../lib/procps-signals.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
 import { delayMsOf } from '../lib/units.ts';
 
@@ -17,6 +18,7 @@ export const top = defineCommand({
     threads: flag.noEffect('-H', 'a process has one thread'),
   },
   async run(process, { wantsBatch, rounds, delay }) {
+    exitOnStopSignals(process);
     const isBatch = wantsBatch || process.file(1)?.terminal === undefined;
     if (!isBatch) void quitOnKey(process).catch(() => undefined); // the process has ended
     const samples = new Map<number, Sample>();

@@ -7,6 +7,7 @@ import { type Work, doWork } from '../lib/cpu-and-memory.ts';
 import { clearScreen, screenSize } from '../lib/full-screen.ts';
 import { findCommand, refuseCommand } from '../lib/other-commands.ts';
 import { printText } from '../lib/output.ts';
+import { exitOnStopSignals } from '../lib/procps-signals.ts';
 import { defineCommand, flag } from '../lib/command/index.ts';
 import { delayMsOf } from '../lib/units.ts';
 
@@ -50,6 +51,7 @@ export const watch = defineCommand({
     },
     operands,
   ) {
+    exitOnStopSignals(process);
     const command = operands.join(' ');
     if (command === '') return process.complain('Usage: watch [-n SEC] [-cdegtwx] PROG ARGS');
     const args = skipsShell ? operands : ['/bin/sh', '-c', command];

@@ -28,7 +28,15 @@ export { beforeRead } from './process/before-read.ts';
 export { capabilityNames, type Privileges, type User } from './process/capabilities.ts';
 export { tolerates, warnOfLeniency } from './process/leniency.ts';
 export { NodeProcesses } from './process/node-processes.ts';
-export { DeviceFile, FunctionOutput, OpenFile, SocketEnd, StreamInput, StreamOutput } from './process/open-file.ts';
+export {
+  DeviceFile,
+  FunctionOutput,
+  OpenFile,
+  SocketEnd,
+  StreamInput,
+  StreamOutput,
+  isDescriptorNode,
+} from './process/open-file.ts';
 export { openPath } from './process/open-path.ts';
 export type { OriginalCommand, OriginalImage } from './process/original-image.ts';
 export type { OutputObserver } from './process/output-observer.ts';

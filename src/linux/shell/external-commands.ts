@@ -43,6 +43,8 @@ export async function replaceProcess(shell: Shell, args: readonly string[]): Pro
     await runScriptFile(shell, found, args.slice(1));
     throw new ShellExit(shell.status);
   }
+  shell.throwIfInterrupted();
+  process.onFatalSignal = undefined;
   for (const signal of Object.keys(signalNumbers) as SignalName[])
     if (shell.traps.get(signal) !== '') process.handle(signal, undefined);
   shell.traps.clear();

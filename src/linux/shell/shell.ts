@@ -4,7 +4,7 @@ import { createBytePipe } from '../../base/index.ts';
 import { FileError } from '../kernel/files/inodes.ts';
 import { type OpenFile, StreamInput, StreamOutput } from '../kernel/process/open-file.ts';
 import { MemoryLimitError, type Process } from '../kernel/process/process.ts';
-import type { SignalName } from '../kernel/process/signals.ts';
+import { type SignalName, signalNumbers } from '../kernel/process/signals.ts';
 import { takeStep } from '../lib/cpu-and-memory.ts';
 import type { Command, List } from './ast.ts';
 import { runAndOr, runCompound } from './compound-commands.ts';
@@ -29,10 +29,12 @@ export class Shell extends ShellState {
   /** The command after which this shell has nothing left to do. */
   finalCommand: Command | undefined;
 
-  /** Set while `wait` is waiting, so that a trap can end it. */
+  /** Set while `wait` or `read` is waiting, so that a trap can interrupt it. */
   wakeWait: (() => void) | undefined;
   private pendingSignals: SignalName[] = [];
   private isInterrupted = false;
+  /** Set when a signal ends bash, which still has to run its EXIT trap. */
+  private fatalExit: ShellExit | undefined;
 
   /** Runs a script to its end, including the EXIT trap. Resolves with the exit status. Never throws ShellExit. */
   async runToEnd(run: () => Promise<void>): Promise<number> {
@@ -40,9 +42,15 @@ export class Shell extends ShellState {
       await run();
     } catch (error) {
       // break, continue or return outside of a loop or function ends the script, without an error.
-      if (error instanceof ShellExit) this.status = error.status;
-      else if (!(error instanceof ShellJump)) await this.report(error);
+      if (this.fatalExit === undefined) {
+        if (error instanceof ShellExit) this.status = error.status;
+        else if (!(error instanceof ShellJump)) await this.report(error);
+      }
     }
+    const { fatalExit } = this;
+    this.fatalExit = undefined;
+    this.process.onFatalSignal = undefined;
+    this.process.resume();
     const trap = this.traps.get('EXIT');
     if (trap !== undefined && trap !== '') {
       this.traps.delete('EXIT');
@@ -55,7 +63,7 @@ export class Shell extends ShellState {
         else await this.report(error);
       }
     }
-    return this.status;
+    return fatalExit?.status ?? this.status;
   }
 
   /** Parses and runs a script in this shell. With `execsLast`, its last command may replace the shell. Throws ShellSyntaxError. */
@@ -213,6 +221,8 @@ export class Shell extends ShellState {
   setTrap(name: string, action: string | undefined): void {
     if (action === undefined) this.traps.delete(name);
     else this.traps.set(name, action);
+    if (name === 'EXIT' && this.flavor === 'bash' && !this.isInteractive)
+      this.process.onFatalSignal = action ? (signal) => this.exitBySignal(signal) : undefined;
     if (name === 'EXIT' || name === 'ERR') return;
     const signal = name as SignalName;
     if (action === undefined)
@@ -224,6 +234,12 @@ export class Shell extends ShellState {
         this.wakeWait?.();
       });
     }
+  }
+
+  /** Leaves the running command at once, and goes on with the EXIT trap. bash: termsig_handler. */
+  private exitBySignal(signal: SignalName): void {
+    this.fatalExit ??= new ShellExit(128 + signalNumbers[signal]);
+    this.process.interrupt(this.fatalExit);
   }
 
   /** Makes the shell interactive, so that Ctrl-C and TERM don't end it. */
@@ -348,8 +364,9 @@ export class Shell extends ShellState {
     };
   }
 
-  /** Throws ShellInterrupt if an interactive shell has got Ctrl-C. */
+  /** Throws ShellInterrupt if an interactive shell has got Ctrl-C, and ShellExit if a signal ends the shell. */
   throwIfInterrupted(): void {
+    if (this.fatalExit !== undefined) throw this.fatalExit;
     if (!this.isInterrupted) return;
     this.isInterrupted = false;
     this.status = 130;

@@ -93,6 +93,26 @@ describe('npm in a container', () => {
     expect([await withoutNpm.exit(id), await withoutNpm.log(id)]).toEqual([code, log]);
   });
 
+  it("can't pass SIGTERM through Debian's sh", async () => {
+    const app = "process.on('SIGTERM', () => console.log('bye')); console.log('up'); setInterval(Date, 999)";
+    const script = `echo "${app}" > a.js; exec npm -s start`;
+    const { id } = await start(withoutNpm, { scripts: { start: 'node a.js' } }, script, { image: 'node:slim' });
+    await logHas(withoutNpm, id, 'up');
+    await withoutNpm.runtime.stopContainer(id, 5000);
+    expect([await withoutNpm.exit(id), await withoutNpm.log(id)]).toEqual([
+      1,
+      'up\nnpm error path /app\nnpm error command failed\nnpm error signal SIGTERM\nnpm error command sh -c node a.js\n',
+    ]);
+  });
+
+  it.each(['node:alpine', 'node:slim'])('in %s, reports that a script ran out of memory', async (image) => {
+    const scripts = { start: 'node a.js' };
+    const script =
+      'echo "const all = []; setInterval(() => all.push(Buffer.alloc(2e7, 1)), 20)" > a.js; exec npm start';
+    const { id } = await start(withoutNpm, { scripts }, script, { image, memoryLimitBytes: 100 * 1024 ** 2 });
+    expect([await withoutNpm.exit(id), withoutNpm.runtime.containerStatus(id)?.reason]).toEqual([137, 'OOMKilled']);
+  });
+
   it("needs the machine's npm only for packages, and says so", async () => {
     const output = await run(
       withoutNpm,
@@ -291,6 +311,13 @@ node_modules/word/package.json:1.0.0
 
 it('the node image gives options to node', async () => {
   expect(await run(withoutNpm, {}, '', { args: ['-p', 'process.pid'] })).toBe('1\n[0]');
+});
+
+it("Node.js writes to the container's log through /proc/1/fd", async () => {
+  const { id } = await start(withoutNpm, {}, 'exec sleep 99');
+  const result = await withoutNpm.exec(id, ['node', '-e', "fs.writeFileSync('/proc/1/fd/1', 'hello\\n')"]);
+  await withoutNpm.runtime.stopContainer(id, 0);
+  expect([result, await withoutNpm.log(id)]).toEqual([{ stdout: '', stderr: '', code: 0 }, 'hello\n']);
 });
 
 it('node --watch starts a program again when its file changes', async () => {

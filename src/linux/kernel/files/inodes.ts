@@ -78,8 +78,9 @@ export interface DeviceNode {
   readonly type?: 'p' | 's' | 'b' | 'c' | undefined;
 }
 
-/** `special` is a named pipe, a socket or a device of the computer. */
-export type DeviceName = 'special' | 'null' | 'zero' | 'full' | 'urandom' | 'stdin' | 'stdout' | 'stderr' | 'tty';
+/** `special` is a named pipe, a socket or a device of the computer. `descriptor` is an entry of /proc/PID/fd. */
+export type DeviceName =
+  'special' | 'descriptor' | 'null' | 'zero' | 'full' | 'urandom' | 'stdin' | 'stdout' | 'stderr' | 'tty';
 
 const errorTexts = {
   ENOENT: 'No such file or directory',

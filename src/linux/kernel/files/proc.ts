@@ -1,5 +1,6 @@
 import { encodeText, ownValue } from '../../../base/index.ts';
 import type { ListedProcess } from '../process/node-processes.ts';
+import type { DescriptorNode, OpenFile } from '../process/open-file.ts';
 import type { Process } from '../process/process.ts';
 import type { System } from '../process/system.ts';
 import { capabilityMask, type User } from '../process/capabilities.ts';
@@ -43,7 +44,8 @@ export function procMount(system: System, machine: Machine): MountPoint {
   };
   const get = (name: string) => {
     if (name === 'sys') return sysctlNode(system, '');
-    if (name === 'self') return processFolder(system, system.main);
+    // The file system does not know who asks, so openPath opens /proc/self/fd itself.
+    if (name === 'self') return processFolder(system, system.main, { hasDescriptors: false });
     if (!/^\d+$/.test(name)) return fileAmong(files, name);
     return processFolder(system, system.process(Number(name))) ?? outsideProcessFolder(system.findListed(Number(name)));
   };
@@ -110,7 +112,11 @@ export function uptimeSeconds(system: System): number {
   return first === undefined ? 0 : (system.nowMs() - first.startedAtMs) / 1000;
 }
 
-function processFolder(viewer: System, process: Process | undefined): FileSystemNode | undefined {
+function processFolder(
+  viewer: System,
+  process: Process | undefined,
+  { hasDescriptors = true } = {},
+): FileSystemNode | undefined {
   if (process === undefined) return undefined;
   const files: TextFiles = {
     ...commandFiles(process),
@@ -118,8 +124,28 @@ function processFolder(viewer: System, process: Process | undefined): FileSystem
     status: () =>
       `Name:\t${commandName(process)}\nState:\tS (sleeping)\nPid:\t${process.pid}\nPPid:\t${process.parent?.pid ?? 0}\n${rightsLines(process.system)}`,
   };
-  const get = (name: string) => (name === 'root' ? rootLink(viewer, process) : fileAmong(files, name));
-  return createGeneratedFolder(() => [...Object.keys(files), 'root'], get, 0o555, process.startedAtMs);
+  const get = (name: string) => {
+    if (name === 'fd' && hasDescriptors) return descriptorFolder(process);
+    return name === 'root' ? rootLink(viewer, process) : fileAmong(files, name);
+  };
+  const names = () => [...Object.keys(files), 'root', ...(hasDescriptors ? ['fd'] : [])];
+  return createGeneratedFolder(names, get, 0o555, process.startedAtMs);
+}
+
+/** /proc/PID/fd. A hook or an exec writes to the container's log through /proc/1/fd/1. */
+function descriptorFolder(process: Process): FileSystemNode {
+  const names = () => process.descriptors.map(String);
+  const get = (name: string): DescriptorNode | undefined => {
+    if (!names().includes(name)) return undefined;
+    const fileFor = (user: User): OpenFile => {
+      if (!mayInspect(user, process.system.spec.user)) throw new FileError('EACCES');
+      const file = process.file(Number(name));
+      if (file === undefined) throw new FileError('ENOENT');
+      return file;
+    };
+    return { kind: 'device', device: 'descriptor', fileFor };
+  };
+  return createGeneratedFolder(names, get, 0o555, process.startedAtMs);
 }
 
 /** For a process that only hostPID shows. Its files and variables stay hidden. */

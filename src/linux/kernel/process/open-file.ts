@@ -6,8 +6,9 @@ import {
   type Deferred,
   type Disposable,
 } from '../../../base/index.ts';
-import { type FileNode, FileError, fileBytes } from '../files/inodes.ts';
+import { type DeviceNode, type FileNode, FileError, type FileSystemNode, fileBytes } from '../files/inodes.ts';
 import type { Volume } from '../files/volume.ts';
+import type { User } from './capabilities.ts';
 import type { ScreenState } from './screen-state.ts';
 
 /** Waits for one chunk. cancel() lets the next reader wait instead, and loses no data. */
@@ -285,4 +286,16 @@ export class DeviceFile extends OpenFile {
   override write(_chunk: Uint8Array): undefined {
     if (this.isFull) throw new FileError('ENOSPC');
   }
+}
+
+/** An entry of /proc/PID/fd. */
+export interface DescriptorNode extends DeviceNode {
+  readonly device: 'descriptor';
+  /** Returns the file that the process has open, without a new reference. Throws FileError. */
+  fileFor(user: User): OpenFile;
+}
+
+/** True for an entry of /proc/PID/fd. */
+export function isDescriptorNode(node: FileSystemNode): node is DescriptorNode {
+  return node.kind === 'device' && node.device === 'descriptor';
 }

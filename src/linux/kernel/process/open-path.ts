@@ -1,6 +1,6 @@
 import { pathToRead } from './before-read.ts';
 import { type DeviceName, FileError, type OpenMode, specialFileError } from '../files/inodes.ts';
-import { DeviceFile, FileHandle, type OpenFile } from './open-file.ts';
+import { DeviceFile, FileHandle, isDescriptorNode, type OpenFile } from './open-file.ts';
 import type { Process } from './process.ts';
 
 /** Each read costs the process a step, so small reads would make a device slow. */
@@ -19,6 +19,7 @@ export function openPath(process: Process, path: string, mode: OpenMode, createM
   if (descriptor !== undefined) return openDescriptor(process, descriptor);
   const file = mode === 'read' ? pathToRead(process, absolute) : absolute;
   const { node, volume } = system.files.hold(file, mode, createMode & ~process.umask);
+  if (isDescriptorNode(node)) return node.fileFor(system.spec.user).retain();
   if (node.kind === 'device') return openDevice(process, node.device);
   if (node.kind !== 'file') throw new FileError('EISDIR');
   const options = { appends: mode === 'append', nowMs: () => system.nowMs() };
@@ -43,6 +44,7 @@ function openDevice(process: Process, device: DeviceName): OpenFile {
     case 'stdout':
     case 'stderr':
       return openDescriptor(process, ['stdin', 'stdout', 'stderr'].indexOf(device));
+    case 'descriptor':
     case 'special':
       throw specialFileError();
     case 'null':

@@ -81,12 +81,18 @@ export class Process {
   unattended: 'background' | 'script' | undefined;
   /** True if the process was ended because it used too much memory. */
   ranOutOfMemory = false;
+  /** True if one of its children was ended for that reason. */
+  childRanOutOfMemory = false;
   /** The processor time that its steps are reckoned with. */
   cpuMs = 0;
   /** The same for its children that have ended, and for theirs. */
   childrenCpuMs = 0;
   /** The last signal for which the program had no handler. */
   unhandledSignal: SignalName | undefined;
+  /** A handler for each signal that has no other, and would end the process. */
+  onFatalSignal: ((name: SignalName) => void) | undefined;
+  /** While this is set, each wait rejects with it. Linux: EINTR. */
+  private interruption: Error | undefined;
   private blockedSignals: SignalName[] | undefined;
   private variables: ProcessSpec['environment'];
   private files: (OpenFile | undefined)[];
@@ -187,6 +193,10 @@ export class Process {
         return;
       }
       if (!endsProcess(name)) return;
+      if (this.onFatalSignal !== undefined) {
+        this.onFatalSignal(name);
+        return;
+      }
       if (this.blockedSignals !== undefined) {
         this.blockedSignals.push(name);
         return;
@@ -242,15 +252,28 @@ export class Process {
 
   // --- waiting
 
+  /** Rejects the present waits with an error, and all later ones until `resume` is called. */
+  interrupt(error: Error): void {
+    this.interruption = error;
+    const waiting = this.waiting;
+    this.waiting = undefined;
+    if (waiting !== undefined) for (const cancel of waiting) cancel();
+  }
+
+  /** Lets the process wait again after `interrupt`. */
+  resume(): void {
+    this.interruption = undefined;
+  }
+
   /** Waits for something outside the process. Rejects with ProcessKilled as soon as the process ends. */
   block<T>(outside: Promise<T>, onCancel?: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const cancel = () => {
         onCancel?.();
-        reject(new ProcessKilled());
+        reject((this.exitCode === undefined ? this.interruption : undefined) ?? new ProcessKilled());
       };
-      if (this.exitCode !== undefined) {
-        outside.catch(() => undefined); // the process has ended, so the result is not needed
+      if (this.exitCode !== undefined || this.interruption !== undefined) {
+        outside.catch(() => undefined); // the result is not needed
         return cancel();
       }
       const waiting = (this.waiting ??= new Set());
@@ -325,6 +348,11 @@ export class Process {
 
   file(descriptor: number): OpenFile | undefined {
     return this.files[descriptor];
+  }
+
+  /** The numbers of the open descriptors. */
+  get descriptors(): readonly number[] {
+    return this.files.flatMap((file, descriptor) => (file === undefined ? [] : descriptor));
   }
 
   /** Puts a file at a descriptor and closes the old one. The process now owns this reference to the file. */

@@ -364,6 +364,7 @@ export class System {
 
   noteOutOfMemory(process: Process): void {
     process.ranOutOfMemory = true;
+    if (process.parent !== undefined) process.parent.childRanOutOfMemory = true;
     if (process === this.main) this.ranOutOfMemory = true;
   }
 

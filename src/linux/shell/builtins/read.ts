@@ -1,6 +1,7 @@
-import { decodeEscaped, sequenceLength } from '../../../base/index.ts';
+import { createDeferred, decodeEscaped, sequenceLength } from '../../../base/index.ts';
 import { FileError } from '../../kernel/files/inodes.ts';
-import { MemoryLimitError, type Process } from '../../kernel/process/process.ts';
+import type { OpenFile } from '../../kernel/process/open-file.ts';
+import { MemoryLimitError } from '../../kernel/process/process.ts';
 import { takeStep } from '../../lib/cpu-and-memory.ts';
 import { flag, UsageError } from '../../lib/command/index.ts';
 import { parseCount } from '../../lib/units.ts';
@@ -8,6 +9,7 @@ import { withTimeout } from '../../lib/with-timeout.ts';
 import { indexedArray } from '../arrays.ts';
 import { wordsMax } from '../brace-expansion.ts';
 import { valueLengthMax } from '../expand.ts';
+import type { Shell } from '../shell.ts';
 import { defineBuiltin } from './define-builtin.ts';
 
 /** What the options of read say. */
@@ -73,7 +75,7 @@ export const read = defineBuiltin({
     if (keyboard !== undefined && prompt !== undefined) await shell.process.write(2, prompt);
     const terminal = isSilent ? keyboard : undefined;
     if (terminal !== undefined) terminal.echoes = false;
-    const line = await readLine(shell.process, how).finally(() => {
+    const line = await readLine(shell, how).finally(() => {
       if (terminal !== undefined) terminal.echoes = true;
     });
     const keepsBlanks = how.delimiter === undefined || (operands.length === 0 && arrayName === undefined);
@@ -87,7 +89,8 @@ export const read = defineBuiltin({
 });
 
 /** Reads one line from standard input, and leaves the rest for the next reader. */
-async function readLine(process: Process, options: Reading) {
+async function readLine(shell: Shell, options: Reading) {
+  const { process } = shell;
   const bytes: number[] = [];
   const file = process.file(options.descriptor);
   if (file === undefined) throw new FileError('EBADF');
@@ -99,9 +102,14 @@ async function readLine(process: Process, options: Reading) {
     if (bytes.length > 4 * valueLengthMax) throw new MemoryLimitError(valueLengthMax);
     const pause = takeStep(process);
     if (pause !== undefined) await pause;
-    const pending = file.read();
     const leftMs = untilMs === undefined ? undefined : untilMs - process.system.nowMs();
-    const chunk = await withTimeout(process, pending.chunk, leftMs, () => pending.cancel());
+    const chunk = await readUntilSignal(shell, file, leftMs);
+    if (chunk === 'signal') {
+      // bash runs the trap and reads on. The other shells give up.
+      if (shell.flavor !== 'bash' || !shell.hasPendingTrap) return done('ended');
+      await shell.runTraps();
+      continue;
+    }
     if (chunk === 'late' || chunk === undefined) return done(chunk ?? 'ended');
     for (let at = 0; at < chunk.length; at++) {
       const byte = chunk[at] as number;
@@ -118,6 +126,28 @@ async function readLine(process: Process, options: Reading) {
         return done('whole');
       }
     }
+  }
+}
+
+/** Waits for input, or for a signal that the shell handles. */
+async function readUntilSignal(
+  shell: Shell,
+  file: OpenFile,
+  timeoutMs: number | undefined,
+): Promise<Uint8Array | undefined | 'late' | 'signal'> {
+  const pending = file.read();
+  const signalled = createDeferred<'signal'>();
+  const wake = () => {
+    pending.cancel();
+    signalled.resolve('signal');
+  };
+  shell.wakeWait = wake;
+  if (shell.hasPendingTrap) wake();
+  try {
+    const first = Promise.race([pending.chunk, signalled.promise]);
+    return await withTimeout(shell.process, first, timeoutMs, () => pending.cancel());
+  } finally {
+    shell.wakeWait = undefined;
   }
 }
 
