@@ -19,6 +19,8 @@ export interface Reservation {
   settle(bytes: number): void;
   /** Runs a save, and gives it the reserved room if it needs that. So `save` may be called again after ENOSPC. */
   spend(save: () => Promise<void>): Promise<void>;
+  /** A save that writes in parts calls this before each one. The part before it is then on the disk. */
+  beginPart(bytes: number): void;
 }
 
 const mebibyte = 1024 * 1024;
@@ -37,7 +39,7 @@ export class DiskReserve {
   private readonly space: DiskSpace;
   /** The sum of all reservations, without what running saves have been given. */
   private reservedBytes = 0;
-  /** What running saves have been given. It looks free until they have written it. */
+  /** What running saves have been given, and have not written yet. It only looks free. */
   private givenBytes = 0;
   private occupiedBytes = 0;
   /** Up to this sum, a request needs no look at the disk. */
@@ -58,10 +60,22 @@ export class DiskReserve {
     return freeBytes < marginBytes || this.missedBytes > 0;
   }
 
+  /** How many more bytes can be reserved now, without the cluster's room. Infinity if the system does not tell. */
+  availableBytes(): number {
+    const takenBytes = this.reservedBytes + this.givenBytes + marginBytes + stepBytes;
+    return Math.max(0, this.space.freeBytes() + this.occupiedBytes - takenBytes);
+  }
+
   /** Starts with no bytes. Settle it at 0 when its files are dropped. */
   createReservation(): Reservation {
     let ownBytes = 0;
     let givenBytes = 0;
+    let writtenBytes = 0;
+    let partBytes = 0;
+    const setSave = (given: number, written: number): void => {
+      this.givenBytes += Math.max(0, given - written) - Math.max(0, givenBytes - writtenBytes);
+      [givenBytes, writtenBytes] = [given, written];
+    };
     const hold = (bytes: number): void => {
       this.reservedBytes += bytes - ownBytes;
       ownBytes = bytes;
@@ -69,16 +83,18 @@ export class DiskReserve {
     /** Gives the reserved room back to the disk, for a save. False if there is none. */
     const give = (): boolean => {
       const bytes = ownBytes;
-      givenBytes += bytes;
-      this.givenBytes += bytes;
+      setSave(givenBytes + bytes, writtenBytes);
       hold(0);
       if (bytes > 0) this.shrink(Math.min(this.reservedBytes, Math.max(0, this.occupiedBytes - bytes)));
       return bytes > 0;
     };
     const takeBack = (): void => {
       hold(ownBytes + givenBytes);
-      this.givenBytes -= givenBytes;
-      givenBytes = 0;
+      setSave(0, 0);
+    };
+    /** A save that fills the disk even for a moment can end etcd. */
+    const makeRoomFor = (bytes: number): void => {
+      if (ownBytes > 0 && this.space.freeBytes() < bytes + marginBytes) give();
     };
     return {
       request: (bytes, frees = false) => {
@@ -98,16 +114,24 @@ export class DiskReserve {
         this.cover(this.reservedBytes, true); // changes during a save may count on the room that it was given
       },
       spend: async (save) => {
-        // A save that fills the disk even for a moment can end etcd.
-        if (ownBytes > 0 && this.space.freeBytes() < ownBytes + marginBytes) give();
+        makeRoomFor(ownBytes);
         try {
-          await repeatWhileFull(save, give);
+          await repeatWhileFull(() => {
+            partBytes = 0;
+            setSave(givenBytes, 0); // a failed try may have removed what it has written
+            return save();
+          }, give);
         } catch (error) {
           takeBack();
           this.cover(this.reservedBytes, true);
           throw error;
         }
         takeBack();
+      },
+      beginPart: (bytes) => {
+        setSave(givenBytes, writtenBytes + partBytes);
+        partBytes = bytes;
+        makeRoomFor(bytes);
       },
     };
   }

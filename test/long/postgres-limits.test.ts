@@ -1,9 +1,13 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Volume } from '../../src/linux/kernel/files/volume.ts';
+import { Disks } from '../../src/nodes/containers/index.ts';
 import { AccessLog } from '../../src/nodes/kubelet/index.ts';
+import { createRealWorld } from '../../src/platform/real/index.ts';
+import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { usePostgres } from '../images/postgres/postgres-lab.ts';
 
-const { lab } = usePostgres();
+const { disk } = createSimulatedWorld(1);
+const { lab } = usePostgres({ world: { ...createRealWorld('/nonexistent'), disk } });
 const mebibyte = 1024 * 1024;
 
 /** Runs a server on a volume, until `kill` or the end of the test. */
@@ -25,7 +29,7 @@ async function serve(volume: Volume) {
     (await lab.exec(id, ['sh', '-c', `export PGUSER=postgres; exec 2>&1\n${script}`])).stdout;
   await sh('until pg_isready -q; do sleep 0.1; done');
   const sql = async (text: string) => (await sh(`psql -qAt <<'END'\n${text};\nEND`)).replace(/base\/[\w/]+/g, 'FILE');
-  return { sh, sql, kill, report: () => observer.report() };
+  return { id, sh, sql, kill, report: () => observer.report() };
 }
 
 /** Adds about so many MiB to a table. */
@@ -33,6 +37,49 @@ const fill = (table: string, mebibytes: number): string =>
   `insert into ${table} select repeat('x', 1000) from generate_series(1, ${mebibytes * 896})`;
 const noSpace = (limit: string): string =>
   `ERROR:  could not extend file "FILE": No space left on device (${limit})\nHINT:  Check free disk space.\n`;
+
+/** A server on a claim, with a table `t` of 6 MiB, on a computer that has so many MiB left. */
+async function serveOnComputer(freeMebibytes: number) {
+  const disks = new Disks({ disk, reserve: disk.reserve, clock: lab.world.clock, onError() {}, onDamage() {} });
+  onTestFinished(async () => {
+    disk.capacityBytes = Number.POSITIVE_INFINITY;
+    await disks.remove('claim', 'data');
+  });
+  const { volume } = await disks.open('claim', 'data');
+  const server = await serve(volume);
+  await server.sql(`create table kept as select 7 as n; create table t (s text); ${fill('t', 6)}`);
+  await volume.sync?.();
+  const storedBytes = () => [...disk.files.values()].reduce((sum, { bytes }) => sum + bytes.length, 0);
+  disk.capacityBytes = storedBytes() + freeMebibytes * mebibyte;
+  return { ...server, volume, leftBytes: () => disk.capacityBytes - storedBytes() };
+}
+
+describe("postgres on a computer's full disk", { timeout: 300_000 }, () => {
+  const limit = "your computer's disk is full";
+
+  it("refuses statements, leaves the cluster's room, and goes on", async () => {
+    const { sql, report, leftBytes } = await serveOnComputer(28);
+    let answer = '';
+    for (let count = 0; count < 10 && answer === ''; count++) answer = await sql(fill('t', 3));
+    expect(answer).toBe(noSpace(limit));
+    expect(report().full?.of).toBe('disk');
+    expect(await sql('delete from t')).toBe(`ERROR:  could not write: No space left on device (${limit})\n`);
+    expect(await sql('drop table t; table kept')).toBe('7\n');
+    expect(leftBytes()).toBeGreaterThan(4 * mebibyte);
+    disk.capacityBytes += 40 * mebibyte;
+    expect(await sql(`create table t (s text); ${fill('t', 3)}`)).toBe('');
+  });
+
+  it('ends when not even its log fits, and recovers once there is room', async () => {
+    const { id, sh, volume, leftBytes } = await serveOnComputer(21);
+    await sh('for n in $(seq 5000); do echo "update kept set n = n + 1;"; done | psql -q');
+    await lab.exit(id);
+    expect(await lab.log(id)).toMatch(/PANIC: {2}could not write to file ".*": No space left on device/);
+    expect(leftBytes()).toBeGreaterThan(4 * mebibyte);
+    disk.capacityBytes = Number.POSITIVE_INFINITY;
+    expect(await (await serve(volume)).sql('select n > 7, count(*) from kept, t group by 1')).toBe(`t|${6 * 896}\n`);
+  });
+});
 
 describe('postgres', { timeout: 300_000 }, () => {
   it('refuses a table of more than 64 MiB, and goes on', async () => {

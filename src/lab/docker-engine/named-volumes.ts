@@ -62,6 +62,14 @@ export class NamedVolumes {
     return tree;
   }
 
+  /** The last save of each volume that is in memory, with what it saves in words for the user. */
+  lastSaves(): readonly (readonly [save: () => Promise<void>, description: string])[] {
+    return [...this.byName.values()].flatMap(({ Name, file }) => {
+      const journal = this.journals.get(file);
+      return journal === undefined ? [] : [[() => journal.saveLast(), `volume ${Name}`] as const];
+    });
+  }
+
   /** No container may use it. */
   async remove({ Name, file }: NamedVolume): Promise<void> {
     this.byName.delete(Name);

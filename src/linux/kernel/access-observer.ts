@@ -9,7 +9,11 @@ export interface DatabaseTrouble {
     | undefined;
   /** The limit at which a statement has failed. path is the data folder. */
   readonly full?:
-    | { readonly of: 'table' | 'volume' | 'lab' | 'transaction'; readonly bytes: number; readonly path: string }
+    | {
+        readonly of: 'table' | 'volume' | 'lab' | 'transaction' | 'disk';
+        readonly bytes: number;
+        readonly path: string;
+      }
     | undefined;
 }
 

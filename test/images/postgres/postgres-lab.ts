@@ -1,14 +1,16 @@
 import { join } from 'node:path';
 import { copyPostgresFiles } from '../../../scripts/postgres-files.ts';
+import type { World } from '../../../src/platform/index.ts';
 import { containerConfig, createLab, filesMount } from '../../nodes/containers/lab.ts';
 import { afterAll, beforeAll, expect } from 'vitest';
 import { buildParts } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Runs a PostgreSQL for the tests of one file. */
-export function usePostgres() {
+export function usePostgres(options: { readonly world?: World } = {}) {
   const folder = temporaryFolder();
   const lab = createLab({
+    ...options,
     processFiles: { preloadPath: join(folder, 'pod-preload.js'), rootFolder: join(folder, 'pods') },
   });
   const config = {

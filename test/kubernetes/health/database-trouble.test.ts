@@ -49,6 +49,7 @@ it.each([
   ['volume', 1024, '/data', 'The claim data asks for 1Gi, and is full.', 'data'],
   ['volume', 64, '/data/scratch', 'In this lab, the volume with its data holds at most 64 MiB.', undefined],
   ['table', 64, '/data', 'In this lab, a table or an index holds at most 64 MiB.', 'data'],
+  ['disk', 0, '/data', 'Your computer’s disk is full, so containers can’t write files that the lab must keep.', 'data'],
   ['lab', 512, '/data', 'This lab’s volumes together hold at most 512 MiB.', 'data'],
   ['transaction', 256, '/data', 'In this lab, a transaction may write at most 256 MiB of write-ahead log.', 'data'],
 ] as const)('names the limit of a %s with %i MiB at %s', (of, mebibytes, path, limit, claim) =>

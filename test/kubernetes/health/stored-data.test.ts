@@ -23,7 +23,7 @@ it("names the computer's disk while it is full, as the cause of a pod's crash", 
   disk.fill();
   expect(tell(await terminal.reason('computer-disk-full'))).toMatchInlineSnapshot(`
     "error ControlPlane lab (disk is full)
-    Your computer’s disk is full, so containers can’t write files that the lab must keep.
+    Your computer’s disk is full, so containers can’t write files that the lab must keep. Deleting some files of a volume frees no room while the disk can’t hold a copy of the others. Deleting all of them, or the claim, does.
     No room for: ."
   `);
   await terminal.type('sleep 40s');
@@ -46,7 +46,7 @@ it('asks for a restart after the disk has refused a write of etcd', () => {
     [
       "computer-disk-full",
       "error ControlPlane lab (disk is full)
-    Your computer’s disk is full, so containers can’t write files that the lab must keep.
+    Your computer’s disk is full, so containers can’t write files that the lab must keep. Deleting some files of a volume frees no room while the disk can’t hold a copy of the others. Deleting all of them, or the claim, does.
     No room for: /lab",
     ]
   `);

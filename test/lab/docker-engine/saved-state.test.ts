@@ -52,6 +52,15 @@ async function runScript(script: string, Binds: readonly string[] = []) {
   };
 }
 
+it('writes the file of a volume again at the stop, if it was deleted meanwhile', async () => {
+  const lab = await runScript('echo precious > /data/note', ['data:/data']);
+  await lab.clock.advance(1000);
+  await lab.disk.remove('volumes');
+  await lab.close();
+  await lab.reopen();
+  expect(await lab.readFile('/data/note')).toBe('precious\n');
+});
+
 it.each([
   ['has ended', 'printf end', 'end'],
   ['still runs', 'sleep 1d', ''],

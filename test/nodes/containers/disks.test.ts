@@ -282,6 +282,62 @@ describe('a disk of the lab on a full machine', () => {
     expect(host.disk().reserve.isFull()).toBe(false);
   });
 
+  /** Fills a machine of 20 MiB with files of 1 MB, and returns when most of them are saved. */
+  async function fillDuringSave() {
+    const host = machine();
+    host.disk().capacityBytes = 20 * 2 ** 20;
+    const files = filesOf(await host.open());
+    files.makeFolder('/first');
+    await files.sync();
+    expect(() => {
+      for (let count = 0; count < 20; count++) files.writeFile(`/${count}`, new Uint8Array(1_000_000));
+    }).toThrow('No space left on device');
+    const saving = files.sync();
+    const storedBytes = () => [...host.disk().files.values()].reduce((sum, { bytes }) => sum + bytes.length, 0);
+    while (storedBytes() < 12_000_000) await Promise.resolve();
+    return { host, files, saving, storedBytes };
+  }
+
+  it('lets files be removed during a large save, and gives their room back', async () => {
+    const { host, files, saving, storedBytes } = await fillDuringSave();
+    for (const name of files.list('/')) if (name !== '0') files.remove(`/${name}`);
+    await saving;
+    expect(storedBytes()).toBeLessThan(1_100_000);
+    host.crash();
+    expect(listing(filesOf(await host.open()))).toEqual(listing(files));
+  });
+
+  it("does not take the cluster's room for a shorter journal, and writes it once there is room", async () => {
+    const { host, files, saving, storedBytes } = await fillDuringSave();
+    await saving;
+    for (const name of files.list('/')) if (!['0', '1', '2', '3'].includes(name)) files.remove(`/${name}`);
+    await files.sync();
+    expect(() => files.writeFile('/0', new Uint8Array(3_000_000))).toThrow('No space left on device');
+    expect([storedBytes() > 12_000_000, host.disk().reserve.isFull()]).toEqual([true, true]);
+    host.disk().capacityBytes += 5_000_000;
+    files.makeFolder('/next');
+    await files.sync();
+    expect([storedBytes() < 4_200_000, host.disk().reserve.isFull()]).toEqual([true, false]);
+  });
+
+  it("leaves the cluster's room at every moment of a save that changes keep feeding", async () => {
+    const host = machine();
+    const disk = host.disk();
+    disk.capacityBytes = 20 * 2 ** 20;
+    const files = filesOf(await host.open());
+    files.writeFile('/first', new Uint8Array(1_000_000));
+    let isSaved = false;
+    const saving = files.sync().finally(() => (isSaved = true));
+    for (let turn = 0; turn < 8; turn++) await Promise.resolve();
+    files.writeFile('/more', new Uint8Array(12_000_000));
+    const writes: Promise<void>[] = [];
+    while (!isSaved) {
+      writes.push(disk.writeAtomic('etcd', new Uint8Array(1_000_000)));
+      await Promise.allSettled(writes.slice(-1));
+    }
+    await Promise.all([saving, ...writes]);
+  });
+
   it('leaves room for the cluster, and can be emptied when it has taken the rest', async () => {
     const host = machine();
     host.disk().capacityBytes = 20 * 2 ** 20;
@@ -323,6 +379,18 @@ describe('a journal that was deleted on the machine', () => {
     expect(host.damages).toEqual([
       `${file} is missing. The files that were in the volume are lost, and it starts empty`,
     ]);
+  });
+
+  it('is written again at the stop, but not if it was missing at the start', async () => {
+    const { host, files, file } = await loseJournal();
+    await host.disks().close();
+    host.crash();
+    expect([listing(filesOf(await host.open())), host.damages]).toEqual([listing(files), []]);
+    await host.disk().remove(file);
+    host.crash();
+    await host.open();
+    await host.disks().close();
+    expect(await host.disk().list('')).toEqual([]);
   });
 
   it('is written whole by the next save, if the lab still has its files', async () => {

@@ -70,7 +70,7 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
     const { value } = stack;
     await pglite.execProtocolRawStream(bytes, { syncToFs: false, onRawData: (chunk) => queue.add(chunk.slice()) });
     stack.value = value; // PGlite loses some stack with each error, and would refuse everything after 1,700 of them
-    const answers = [...queue];
+    const answers = [...queue].flatMap((answer) => guard?.restate(answer) ?? answer);
     const fatal = answers.find(({ type, body }) => type === 'E' && noticeFields(body).V !== 'ERROR');
     if (fatal === undefined) return answers;
     emit({

@@ -26,6 +26,8 @@ export interface Room {
   readonly folderBytesMax: number;
   /** What sets `folderBytesMax`. */
   readonly limit: SpaceLimit;
+  /** The `writtenBytes` of the folder at which the computer's disk is full. Undefined: that sets no limit. */
+  readonly writtenBytesMax: number | undefined;
 }
 
 export type EngineEvent =

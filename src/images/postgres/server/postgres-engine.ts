@@ -11,7 +11,7 @@ import { type Backend, openBackend, sqlName } from './engine-backend.ts';
 import { type Emit, type FirstStart, packEvent, unpackEvent } from './engine-events.ts';
 import { type DataFiles, collectDataFile, emitDataFiles } from './engine-files.ts';
 import { EngineClient } from './engine-client.ts';
-import { logBytesMax, RoomGuard } from './engine-room.ts';
+import { diskLimit, logBytesMax, RoomGuard } from './engine-room.ts';
 import { SharedSession } from './engine-session.ts';
 
 /** A checkpoint follows after so many new files of the write-ahead log. Each has 1 MiB. */
@@ -25,7 +25,7 @@ const guard = new RoomGuard();
 let session: SharedSession | undefined;
 
 const emit: Emit = (event, bytes) => {
-  if ('path' in event) guard.size.count(event, bytes);
+  if ('path' in event && !guard.count(event, bytes)) session?.cancel(diskLimit);
   if (event.type === 'write' && event.path.startsWith('/pg_wal/0') && !logFiles.has(event.path)) {
     logFiles.add(event.path);
     if (logFiles.size * logFileBytes > logBytesMax) session?.cancel({ of: 'transaction', bytes: logBytesMax });

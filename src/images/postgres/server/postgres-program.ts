@@ -26,6 +26,7 @@ import { portOf, prepareServer, type ServerPlan, trustsAll } from './prepare-ser
 import { listenAddresses } from './server-settings.ts';
 import { standbyWarning } from './standby.ts';
 import { startChild } from './start-child.ts';
+import { DiskRoom } from './disk-room.ts';
 import { FolderSize } from './folder-size.ts';
 import { WaitWatch } from './wait-watch.ts';
 import { warnOfHbaRules } from './hba-file.ts';
@@ -78,7 +79,7 @@ Other settings get a warning.`,
       handleStop(process, 'clean'); // until the server runs, and sets its own
       const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };
       const child = await startChild(world, processFiles, process, spec);
-      const run = new PostgresRun(process, child, data);
+      const run = new PostgresRun(process, child, data, new DiskRoom(world.disk.reserve));
       return Promise.race([run.receive(), run.start(plan)]);
     },
   });
@@ -91,6 +92,7 @@ class PostgresRun {
   private readonly ready = createDeferred<void>();
   private readonly connections = new Map<number, Connection>();
   private readonly size = new FolderSize();
+  private readonly diskRoom: DiskRoom;
   private readonly waits: WaitWatch;
   private trouble: DatabaseTrouble = {};
   /** False while the files of a new database arrive. */
@@ -101,13 +103,15 @@ class PostgresRun {
   /** Ends the wait for a client that reads slowly. */
   private wake = () => {};
 
-  constructor(process: Process, child: ChildProcess, data: string) {
+  constructor(process: Process, child: ChildProcess, data: string, diskRoom: DiskRoom) {
     this.process = process;
+    this.diskRoom = diskRoom;
     this.child = child;
     this.data = data;
     this.waits = new WaitWatch(process.system.clock, (wait) => this.report({ ...this.trouble, wait }));
     process.onExit(() => {
       this.waits.dispose();
+      diskRoom.dispose();
       this.report({});
     });
   }
@@ -163,6 +167,14 @@ class PostgresRun {
           if (event.code === 0) this.log('LOG:  database system is shut down');
           return event.code;
         }
+        if ('path' in event && event.type !== 'remove' && this.hasDatabase) {
+          const neededBytes = this.size.bytesWrittenBy(event, bytes);
+          if (volume.reserveRoom?.(neededBytes) === false && !(await this.diskRoom.makeRoom(volume, neededBytes))) {
+            // PostgreSQL does the same when its log does not fit. No client has heard of what is dropped here.
+            this.log(`PANIC:  could not write to file "${event.path.slice(1)}": No space left on device`);
+            return 1;
+          }
+        }
         // On a claim, a commit is on the machine's disk before its client hears of it.
         if (event.type === 'data' && volume.sync !== undefined) await files.sync([volume]);
         if (process.exitCode === undefined) this.handle(event, bytes);
@@ -205,7 +217,7 @@ class PostgresRun {
       this.report({ ...this.trouble, full: event.limit && { ...event.limit, path: this.data } });
     if (!('path' in event)) return;
     this.size.count(event, bytes);
-    // The child keeps to the room that it was told. A write that it has made can no longer be refused.
+    // The child keeps to the room that it was told. A write that it has made may pass the volume's size.
     if (this.hasDatabase) this.volume.beyondLimits(() => this.changeFile(event, bytes));
     else this.changeFile(event, bytes);
   }
@@ -214,7 +226,8 @@ class PostgresRun {
     return this.process.system.files.get(this.data).volume;
   }
 
-  private room(): Room {
+  private async room(): Promise<Room> {
+    const writableBytes = await this.diskRoom.writableBytes(this.volume);
     const { bytesMax, usedBytes, pool } = this.volume;
     const ownBytes = bytesMax - usedBytes;
     const sharedBytes = pool === undefined ? Infinity : pool.bytesMax - pool.usedBytes;
@@ -222,6 +235,7 @@ class PostgresRun {
       fileBytesMax: Volume.fileBytesMax,
       folderBytesMax: this.size.bytes + Math.min(ownBytes, sharedBytes),
       limit: pool && sharedBytes < ownBytes ? { of: 'lab', bytes: pool.bytesMax } : { of: 'volume', bytes: bytesMax },
+      writtenBytesMax: Number.isFinite(writableBytes) ? this.size.writtenBytes + writableBytes : undefined,
     };
   }
 
@@ -277,7 +291,7 @@ class PostgresRun {
     await this.send({ type: 'connect', id, needsPassword: !ip.startsWith('127.') && !trustsAll(this.process) });
     for (let chunk = await connection.read(); chunk !== undefined; chunk = await connection.read()) {
       this.waits.asked(id);
-      await this.send({ type: 'data', id, room: this.room() }, chunk);
+      await this.send({ type: 'data', id, room: await this.room() }, chunk);
     }
     this.waits.closed(id);
     await this.send({ type: 'close', id });

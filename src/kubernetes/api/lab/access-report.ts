@@ -24,7 +24,7 @@ export interface ContainerAccess {
   readonly command?: CommandSources | undefined;
   readonly wait?: { readonly for: 'transaction' | 'lock'; readonly client: string; readonly holder: string };
   readonly full?: {
-    readonly of: 'table' | 'volume' | 'lab' | 'transaction';
+    readonly of: 'table' | 'volume' | 'lab' | 'transaction' | 'disk';
     readonly bytes: number;
     readonly path: string;
   };

@@ -93,12 +93,16 @@ const fullFinding = (full: Full, claim: PersistentVolumeClaim | undefined): Find
   next:
     full.of === 'transaction'
       ? message('Change fewer rows in one transaction.')
-      : message('Stored data is kept. DROP TABLE and TRUNCATE make room.'),
+      : full.of === 'disk'
+        ? message('Make room on that disk.')
+        : message('Stored data is kept. DROP TABLE and TRUNCATE make room.'),
   short: message('out of space'),
 });
 
 function limitOf({ of, bytes }: Full, claim: PersistentVolumeClaim | undefined): Message {
   const mebibytes = Math.floor(bytes / 1024 ** 2);
+  if (of === 'disk')
+    return message('Your computer’s disk is full, so containers can’t write files that the lab must keep.');
   if (of === 'table') return message('In this lab, a table or an index holds at most {0} MiB.', mebibytes);
   if (of === 'lab') return message('This lab’s volumes together hold at most {0} MiB.', mebibytes);
   if (of === 'transaction')

@@ -33,6 +33,9 @@ export function computerDiskReason(view: HealthView): Reason | undefined {
       id: 'computer-disk-full',
       lesson: 'volumes/claim-and-volume',
       sentence: message('Your computer’s disk is full, so containers can’t write files that the lab must keep.'),
+      more: message(
+        'Deleting some files of a volume frees no room while the disk can’t hold a copy of the others. Deleting all of them, or the claim, does.',
+      ),
       short: message('disk is full'),
       proof: quote(message('No room for'), fullFolders.join(', ')),
       next:

@@ -160,7 +160,9 @@ export class ContainerList {
     this.isClosing = true;
     await Promise.all(this.all.map(({ inTurn }) => inTurn(() => Promise.resolve()))); // some may be starting
     await Promise.all(this.all.filter(({ isRunning }) => isRunning).map((container) => container.stop(closingGraceMs)));
-    await this.engine().saveRetries.close();
+    const { saveRetries, volumes } = this.engine();
+    for (const [save, description] of volumes.lastSaves()) saveRetries.add(save, description);
+    await saveRetries.close();
   }
 
   private named(name: string): DockerContainer | undefined {

@@ -122,7 +122,7 @@ export class Disks {
     await this.nodeSecrets.idle();
     const failures = new Map<string, unknown>();
     for (const [file, { journal }] of this.byFile) {
-      await journal?.save().catch((error: unknown) => failures.set(this.titles.get(file) ?? file, error));
+      await journal?.saveLast().catch((error: unknown) => failures.set(this.titles.get(file) ?? file, error));
       await journal?.close();
     }
     if (failures.size === 0) return;

@@ -45,6 +45,8 @@ const recordBytes = 256;
 const turnsMax = 1024;
 /** A journal is written anew when it is longer than twice its volume, plus this. */
 const slackBytes = 64 * 1024;
+/** A new journal up to this size may use the cluster's room for a moment. So an emptied volume frees a full disk. */
+const smallBytes = 2 * 1024 * 1024;
 /** What a change takes in a journal, compared with its bytes. */
 const recordFactor = 1.05;
 /** Room for what a save has besides: whole blocks, names, notes, and the blocks of the machine's own file system. */
@@ -69,6 +71,8 @@ export class Journal {
   /** The part of the log's `changedBytes` that the current save has. */
   private framedBytes = 0;
   private damage: string | undefined;
+  /** True once the file was read or written. */
+  private hadFile = false;
   private isChanged = false;
   private isClosed = false;
   private timer: Disposable | undefined;
@@ -85,6 +89,7 @@ export class Journal {
   /** Fills the empty volume from the file. Resolves with false if there is none. A damaged file is copied and reported. */
   async load(): Promise<boolean> {
     const bytes = await this.place.disk.read(this.file);
+    this.hadFile = bytes !== undefined;
     await this.volume.restore(async () => {
       if (bytes !== undefined) await this.replay(bytes);
     });
@@ -127,14 +132,28 @@ export class Journal {
       this.stopTimer();
       if (!this.isChanged || this.isClosed) return;
       try {
-        await (this.reservation?.spend(() => this.write()) ?? this.write());
-        this.reservation?.settle(this.isChanged ? this.unsavedBytes() : 0);
+        await this.writeWithRoom();
+        if (this.isClosed || !this.reserveRewrite()) return;
+        this.lengthBytes = undefined;
+        await this.writeWithRoom();
       } catch (error) {
         this.stopTimer();
         this.changed(retryDelayMs);
         throw error;
       }
     });
+  }
+
+  /** Like save(), but also writes the whole volume if its file was deleted meanwhile. For the stop of the lab. */
+  async saveLast(): Promise<void> {
+    await this.inTurn(async () => {
+      if (!this.hadFile) return;
+      const slash = this.file.lastIndexOf('/');
+      const names = await this.place.disk.list(this.file.slice(0, Math.max(0, slash)));
+      if (names.includes(this.file.slice(slash + 1))) return;
+      [this.appending, this.lengthBytes, this.isChanged] = [undefined, undefined, true];
+    });
+    await this.save();
   }
 
   /** Saves nothing more. Resolves when a save that has begun is over. */
@@ -191,9 +210,13 @@ export class Journal {
     return ownBytes + Math.ceil(Math.max(0, moreBytes) * recordFactor) + spareBytes;
   }
 
+  private async writeWithRoom(): Promise<void> {
+    await (this.reservation?.spend(() => this.write()) ?? this.write());
+    this.reservation?.settle(this.isChanged ? this.unsavedBytes() : 0);
+  }
+
   private async write(): Promise<void> {
     if (this.appending !== undefined) await this.append(this.appending);
-    if (this.isWorthRewriting()) this.lengthBytes = undefined;
     if (this.lengthBytes !== undefined && this.isChanged)
       await this.append({ parts: this.frames(), startBytes: this.lengthBytes });
     if (this.lengthBytes === undefined) await this.rewrite();
@@ -201,11 +224,13 @@ export class Journal {
     this.framedBytes = 0;
   }
 
-  /** Without room for a second file, a long journal grows on. */
-  private isWorthRewriting(): boolean {
+  /** True if the journal is long, and the room for a second file is reserved. Without that room, it grows on. */
+  private reserveRewrite(): boolean {
     const { weightBytes, storedBytesMax } = this.volume;
     if ((this.lengthBytes ?? 0) <= 2 * weightBytes + slackBytes) return false;
-    return this.reservation?.request(storedBytesMax + spareBytes, true) !== false;
+    const bytes = storedBytesMax + spareBytes;
+    if (bytes > Math.max(smallBytes, this.place.reserve?.availableBytes() ?? bytes)) return false;
+    return this.reservation?.request(bytes, true) !== false;
   }
 
   private async rewrite(): Promise<void> {
@@ -219,6 +244,7 @@ export class Journal {
       }
     }
     await this.place.disk.writeAtomic(this.file, counted());
+    this.hadFile = true;
     await this.place.onWritten?.(this.file);
     this.lengthBytes = lengthBytes;
   }
@@ -264,6 +290,7 @@ export class Journal {
     const endTurn = () => {
       const bytes = concatBytes(frames.splice(0));
       inTurnBytes = 0;
+      this.reservation?.beginPart(bytes.length);
       return bytes;
     };
     for (const record of this.log.records()) {
