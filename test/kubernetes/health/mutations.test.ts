@@ -70,10 +70,11 @@ it('a mistyped variable in the arguments', async () => {
 });
 
 it('a connection that hangs for more than a minute', async () => {
-  expect(await told('call-wrong-port', 'redis', '"6380"', '"6381"')).toMatchInlineSnapshot(`
+  const reason = await told('call-wrong-port', 'redis', '"6380"', '"6381"');
+  expect(reason?.replace(/counter-web-\S+/, 'counter-web-…')).toMatchInlineSnapshot(`
     "none Service cache (called on another port)
     This Service is called on the port 6381/TCP, which it does not have. Either the client or the Service has the wrong port. The client has the address in CACHE_HOST (ConfigMap settings), CACHE_PORT (ConfigMap settings), command: [redis-cli, -e, -h, $(CACHE_HOST), -p, $(CACHE_PORT), ping].
-    counter-web-6858bfd486-zrstw calls: cache:6381/TCP but the Service has: 6380/TCP
+    counter-web-… calls: cache:6381/TCP but the Service has: 6380/TCP
     (Open manifest) manifest of Service at spec.ports
     (Open the client’s manifest) manifest of Deployment at spec.template.spec.initContainers.0.command.0"
   `);

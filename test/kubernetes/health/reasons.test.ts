@@ -826,7 +826,7 @@ spec: {containers: [{name: main, image: busybox, command: [sh, -c, '${script}']}
     await remove('sleep 1d');
     expect(tell(await clinic.reason('stop-ignored'))).toMatchInlineSnapshot(`
       "warning Pod app (ignores stop signal)
-      The container waits to be killed, because its PID 1 has no handler for the stop signal. SIGKILL ends it after the grace period of 30 s. To stop at once, handle SIGTERM in the program, or start it with tini.
+      The container waits to be killed, because its PID 1 has no handler for the stop signal. You can just wait: SIGKILL ends it after the grace period of 30 s. For a quick stop next time, handle SIGTERM in the program, or start it with tini.
       (Open manifest) manifest of Pod at spec.containers"
     `);
   });

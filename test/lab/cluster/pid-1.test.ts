@@ -36,7 +36,7 @@ it('says why a pod waits for its grace period', () =>
     expect(await run('drydock why; echo "exit $?"')).toMatchInlineSnapshot(`
       "Warning: pod/deaf
         The container waits to be killed, because its PID 1 has no handler for the stop signal.
-        SIGKILL ends it after the grace period of 30 s. To stop at once, handle SIGTERM in the program, or start it with tini.
+        You can just wait: SIGKILL ends it after the grace period of 30 s. For a quick stop next time, handle SIGTERM in the program, or start it with tini.
         The editor offers: Open manifest
 
       Note: pod/slow

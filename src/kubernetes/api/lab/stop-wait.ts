@@ -105,7 +105,7 @@ export function explainStopWait({ cause, graceSeconds }: StopWait): Record<'sent
     return {
       sentence: message('The container waits to be killed, because its PID 1 has no handler for the stop signal.'),
       more: message(
-        'SIGKILL ends it after the grace period of {0} s. To stop at once, handle SIGTERM in the program, or start it with tini.',
+        'You can just wait: SIGKILL ends it after the grace period of {0} s. For a quick stop next time, handle SIGTERM in the program, or start it with tini.',
         graceSeconds,
       ),
       short: message('ignores stop signal'),
