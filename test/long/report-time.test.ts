@@ -10,6 +10,7 @@ const readings: readonly Reading[] = [
 const units = [
   ' ', '\n', '- ', 'a', '"a', "'", '"\\', ': a', 'a: |\n', ' #', '---\n', '://a', '{a: ', '[', '&a ', '$(', '${A:-',
   '<<EOF\n', 'a=', '--a ', '\\\n', 'sh -c ', '/a', '@', '?a=', '<a>', 'aB', '\nserver ', '\n- name: key\n- value: a',
+  '<<a ', '<<"', 'echo a|', 'base64 <<<a ',
 ];
 const length = 100_000;
 const distinct = Array.from({ length: length / 20 }, (_, at) => `key${at}: Value${at}x9`).join('\n');

@@ -220,6 +220,58 @@ it.each([
   'app "unclosed ¶',
 ])('hides the secret in the command %j', (text) => expect(leaksOf(text, typed)).toEqual([]));
 
+const secretManifest = 'kind: Secret\nstringData:\n  code: §';
+
+it.each([
+  ...['eof', 'END_YAML', 'EOF2', "'end-of-file'", '"the end"', '\\EOF', '  EOF', '-eof', '.'].map(
+    (word) => `kubectl apply -f - <<${word}\n${secretManifest}\n${word.replace(/^[-\\ ]+|["']/g, '')}`,
+  ),
+  `cat <<A >a; kubectl apply -f - <<B\na\nA\n${secretManifest}\nB`,
+  'kubectl apply -f - <<end\nkind: Secret\nstringData:\n  a: |\n    end\n  code: §\nend',
+  'kubectl create secret generic s --from-literal=code=§',
+  'kubectl create secret generic cm --from-literal code=§',
+  'kubectl create secret generic s --from-literal "code=§"',
+  "kubectl create secret generic s --from-literal=Code='§'",
+  'kubectl create secret generic s --from-literal=code= §',
+  'kubectl create secret generic s --from-literal code §',
+  'kubectl craete secret generic s --from-litreal=code=§',
+  'kubectl -n cm create --from-literal=code=§ secret generic s',
+  'minikube kubectl -- create secret generic s --from-literal=code=§',
+  'kubectl create secret docker-registry s --docker-username=§',
+  'kubectl create secret generic s --from-file=code=/dev/stdin <<eof\n§\neof',
+  'kubectl create secret generic s --from-file=code=/dev/stdin <<< §',
+  'echo -n § | kubectl create secret generic s --from-file=code=/dev/stdin',
+  'echo -n "§" | base64',
+  'kubectl patch secret s -p \'{"stringData":{"code":"§"}}\'',
+  "kubectl patch secret/s --patch='stringData: {code: §}'",
+  'kubectl patch secret s --type=json -p \'[{"op":"add","path":"/stringData/code","value":"§"}]\'',
+])('hides even a harmless-looking value of a Secret in %j', (text) => {
+  for (const value of ['48213', 'postgres', 'true']) {
+    const command = text.replace('§', value);
+    const contents = [...typed(command), ...inConfigMap('start.sh', command)];
+    expect(showParts(contents).filter((shown) => shown.includes(value))).toEqual([]);
+  }
+});
+
+it('hides the values of a Secret in a here-document of a Dockerfile', () => {
+  const text = `RUN kubectl apply -f - <<'end-yaml'\n${secretManifest.replace('§', '48213')}\nend-yaml`;
+  expect(showParts(inFile('Dockerfile', text)).join()).not.toContain('48213');
+});
+
+it.each([
+  ['kubectl create configmap secret --from-literal=port=8080'],
+  ['kubectl label secret s tier=1'],
+  ['echo 8080; kubectl create secret generic s --from-file=code=/dev/stdin'],
+  ['kubectl apply -f - <<end_yaml\nkind: Service\nspec:\n  ports:\n  - port: 80\nend_yaml\nkubectl get pods'],
+  [
+    'kubectl create secret generic s --from-literal=code=1 -n shop --dry-run=client -o yaml',
+    'kubectl create secret generic s --from-literal=code=*** -n shop --dry-run=client -o yaml',
+  ],
+  ['A=1<<zebrafinch', 'A=1<<***'],
+])('shows what is no value of a Secret in %j', (text, shown = text) =>
+  expect(showParts(typed(text)).map(withoutNotes)).toEqual([shown]),
+);
+
 const names = ['db', 'backend', 'guestbook', '/srv/uploads'];
 
 it.each([

@@ -105,6 +105,11 @@ export function objectPlace(kinds: readonly string[]): Place {
   return root;
 }
 
+/** A patch of a Secret: its fields, or the operations of a JSON patch. */
+export const secretPatchPlace: Place = place('secret', (key) =>
+  /^(?:op|path|from)$/.test(key) ? name : objectPlace(['Secret']).below(key),
+);
+
 /** The status of a custom resource. What its controller says is output. */
 export const statusPlace: Place = place('text', (key) =>
   /^(?:message|reason|phase|status|revision)$/.test(key) ? output : saysSecret(key) ? secretPlace : statusPlace,

@@ -6,7 +6,7 @@ import { vocabulary } from './vocabulary.ts';
 
 /** A comment, the start of a here-document, what ends a command, or a word. A quote without its partner has no end. */
 const tokenPattern =
-  /#(.*)|(?<!<)<<-? ?["']?([A-Z]{1,20})\b["']?|\\\r?\n|(\$\((?![A-Z_]+\))|[;&|()`\n])|((?:\$\([A-Z_]+\)|\$(?!\()|[^\s"'|;&<>()`\\$]|\\[^\r\n]|"(?:[^"\\]|\\[\s\S])*"?|'[^']*'?)+)/g;
+  /#(.*)|(?<!<)<<-?[ \t]*((?:[^\s"';&|<>()`]|"[^"\n]{0,80}"|'[^'\n]{0,80}')+)|\\\r?\n|(\$\((?![A-Z_]+\))|[;&|()`\n])|((?:\$\([A-Z_]+\)|\$(?!\()|[^\s"'|;&<>()`\\$]|\\[^\r\n]|"(?:[^"\\]|\\[\s\S])*"?|'[^']*'?)+)/g;
 const quotedPart = /"((?:[^"\\]|\\[\s\S])*)"?|'([^']*)'?/g;
 const labTools = /^(?:kubectl|k|docker|podman|helm|minikube|drydock)$/;
 /** The flags of the lab's tools that take a name. */
@@ -22,39 +22,79 @@ const packageName = /^@?[a-z][a-z\d./-]*(?:(?:[=<>~]=|[=@])[\d.^~*]+)?$/;
 const dockerSwitch =
   /^(?:-[ditPq]+|--(?:rm|detach|interactive|tty|init|privileged|read-only|publish-all|quiet)|-.*=.*)$/s;
 const shortKinds = /^(?:po|svc|deploy|rs|ds|sts|cm|ns|pvc?|sa|ing|hpa|generic|tls)$/;
+const secretKind = /^secrets?(?:\/|$)/i;
+const configMapKind = /^(?:cm|configmaps?)(?:\/|$)/i;
+const usualDelimiter = /^["']?[A-Z]{1,20}["']?$/;
+
+/** A word as it was typed, and its place in the script. */
+interface Word {
+  readonly text: string;
+  readonly start: number;
+}
+
+/** A here-document whose lines begin after the current line. */
+interface HereDocument {
+  readonly delimiter: Word;
+  readonly command: CommandWords;
+}
 
 /** Reads the lines of a shell. */
 export function readScript(text: string, reader: Reader): readonly Hidden[] {
-  const spans: (readonly Hidden[])[] = [];
+  /** By the start of what was read. */
+  const spans = new Map<number, readonly Hidden[]>();
   const tokens = new RegExp(tokenPattern);
+  const documents: HereDocument[] = [];
+  /** The words of `echo` and `<<<` in the current pipeline. */
+  let inputs: Word[] = [];
   let command = new CommandWords(reader);
-  let delimiter: string | undefined;
   for (let token = tokens.exec(text); token; token = tokens.exec(text)) {
-    const [, comment, here, operator, word] = token;
+    const { 1: comment, 2: here, 3: operator, 4: word, index: start } = token;
     if (comment !== undefined && !/^!\/[a-z/]+(?: [a-z]+)?$/.test(comment))
-      spans.push(hideComment(comment, token.index + 1));
-    if (word !== undefined) spans.push(moved(command.readTyped(word), token.index));
-    if (operator !== undefined) command = new CommandWords(reader);
-    delimiter ??= here;
-    if (operator !== '\n' || delimiter === undefined) continue;
+      spans.set(start, hideComment(comment, start + 1));
+    if (here !== undefined) {
+      const delimiter = { text: here, start: tokens.lastIndex - here.length };
+      documents.push({ delimiter, command });
+      // Until a line ends the document, the word may be the rest of a password.
+      if (!usualDelimiter.test(here)) spans.set(delimiter.start, reader.read(here, 'variable', delimiter.start));
+    }
+    if (word !== undefined) {
+      const isHereString = /<<< ?$/.test(text.slice(Math.max(0, start - 4), start));
+      if (isHereString || (command.prints && !/^-[neE]+$/.test(word))) inputs.push({ text: word, start });
+      spans.set(start, moved(command.readTyped(word), start));
+      if (command.takesSecretInput)
+        for (const input of inputs.splice(0)) spans.set(input.start, moved(command.readInput(input.text), input.start));
+    }
+    if (operator === undefined) continue;
+    command = new CommandWords(reader);
+    if (operator !== '|') inputs = [];
+    if (operator !== '\n') continue;
 
-    const { input, start, next } = findHereDocument(text, token.index, delimiter);
-    spans.push(reader.read(input, /^[ \t]*kind: /m.test(input) ? 'manifest' : 'text', start));
-    tokens.lastIndex = next;
-    delimiter = undefined;
+    let lineEnd = start;
+    for (const { delimiter, command: owner } of documents.splice(0)) {
+      const found = findHereDocument(text, lineEnd, delimiter.text.replace(/["'\\]/g, ''));
+      const reading = owner.takesSecretInput ? 'secret' : /^[ \t]*kind: /m.test(found.input) ? 'manifest' : 'text';
+      if (found.isClosed) spans.delete(delimiter.start);
+      if (found.input !== '') spans.set(found.start, reader.read(found.input, reading, found.start));
+      lineEnd = found.next;
+      tokens.lastIndex = found.next;
+    }
   }
-  return withSentencesJoined(text, spans.flat());
+  return withSentencesJoined(text, [...spans.values()].flat());
 }
 
-/** The lines between the line that ends at `lineEnd` and the delimiter's. `next` is the end of the delimiter's line. */
+/**
+ * The lines between the line that ends at `lineEnd` and the delimiter's. `next` is the end of the delimiter's line.
+ * The delimiter may be indented as deeply as the first line, because a script in YAML keeps its margin.
+ */
 export function findHereDocument(text: string, lineEnd: number, delimiter: string) {
   const start = Math.min(text.length, lineEnd + (text[lineEnd] === '\r' ? 2 : 1));
   const lines = /[^\r\n]+/g;
   lines.lastIndex = start;
   let line = lines.exec(text);
-  while (line && line[0].trim() !== delimiter) line = lines.exec(text);
+  const margin = line?.[0].search(/[^ ]|$/) ?? 0;
+  while (line && (line[0].trim() !== delimiter || line[0].search(/[^ ]/) > margin)) line = lines.exec(text);
   const input = text.slice(start, line?.index).replace(/\r?\n$/, '');
-  return { input, start, next: line ? lines.lastIndex : text.length };
+  return { input, start, next: line ? lines.lastIndex : text.length, isClosed: line !== null };
 }
 
 /** Gives the words of `echo good morning` one mask. */
@@ -82,9 +122,30 @@ export class CommandWords {
   private hasShellQuotes = false;
   /** The first words that are no flags, such as `get` and `pod`. */
   private readonly operands: string[] = [];
+  /** What the command creates or patches. */
+  private kind: 'Secret' | 'ConfigMap' | undefined;
+  private readsStdin = false;
+  /** True if the last word was a Secret's literal without its value, as in `--from-literal=code= 1234`. */
+  private awaitsLiteral = false;
 
   constructor(reader: Reader) {
     this.reader = reader;
+  }
+
+  /** True if the next words are printed. */
+  get prints(): boolean {
+    return /^(?:echo|printf)$/.test(this.program);
+  }
+
+  /** True if the words so far say that the standard input becomes a value of a Secret. */
+  get takesSecretInput(): boolean {
+    return this.program === 'base64' || (this.kind === 'Secret' && this.readsStdin);
+  }
+
+  /** Reads a typed word that reaches the standard input, if `takesSecretInput`. */
+  readInput(word: string): readonly Hidden[] {
+    this.hasShellQuotes = true;
+    return this.readQuoted(word, (inside) => this.reader.read(inside, 'secret'));
   }
 
   /** Reads a word that may have a shell's quotes. */
@@ -96,9 +157,11 @@ export class CommandWords {
 
   /** Reads a word as the program gets it. */
   read(word: string): readonly Hidden[] {
-    const isMessage = /^(?:echo|printf)$/.test(this.program);
+    const isMessage = this.prints;
     const spans = this.readWord(word).map((span) => (isMessage ? { ...span, isMessage } : span));
     const isOfFlag = /^(?:-[nfol]|--namespace)$/.test(this.previous);
+    if (!isOfFlag) this.kind ??= this.kindIn(word);
+    this.readsStdin ||= word.endsWith('/dev/stdin');
     const isLastOfTool = word === '--' || this.isContainer(word);
     if (isLastOfTool) this.program = '';
     else if (this.program === '' && !/=|^(?:sudo|exec)$/.test(word)) this.program = word;
@@ -106,6 +169,13 @@ export class CommandWords {
     if (isLastOfTool) this.operands.length = 0;
     this.previous = word;
     return spans;
+  }
+
+  private kindIn(word: string): CommandWords['kind'] {
+    if (configMapKind.test(word)) return 'ConfigMap';
+    const words = [this.program, ...this.operands];
+    const isWriting = words.some((each) => /^(?:create|patch)$/.test(each));
+    return isWriting && secretKind.test(word) ? 'Secret' : undefined;
   }
 
   /** True for the image of `docker run`, and the container of `docker exec`. Another program's words follow it. */
@@ -120,13 +190,16 @@ export class CommandWords {
     const { reader, previous } = this;
     const isAfterFlag = /^--?[\w-]+$/.test(previous);
     const isAfterSecret = isAfterFlag ? saysSecret(previous) : /^(?:passw(?:or)?d|requirepass)$/i.test(previous);
-    if (isAfterSecret && !word.startsWith('--')) return reader.read(word, 'secret');
+    const isLiteral = this.awaitsLiteral;
+    this.awaitsLiteral = false;
+    if ((isAfterSecret || isLiteral) && !word.startsWith('--')) return reader.read(word, 'secret');
     // A list of `args` starts with the script of its `command`.
     const mayBeScript = /\s/.test(word) && ((previous === '' && !this.isTyped) || scriptFlag.test(previous));
     if (mayBeScript && this.startsLikeScript(word)) return reader.read(word, 'script');
     if (word.startsWith('-')) return this.readFlag(word);
     if (this.isContainer(word)) return this.readContainer(word);
-    if (isAfterFlag && this.takesValue(previous)) return this.readValueOf(previous, word);
+    if (isAfterFlag && (this.takesValue(previous) || this.takesSecret(previous)))
+      return this.readValueOf(previous, word);
     return this.readOperand(word);
   }
 
@@ -161,10 +234,28 @@ export class CommandWords {
     );
   }
 
+  /** True for a flag with a Secret's values. The kind may be mistyped, or follow the flag. */
+  private takesSecret(flag: string): boolean {
+    if (/^--from-l/.test(flag)) return this.kind !== 'ConfigMap';
+    return this.kind === 'Secret' && /^(?:-p|--patch|--docker-(?:username|email))$/.test(flag);
+  }
+
+  private readSecretOf(flag: string, value: string): readonly Hidden[] {
+    const { reader } = this;
+    if (/^(?:-p|--patch)$/.test(flag)) return reader.read(value, 'secret-patch');
+    if (!/^--from-l/.test(flag)) return reader.read(value, 'secret');
+    const [before = '', key = ''] = /^([\w.-]+)=(?!=)/.exec(value) ?? [];
+    const shown = isPlainName(key) ? before.length : 0;
+    this.awaitsLiteral = value !== '' && (shown === value.length || !value.includes('='));
+    const readValue = (inside: string) => reader.read(inside, 'secret');
+    return moved(this.readQuoted(value.slice(shown), readValue), shown);
+  }
+
   private readValueOf(flag: string, typed: string): readonly Hidden[] {
     const { reader } = this;
     return this.readQuoted(typed, (value) => {
       if (saysSecret(flag)) return reader.read(value, 'secret');
+      if (this.takesSecret(flag)) return this.readSecretOf(flag, value);
       if (!this.takesValue(flag)) return this.readFreeWord(value);
       const [header, name = ''] = /^([A-Za-z-]+): ?/.exec(value) ?? [];
       if (header && /^(?:-H|--header)$/.test(flag))

@@ -1,6 +1,6 @@
 import { decodeBase64 } from '../../../../base/index.ts';
 import { isPlainName, type KnownNames } from './known-names.ts';
-import { commandPlace, composePlace, dataPlace } from './places.ts';
+import { commandPlace, composePlace, dataPlace, secretPatchPlace } from './places.ts';
 import { CommandWords, readScript } from './read-command.ts';
 import { readDirectives, readDockerfile, readLines, readSettings } from './read-files.ts';
 import { readImage, readName, readSecret, readSetting, readText } from './read-value.ts';
@@ -24,6 +24,7 @@ const readers: Readonly<Record<Reading, (text: string, reader: Reader) => readon
   secret: readSecret,
   encoded: (text, reader) => readSecret(text, reader).map((span) => ({ ...span, value: decodeBase64(text) ?? text })),
   private: (text) => (/^(?:true|false)$/.test(text) ? [] : hideAll(text)),
+  'secret-patch': (text, reader) => readYaml(text, secretPatchPlace, reader),
   argument: (text, reader) => new CommandWords(reader).read(text),
   list: (text, reader) => readYaml(text, commandPlace, reader),
   script: readScript,

@@ -8,6 +8,7 @@ import type { KnownNames } from './known-names.ts';
  * - `text`: free text. `setting`: `NAME=text`. `variable`: the name of a variable or header, or else free text.
  * - `name`, `image`, `number`: a field that declares one. Other text there is free text.
  * - `secret`: always hidden. `encoded`: the same in base64. `private`: below a secret-looking name.
+ * - `secret-patch`: what `kubectl patch` writes to a Secret.
  * - `argument`: one word of a command. `list`: a command as a JSON list. `script`: the lines of a shell.
  * - The others are formats of files. `data` is any YAML or JSON.
  */
@@ -22,6 +23,7 @@ export type Reading =
   | 'secret'
   | 'encoded'
   | 'private'
+  | 'secret-patch'
   | 'argument'
   | 'list'
   | 'script'
