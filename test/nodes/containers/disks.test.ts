@@ -436,6 +436,37 @@ describe('a journal that was changed on the machine', () => {
     expect([disk.journal?.takeDamage(), disk.journal?.takeDamage()]).toEqual([host.damages[0], undefined]);
   });
 
+  it.each(['is full', 'refuses the copy'])('stays until it can be copied, if the disk %s', async (trouble) => {
+    const { host } = await reopen(['ab'], 3, (bytes) => bytes);
+    const [file = ''] = await host.disk().list('');
+    const other = await host.open('other');
+    filesOf(other).writeFile('/kept', encodeText('mine'));
+    await other.volume.sync?.();
+    const spoiled = flip((await host.disk().read(file)) ?? new Uint8Array(), 20);
+    await host.disk().writeAtomic(file, spoiled);
+    host.crash();
+    const { writeAtomic } = host.disk();
+    if (trouble === 'is full') host.fill();
+    else
+      host.disk().writeAtomic = (path, content) =>
+        path === file ? writeAtomic(path, content) : Promise.reject(new Error('EIO'));
+
+    expect(filesOf(await host.open('other')).list('/')).toEqual(['kept']);
+    const damaged = await host.open();
+    expect(damaged.journal?.takeDamage()).toContain('The damaged file could not be copied');
+    if (trouble === 'is full') expect(() => filesOf(damaged).writeFile('/new', encodeText('a'))).toThrow(FileError);
+    damaged.setLabel('kind', 'later');
+    await expect(damaged.journal?.save()).rejects.toThrow();
+    expect(await host.disk().read(file)).toEqual(spoiled);
+
+    Object.assign(host.disk(), { writeAtomic, capacityBytes: Number.POSITIVE_INFINITY });
+    await damaged.journal?.save();
+    const copy = (await host.disk().list('')).find((name) => name.endsWith('.damaged')) ?? '';
+    expect(await host.disk().read(copy)).toEqual(spoiled);
+    host.crash();
+    expect([(await host.open()).label('kind'), host.damages.length]).toEqual(['later', 1]);
+  });
+
   it('is reported wherever a bit has flipped or zeros begin, but not when its last save is cut short', async () => {
     const { length } = (await reopen(['a', 'b'], 3, (bytes) => bytes)).spoiled;
     const firstLength = (await reopen(['a'], 3, (bytes) => bytes)).spoiled.length;

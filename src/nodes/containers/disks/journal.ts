@@ -1,4 +1,4 @@
-import { concatBytes, createMutex, type Disposable, serverText } from '../../../base/index.ts';
+import { concatBytes, createMutex, type Disposable, messageOf, serverText } from '../../../base/index.ts';
 import {
   type AppendFile,
   crc32,
@@ -38,7 +38,7 @@ const saveDelayMs = 200;
 const retryDelayMs = 5_000;
 /** So much is made in one turn of the event loop. Each record counts with `recordBytes`, besides its data. */
 const turnBytes = 512 * 1024;
-/** So much has one checksum. Damage costs the whole frame. */
+/** The size at which a frame ends. Each frame has one checksum, so a damaged byte makes all its records unreadable. */
 const frameBytes = 8 * 1024;
 const recordBytes = 256;
 /** After so many turns the rest goes into one. Else a program that never stops writing could prevent every save. */
@@ -73,6 +73,8 @@ export class Journal {
   private damage: string | undefined;
   /** True once the file was read or written. */
   private hadFile = false;
+  /** The copy of a damaged file that is still to be made. Until then, nothing may replace the file. */
+  private dueCopy: { readonly file: string; readonly lengthBytes: number } | undefined;
   private isChanged = false;
   private isClosed = false;
   private timer: Disposable | undefined;
@@ -164,7 +166,7 @@ export class Journal {
   }
 
   private async replay(bytes: Uint8Array): Promise<void> {
-    const { disk, clock } = this.place;
+    const { clock } = this.place;
     const replay = this.log.replayer();
     const unfinished: (readonly ChangeRecord[])[] = [];
     let [readBytes, savedBytes, workBytes] = [0, 0, 0];
@@ -193,10 +195,32 @@ export class Journal {
     if (savedBytes === 0) await finish(false);
     else if (!hasEndOfSave(rest) && !hasZeroedEnd(rest)) return;
     const copy = `${this.file}.${(crc32(bytes) >>> 0).toString(16)}.damaged`;
-    await disk.writeAtomic(copy, bytes);
+    this.dueCopy = { file: copy, lengthBytes: bytes.length };
+    const fate = await this.copyIfRoom(bytes.length).then(
+      () => `is kept as ${copy}`,
+      (error: unknown) => `could not be copied to ${copy}, and no change is saved until it can be: ${messageOf(error)}`,
+    );
     const loss = savedBytes === 0 ? 'Files may be missing or cut short' : 'The volume is as it was at an earlier time';
-    this.damage = `${this.file} is damaged after byte ${readBytes} of ${bytes.length}. ${loss}. The damaged file is kept as ${copy}`;
+    this.damage = `${this.file} is damaged after byte ${readBytes} of ${bytes.length}. ${loss}. The damaged file ${fate}`;
     this.place.onDamage(this.damage);
+  }
+
+  /** Asks for the room first, because a copy that fills the disk even for a moment can end etcd. */
+  private async copyIfRoom(lengthBytes: number): Promise<void> {
+    if (this.reservation?.request(lengthBytes) === false) throw new Error('no space left on device');
+    try {
+      await (this.reservation?.spend(() => this.copyDamaged()) ?? this.copyDamaged());
+    } finally {
+      this.reservation?.settle(0);
+    }
+  }
+
+  private async copyDamaged(): Promise<void> {
+    if (this.dueCopy === undefined) return;
+    const { disk } = this.place;
+    const bytes = await disk.read(this.file);
+    if (bytes !== undefined) await disk.writeAtomic(this.dueCopy.file, bytes);
+    this.dueCopy = undefined;
   }
 
   private stopTimer(): void {
@@ -207,7 +231,8 @@ export class Journal {
   /** The most that the next save takes on the disk, after one more change of so many bytes. */
   private unsavedBytes(moreBytes = 0): number {
     const ownBytes = this.lengthBytes === undefined ? this.volume.storedBytesMax : this.log.changedBytes;
-    return ownBytes + Math.ceil(Math.max(0, moreBytes) * recordFactor) + spareBytes;
+    const copyBytes = this.dueCopy?.lengthBytes ?? 0;
+    return ownBytes + copyBytes + Math.ceil(Math.max(0, moreBytes) * recordFactor) + spareBytes;
   }
 
   private async writeWithRoom(): Promise<void> {
@@ -216,6 +241,7 @@ export class Journal {
   }
 
   private async write(): Promise<void> {
+    if (this.dueCopy !== undefined) await this.copyDamaged();
     if (this.appending !== undefined) await this.append(this.appending);
     if (this.lengthBytes !== undefined && this.isChanged)
       await this.append({ parts: this.frames(), startBytes: this.lengthBytes });
