@@ -16,6 +16,8 @@ export interface PostgresTarget {
   readonly port: number;
   readonly user: string;
   readonly database: string;
+  /** Further fields of the startup message, such as `options`. */
+  readonly parameters?: readonly (readonly [string, string])[];
   readonly password: () => Promise<string | undefined>;
 }
 
@@ -53,7 +55,8 @@ export async function connectToPostgres(process: Process, target: PostgresTarget
     return next();
   };
   try {
-    connection.write(packMessage('', 3 << 16, 'user', target.user, 'database', target.database, ''));
+    const { user, database, parameters = [] } = target;
+    connection.write(packMessage('', 3 << 16, 'user', user, 'database', database, ...parameters.flat(), ''));
     for (let { type, body } = await next(); type !== 'Z'; { type, body } = await next()) {
       if (type === 'E') throw new PostgresError(`FATAL:  ${noticeFields(body).M}`);
       if (type !== 'R' || numberAt(body, 0) === 0) continue;

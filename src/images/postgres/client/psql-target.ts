@@ -6,6 +6,13 @@ import { PostgresError, type PostgresTarget, connectToPostgres } from './postgre
 import { refuseAsCalled } from '../../refuse-as-called.ts';
 
 const connectionStringMax = 4096;
+/** The fields of the startup message that a user can give, and their variables. */
+const startupVariables = {
+  options: 'PGOPTIONS',
+  application_name: 'PGAPPNAME',
+  timezone: 'PGTZ',
+  datestyle: 'PGDATESTYLE',
+};
 
 /** When a client asks for a password. */
 interface Prompting {
@@ -54,7 +61,7 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
   const [urlUser, urlPassword] = url?.userInfo?.split(':').map(decodeURIComponent) ?? [];
   const pairs = readPairs(url === undefined ? named : undefined);
   for (const key of pairs.keys())
-    if (!/^(?:host|port|user|password|dbname)$/.test(key))
+    if (!/^(?:host|port|user|password|dbname|options|application_name)$/.test(key))
       process.post(2, serverText('warning: {0} has no effect in this lab\n', key));
   const user =
     urlUser ?? pairs.get('user') ?? given.user ?? operands[0] ?? process.variable('PGUSER') ?? ownUserName(process);
@@ -70,7 +77,13 @@ export function readTarget(process: Process, given: GivenTarget, fixedDatabase?:
       : Number(pairs.get('port') ?? given.port ?? process.variable('PGPORT') ?? 5432);
   const plain = pairs.size === 0 ? named : pairs.get('dbname');
   const database = fixedDatabase ?? ((url === undefined ? plain : url.target.slice(1).split('?')[0]) || user);
+  const query = new URLSearchParams(url?.target.replace(/^[^?]*/, '').replaceAll('+', '%2B'));
+  const parameters = Object.entries(startupVariables).flatMap(([name, variable]) => {
+    const value = query.get(name) ?? pairs.get(name) ?? process.variable(variable);
+    return value ? [[name, value] as const] : [];
+  });
   return {
+    parameters,
     host,
     port,
     user,

@@ -25,6 +25,7 @@ const settings = [
   'min_wal_size=2MB',
   'max_wal_size=4MB',
   'timezone=UTC',
+  'search_path="$user", public', // PGlite's default lacks the user's schema
   'temp_file_limit=256MB',
 ];
 
@@ -34,6 +35,15 @@ const temporarySchemas = "select nspname from pg_namespace where nspname ~ '^pg_
 
 /** A name for SQL. */
 export const sqlName = (name: string): string => `"${name.replaceAll('"', '""')}"`;
+
+/** An error of SQL that the lab itself has run. */
+export class SqlError extends Error {
+  readonly code: string;
+  constructor({ C = 'XX000', M }: ReturnType<typeof noticeFields>) {
+    super(M);
+    this.code = C;
+  }
+}
 
 export type Backend = Awaited<ReturnType<typeof openBackend>>;
 
@@ -87,7 +97,7 @@ export async function openBackend(files: DataFiles, database: string, emit: Emit
     async rows(sql: string): Promise<string[][]> {
       const answers = await run(packMessage('Q', sql));
       const error = answers.find(({ type }) => type === 'E');
-      if (error !== undefined) throw new Error(noticeFields(error.body).M);
+      if (error !== undefined) throw new SqlError(noticeFields(error.body));
       return answers.filter(({ type }) => type === 'D').map(({ body }) => rowValues(body).map((value) => value ?? ''));
     },
     close: () => pglite.close().then(() => closed),

@@ -25,6 +25,10 @@ export class EngineClient {
   isClosed = false;
   user = '';
   database = '';
+  /** The settings of its startup message. */
+  parameters: Settings = new Map();
+  /** What RESET returns to: its parameters, and the settings of its role and database. Read at its first query. */
+  defaults: Settings | undefined;
   saved: SavedState | undefined;
   /** What it has lost when the backend was restarted for another database. */
   loss: 'state' | 'temporary' | undefined;
@@ -42,6 +46,9 @@ export class EngineClient {
     this.needsPassword = needsPassword;
   }
 }
+
+/** Values by the names of their settings, in lower case. */
+export type Settings = ReadonlyMap<string, string>;
 
 /** What a client's session has while another client uses the backend. */
 export interface SavedState {

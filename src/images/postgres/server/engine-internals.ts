@@ -41,6 +41,13 @@ export interface Notification {
   readonly payload: string;
 }
 
+/** The value to which RESET returns. `source` is a GucSource. */
+export interface SettingDefault {
+  readonly name: string;
+  readonly value: string;
+  readonly source: number;
+}
+
 /** A call of a built-in SQL function. */
 export interface BuiltinCall {
   /** An argument of the type integer. */
@@ -112,11 +119,44 @@ export class BackendInternals {
   logInAs(name: string, oid: number): void {
     const { wasm } = this;
     wasm._StartTransactionCommand();
-    this.withText('session_authorization', (setting) =>
-      this.withText(name, (value) => wasm._SetConfigOption(setting, value, layouts.bySuperuser, layouts.asOverride)),
-    );
+    this.setOption('session_authorization', name, layouts.asOverride);
     wasm._CommitTransactionCommand();
     this.write(addresses.AuthenticatedUserId, oid);
+  }
+
+  /** The present values of settings and their sources, for `restoreDefaults`. The session must have set none of them. */
+  readDefaults(names: Iterable<string>): readonly SettingDefault[] {
+    const records = this.recordsByName();
+    return [...names].flatMap((name) => {
+      const record = records.get(name);
+      if (record === undefined) return name.includes('.') ? [{ name, value: '', source: 0 }] : [];
+      // Those of a transaction can't be reset.
+      if (name !== 'role' && (this.read(record + layouts.settingFlags) & layouts.outsideResetAll) !== 0) return [];
+      return [{ name, value: this.setting(name), source: this.read(record + layouts.settingResetSource) }];
+    });
+  }
+
+  /** Sets the values to which RESET returns. What the session has set stays. An invalid value is skipped. */
+  setDefaults(defaults: readonly (readonly [string, string])[]): void {
+    if (defaults.length === 0) return;
+    this.wasm._StartTransactionCommand();
+    for (const [name, value] of defaults) this.setOption(name, value, layouts.asStoredDefault);
+    this.wasm._CommitTransactionCommand();
+  }
+
+  /** Undoes `setDefaults`, and resets these settings. */
+  restoreDefaults(defaults: readonly SettingDefault[]): void {
+    if (defaults.length === 0) return;
+    const records = this.recordsByName();
+    this.wasm._StartTransactionCommand();
+    for (const { name, value, source } of defaults) {
+      const record = records.get(name);
+      if (record === undefined || this.read(record + layouts.settingResetSource) !== layouts.asStoredDefault) continue;
+      this.write(record + layouts.settingResetSource, 0); // PostgreSQL ignores a source of lower rank
+      this.setOption(name, value, source);
+      this.withText(name, (text) => this.wasm._SetConfigOption(text, 0, layouts.bySuperuser, layouts.bySession));
+    }
+    this.wasm._CommitTransactionCommand();
   }
 
   /** Allows SET SESSION AUTHORIZATION again. */
@@ -202,6 +242,18 @@ export class BackendInternals {
       const payload = event + 4 + (this.read(event) & 0xffff) + 1;
       return { channel: this.wasm.UTF8ToString(event + 4), payload: this.wasm.UTF8ToString(payload) };
     });
+  }
+
+  private setOption(name: string, value: string, source: number): void {
+    this.withText(name, (setting) =>
+      this.withText(value, (text) => this.wasm._SetConfigOption(setting, text, layouts.bySuperuser, source)),
+    );
+  }
+
+  private recordsByName(): ReadonlyMap<string, number> {
+    return new Map(
+      this.settingRecords().map((record) => [this.wasm.UTF8ToString(this.read(record)).toLowerCase(), record]),
+    );
   }
 
   private settingRecords(): readonly number[] {

@@ -2,7 +2,13 @@ import { createHmac, pbkdf2Sync } from 'node:crypto';
 import { serverText } from '../../../base/index.ts';
 import { numberAt, packMessage, textsIn } from '../client/postgres-messages.ts';
 import type { Backend } from './engine-backend.ts';
-import type { EngineClient } from './engine-client.ts';
+import type { EngineClient, Settings } from './engine-client.ts';
+
+const startupWordsMax = 10_000;
+/** The fields of a startup message that are no settings. */
+const connectionFields: readonly string[] = ['user', 'database', 'options', 'replication'];
+/** Examples: UTF8, 'utf-8'. SQL_ASCII means that nothing is converted. */
+const unconvertedEncoding = /^'?(?:utf-?8|unicode|sql_ascii|auto)?'?$/i;
 
 /** Ends a connection, with one of PostgreSQL's error codes. */
 export class FatalError extends Error {
@@ -43,12 +49,51 @@ export function logIn(client: EngineClient, accounts: Accounts): void {
           '0A000',
           serverText("this lab's PostgreSQL has only protocol 3.0, and can't cancel a query"),
         );
-      const words = textsIn(body.subarray(4));
-      const given = (name: string) => words.find((_, index) => index % 2 === 1 && words[index - 1] === name) ?? '';
-      [client.user, client.database, client.state] = [given('user'), given('database') || given('user'), 'password'];
+      const words = textsIn(body.subarray(4), startupWordsMax);
+      const given = new Map(
+        words.flatMap((name, at) => (at % 2 === 0 && name !== '' ? [[name, words[at + 1] ?? '']] : [])),
+      );
+      client.user = given.get('user') ?? '';
+      client.database = given.get('database') || client.user;
+      client.parameters = readParameters(given);
+      client.state = 'password';
       if (client.needsPassword) client.send(packMessage('R', 3));
       else welcome(client, accounts);
     }
+  }
+}
+
+/** The settings of a startup message. PostgreSQL: ProcessStartupPacket, process_startup_options. */
+function readParameters(given: Settings): Settings {
+  if (!/^(?:false|off|no|0)$/i.test(given.get('replication') ?? 'off'))
+    throw new FatalError('0A000', serverText("this lab's PostgreSQL has no replication"));
+  const named = [...given].filter(([name]) => !connectionFields.includes(name));
+  const all = [...readOptions(given.get('options') ?? ''), ...named];
+  const parameters = new Map(all.map(([name, value]) => [name.toLowerCase(), value]));
+  // The welcome names the encoding before PostgreSQL has seen these settings.
+  if (!unconvertedEncoding.test(parameters.get('client_encoding') ?? ''))
+    throw new FatalError(
+      '0A000',
+      serverText("this lab's PostgreSQL starts a connection only with the client_encoding UTF8"),
+    );
+  if (parameters.has('client_encoding')) parameters.set('client_encoding', 'UTF8');
+  return parameters;
+}
+
+/** Example: `-c search_path=shop --work-mem=8MB`. A backslash escapes a space. */
+function* readOptions(options: string): Generator<readonly [string, string]> {
+  const words = (options.match(/(?:\\[\s\S]|[^\s\\])+/g) ?? []).map((word) => word.replace(/\\([\s\S])/g, '$1'));
+  for (let word = words.shift(); word !== undefined; word = words.shift()) {
+    if (!/^-[c-]/.test(word))
+      throw new FatalError(
+        '0A000',
+        serverText("this lab's PostgreSQL takes only -c NAME=VALUE and --NAME=VALUE as options, not {0}", word),
+      );
+    const setting = word === '-c' ? (words.shift() ?? '') : word.slice(2);
+    const [name = '', ...value] = setting.split('=');
+    if (value.length === 0)
+      throw new FatalError('42601', `${word.startsWith('--') ? '--' : '-c '}${name} requires a value`);
+    yield [name.replaceAll('-', '_'), value.join('=')];
   }
 }
 

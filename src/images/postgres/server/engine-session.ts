@@ -6,7 +6,8 @@ import {
   postgresMessageBytesMax,
   textsIn,
 } from '../client/postgres-messages.ts';
-import { type Backend, openBackend } from './engine-backend.ts';
+import { copiesFromClient } from './copy-statement.ts';
+import { type Backend, openBackend, SqlError } from './engine-backend.ts';
 import type { AdvisoryLock, EngineClient } from './engine-client.ts';
 import type { Emit, SpaceLimit } from './engine-events.ts';
 import type { Notification } from './engine-internals.ts';
@@ -22,6 +23,30 @@ const noCopyData = packMessage('f', serverText('in this lab, COPY FROM STDIN mus
 const missingStateCodes: readonly string[] = ['26000', '34000', '55000'];
 /** The commands that free space. */
 const freesSpace = /^(?:DROP |TRUNCATE|VACUUM)/;
+
+// The types of the protocol's messages. A letter has one meaning from the client, and another from the server.
+const fromClient = {
+  query: 'Q',
+  functionCall: 'F',
+  parse: 'P',
+  bind: 'B',
+  describe: 'D',
+  execute: 'E',
+  close: 'C',
+  sync: 'S',
+  flush: 'H',
+  copyData: 'd',
+  copyDone: 'c',
+  copyFail: 'f',
+} as const;
+const fromServer = { parseComplete: '1', copyInResponse: 'G', readyForQuery: 'Z' } as const;
+type MessageTypes = readonly string[];
+const clientTypes: MessageTypes = Object.values(fromClient);
+const copyTypes: MessageTypes = [fromClient.copyData, fromClient.copyDone, fromClient.copyFail];
+const ignoredDuringCopy: MessageTypes = [fromClient.flush, fromClient.sync];
+const namingStatementOrPortal: MessageTypes = [fromClient.describe, fromClient.close];
+const runningSql: MessageTypes = [fromClient.query, fromClient.execute];
+const awaitingReady: MessageTypes = [fromClient.query, fromClient.functionCall, fromClient.sync];
 
 /** What happens inside PostgreSQL while it runs a client's messages. */
 interface Run {
@@ -147,7 +172,7 @@ export class SharedSession {
       const message = client.input.take();
       if (message === undefined) break;
       if (message.type === 'X') return false;
-      if (!'QFPBDECSHdcf'.includes(message.type)) throw new Error('invalid frontend message type');
+      if (!clientTypes.includes(message.type)) throw new Error('invalid frontend message type');
       if (this.user !== client) await this.lendTo(client);
       await this.handle(client, message);
     }
@@ -168,7 +193,7 @@ export class SharedSession {
   }
 
   private refuse(client: EngineClient, error: unknown): false {
-    const code = error instanceof FatalError ? error.code : '08P01';
+    const code = error instanceof FatalError || error instanceof SqlError ? error.code : '08P01';
     client.send(packMessage('E', 'SFATAL', 'VFATAL', `C${code}`, `M${messageOf(error)}`, ''));
     this.emit({ type: 'log', text: `FATAL:  ${messageOf(error)}` });
     return false;
@@ -180,31 +205,33 @@ export class SharedSession {
     const bytes = packMessage(type, body);
     if (!this.isHeld) this.start = new TransactionStart(client.statements.get(''));
     if (client.copy !== undefined) {
-      if (!'dcfHS'.includes(type)) throw new Error('unexpected message type during COPY from stdin');
-      if ('dcf'.includes(type)) client.copy.push(bytes);
-      if (type !== 'c' && type !== 'f') return;
+      if (ignoredDuringCopy.includes(type)) return;
+      if (!copyTypes.includes(type)) throw new Error('unexpected message type during COPY from stdin');
+      client.copy.push(bytes);
+      if (type === fromClient.copyData) return;
       this.start.end();
-      this.answer(client, (await this.run(client, [...client.copy, noCopyData])).answers, 'G');
+      this.answer(client, (await this.run(client, [...client.copy, noCopyData])).answers, [fromServer.copyInResponse]);
       client.copy = undefined;
       return;
     }
-    if ('dcf'.includes(type)) return;
+    if (copyTypes.includes(type)) return;
     const [first = '', second = ''] = textsIn(body, 2);
-    if (type === 'Q' && /^\s*copy\b[^;]*\bfrom\s+stdin\b/i.test(first)) {
+    if (type === fromClient.query && copiesFromClient(first)) {
       client.copy = [bytes];
-      return client.send(packMessage('G', new Uint8Array(3)));
+      return client.send(packMessage(fromServer.copyInResponse, new Uint8Array(3)));
     }
-    const name = type === 'B' ? second : 'DC'.includes(type) && first.startsWith('S') ? first.slice(1) : undefined;
+    const namesStatement = namingStatementOrPortal.includes(type) && first.startsWith('S');
+    const name = type === fromClient.bind ? second : namesStatement ? first.slice(1) : undefined;
     const parse = name === undefined ? undefined : client.statements.get(name);
     if (name !== undefined && parse !== undefined) {
-      if (type === 'C') client.statements.delete(name);
+      if (type === fromClient.close) client.statements.delete(name);
       else if (!client.parsed.has(name)) {
         const { answers } = await this.run(client, [parse]);
-        this.answer(client, answers, '1Z');
+        this.answer(client, answers, [fromServer.parseComplete, fromServer.readyForQuery]);
         if (isParsed(answers)) client.parsed.add(name);
       }
     }
-    const { answers, conflict } = await this.run(client, 'QE'.includes(type) ? [bytes, noCopyData] : [bytes]);
+    const { answers, conflict } = await this.run(client, runningSql.includes(type) ? [bytes, noCopyData] : [bytes]);
     const { start } = this;
     if (conflict !== undefined && start.canRetry(answers)) {
       this.isHeld = true;
@@ -214,8 +241,9 @@ export class SharedSession {
     }
     start.add(message, answers);
     const fresh = isAnswered ? answers.filter((answer) => answer.type === 'E') : answers;
-    this.answer(client, fresh, 'QFS'.includes(type) ? 'G' : 'GZ');
-    if (type !== 'P' || !isParsed(answers)) return;
+    const unasked = awaitingReady.includes(type) ? [] : [fromServer.readyForQuery];
+    this.answer(client, fresh, [fromServer.copyInResponse, ...unasked]);
+    if (type !== fromClient.parse || !isParsed(answers)) return;
     client.statements.set(first, bytes);
     client.parsed.add(first);
   }
@@ -250,7 +278,7 @@ export class SharedSession {
   }
 
   /** Passes on answers, but not those of the `hidden` types. */
-  private answer(client: EngineClient, answers: readonly PostgresMessage[], hidden: string): void {
+  private answer(client: EngineClient, answers: readonly PostgresMessage[], hidden: MessageTypes): void {
     const output: Uint8Array[] = [];
     for (const { type, body } of answers) {
       if (hidden.includes(type)) continue;
@@ -314,4 +342,5 @@ export class SharedSession {
   }
 }
 
-const isParsed = (answers: readonly PostgresMessage[]): boolean => answers.some(({ type }) => type === '1');
+const isParsed = (answers: readonly PostgresMessage[]): boolean =>
+  answers.some(({ type }) => type === fromServer.parseComplete);

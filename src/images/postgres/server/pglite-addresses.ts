@@ -44,6 +44,8 @@ export const layouts = {
   placeholder: 0x200,
   /** PGC_SUSET */
   bySuperuser: 5,
+  /** PGC_S_DATABASE_USER. An invalid value from this source is a warning, not an error. */
+  asStoredDefault: 8,
   /** PGC_S_OVERRIDE */
   asOverride: 10,
   /** PGC_S_SESSION */
