@@ -98,7 +98,7 @@ it('warns on the claim whose journal is damaged', async () => {
   const data = path.join(folder, 'damaged');
   const start = () => spawnLab(program, folder, ['--data-dir', data, '--nodes', '1']);
   const journals = async () =>
-    (await readdir(data, { recursive: true })).filter((name) => /claim-\w+\.journal$/.test(name));
+    (await readdir(data, { recursive: true })).filter((name) => /^volumes[\\/]claim-\w+\.journal$/.test(name));
   const first = await start();
   try {
     await createCounters(first.kubeconfig, ['shell']);
