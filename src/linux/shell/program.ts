@@ -32,6 +32,7 @@ export function shellProgram(flavor: ShellFlavor): Program {
       const { args } = process;
       process.unattended ??= 'script';
       const shell = new Shell(process, flavor, args[0] ?? 'sh', builtins);
+      if (process.isInit) shell.setTrap('INT', undefined);
       importFunctions(shell);
       let index = 1;
       while (noEffectWords.includes(args[index] ?? '')) index++;

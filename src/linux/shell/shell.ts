@@ -225,8 +225,7 @@ export class Shell extends ShellState {
       this.process.onFatalSignal = action ? (signal) => this.exitBySignal(signal) : undefined;
     if (name === 'EXIT' || name === 'ERR') return;
     const signal = name as SignalName;
-    if (action === undefined)
-      this.process.handle(signal, this.isInteractive ? this.interactiveHandler(signal) : undefined);
+    if (action === undefined) this.process.handle(signal, this.defaultHandler(signal));
     else if (action === '') this.process.handle(signal, 'ignore');
     else {
       this.process.handle(signal, () => {
@@ -234,6 +233,12 @@ export class Shell extends ShellState {
         this.wakeWait?.();
       });
     }
+  }
+
+  /** Shells catch SIGINT themselves, so Ctrl-C ends a script also as PID 1. Real bash does so only while a program runs. */
+  private defaultHandler(signal: SignalName): (() => void) | 'ignore' | undefined {
+    if (this.isInteractive) return this.interactiveHandler(signal);
+    return signal === 'INT' && this.process.isInit ? () => this.exitBySignal(signal) : undefined;
   }
 
   /** Leaves the running command at once, and goes on with the EXIT trap. bash: termsig_handler. */

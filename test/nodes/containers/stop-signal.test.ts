@@ -44,3 +44,18 @@ describe('SIGTERM to PID 1', () => {
     expect([await lab.log(id), await lab.exit(id)]).toEqual([`up\n${log}`, 137]);
   });
 });
+
+describe('SIGINT to PID 1, as after Ctrl-C', () => {
+  it.each([
+    ['alpine', 'sh', 'echo up; while :; do :; done', 130],
+    ['ubuntu', 'dash', 'echo up; read x; sleep 99', 130],
+    ['ubuntu', 'dash', 'trap "" INT; trap - INT; echo up; while true; do sleep 1; done', 130],
+    ['ubuntu', 'bash', 'echo up; while true; do sleep 1; done', 130],
+    ['ubuntu', 'dash', 'echo up; exec sleep 99', 137],
+  ])("in %s, %s -c '%s' ends with %d", async (image, shell, script, code) => {
+    const { lab, id } = await start({ image, command: [shell, '-c', script] });
+    await lab.exec(id, ['kill', '-INT', '1']);
+    await lab.runtime.stopContainer(id, code === 137 ? 50 : 2000);
+    expect(await lab.exit(id)).toBe(code);
+  });
+});
