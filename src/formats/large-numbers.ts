@@ -89,8 +89,9 @@ export function stringifyExactJson(value: unknown): string {
 
 /** Marks the strings that stand for a bigint, so it is a word that the text lacks. */
 function prefixFor(text: string): string {
+  const taken = new Set(text.match(/bigint\d+:/g));
   let count = 0;
-  while (text.includes(`bigint${count}:`)) count++;
+  while (taken.has(`bigint${count}:`)) count++;
   return `bigint${count}:`;
 }
 
