@@ -10,3 +10,4 @@ export type * from './tool-calls.ts';
 export * from './workflow-agent.ts';
 export * from './workflow.ts';
 export * from './project-source.ts';
+export type * from './run.ts';

@@ -1,0 +1,75 @@
+import type { Message } from '../../base/index.ts';
+import type { SourcePlace } from '../origin.ts';
+import type { AppliedObject } from './applied-sources.ts';
+import type { ProjectSource } from './project-source.ts';
+
+/** What a run is started for. Like all types here it is plain JSON, and its paths are absolute. */
+export interface RunRequest {
+  /** The project's folder. Dockerfiles are searched below it, and printed commands are relative to it. */
+  readonly root: string;
+  /** In the order in which they are applied. Undefined: those that are remembered for the folder, or else a question. */
+  readonly sources?: readonly ProjectSource[] | undefined;
+  /** The file or folder at which the user has started the run. */
+  readonly start?: string | undefined;
+  /** Asks for the sources again, although some are remembered. */
+  readonly choosesAgain?: boolean | undefined;
+}
+
+/** What a run tells while it works. */
+export type RunEvent =
+  /** A step begins. `command` is what the user could have typed for it. */
+  | { readonly type: 'step'; readonly title: Message; readonly command?: readonly string[] | undefined }
+  /** What that command would print. It may come from the user's program. */
+  | { readonly type: 'output'; readonly text: string }
+  | { readonly type: 'note'; readonly text: Message };
+
+/** What a run can't decide. All questions come before its first write. */
+export type RunQuestion =
+  /** The answer is a list of sources. `chosen` has the indexes of those that are certain or remembered. */
+  | { readonly type: 'sources'; readonly found: readonly ProjectSource[]; readonly chosen: readonly number[] }
+  /** The answer is the index of a choice. */
+  | {
+      readonly type: 'choice';
+      readonly text: Message;
+      readonly details: readonly Message[];
+      readonly choices: readonly RunChoice[];
+    };
+
+/** One answer to a question. */
+export interface RunChoice {
+  readonly title: Message;
+  /** The flag of `drydock run` that gives this answer. */
+  readonly flag: string;
+}
+
+/** How a run has ended. */
+export type RunOutcome =
+  | { readonly type: 'ready'; readonly hasChanged: boolean; readonly addresses: readonly AppAddress[] }
+  /** A build, a rendering or the plan has failed, and the cluster is as it was. */
+  | { readonly type: 'failed'; readonly reason: Message; readonly place?: SourcePlace | undefined }
+  /** `object` has not become ready, and `cause` is what Why? says about it. */
+  | {
+      readonly type: 'not-ready';
+      readonly object: AppliedObject;
+      readonly cause: Message;
+      readonly place?: SourcePlace | undefined;
+    }
+  | { readonly type: 'cancelled' };
+
+/** Where an app answers. */
+export interface AppAddress {
+  /** The Service, Ingress or HTTPRoute. */
+  readonly object: AppliedObject;
+  /** Undefined if the computer reaches it only through a port-forward. */
+  readonly url?: string | undefined;
+  readonly port?: number | undefined;
+}
+
+/** The outcome, with what a watcher needs to know. */
+export interface RunResult {
+  readonly outcome: RunOutcome;
+  /** The project's workloads, whose logs are the app's. */
+  readonly workloads: readonly AppliedObject[];
+  /** The files, and the folders of build contexts, in which a change can change the next run. */
+  readonly inputs: readonly string[];
+}
