@@ -11,6 +11,7 @@ import { chooseCommands } from './choose-commands.ts';
 import type { Parts } from '../parts.ts';
 import { practiceCommands } from './practice-commands.ts';
 import { projectCommands } from './project-commands.ts';
+import { runCommands } from './run-commands.ts';
 import { showQuickMenu } from '../views/status-bar/quick-menu.ts';
 import type { TreeEntry } from '../views/tree/tree-entry.ts';
 import { workflowCommands } from './workflow-commands.ts';
@@ -31,6 +32,7 @@ export function createCommands(parts: Parts): Commands {
     ...monitoringCommands(parts),
     ...workflowCommands(parts),
     ...projectCommands(parts),
+    ...runCommands(parts),
     'drydock.runOnRealCluster': async ([subject]) =>
       (await import('../views/real-cluster/run-on-real-cluster.ts')).runOnRealCluster(parts, subject),
     'drydock.quickMenu': () => showQuickMenu(chosen, reasons, (ref) => graph.show(ref)),
