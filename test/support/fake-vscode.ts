@@ -15,6 +15,8 @@ export const screen = {
   type: (_keys: string): void => undefined,
   cancelProgress: (): void => undefined,
   openedUrls: [] as string[],
+  /** In a remote window: the remote port that each port of the user's computer leads to. */
+  tunnels: new Map<number, number>(),
 };
 
 export class Uri {
@@ -52,9 +54,19 @@ const listen = () => ({ dispose: () => undefined });
 export const Disposable = { from: listen };
 export const env = {
   language: 'en',
-  asExternalUri: (uri: Uri) => uri,
-  openExternal: (uri: Uri) => screen.openedUrls.push(uri.toString()),
+  remoteName: undefined as string | undefined,
+  asExternalUri,
+  openExternal: (uri: Uri) => screen.openedUrls.push(asExternalUri(uri).toString()),
 };
+
+/** A remote window forwards a port of localhost. Here the user's computer has that port taken, and uses the next. */
+function asExternalUri(uri: Uri): Uri {
+  const url = new URL(uri.toString());
+  if (env.remoteName === undefined || !['localhost', '127.0.0.1'].includes(url.hostname)) return uri;
+  const port = Number(url.port);
+  screen.tunnels.set(port + 1, port);
+  return Uri.parse(Object.assign(url, { hostname: 'localhost', port: String(port + 1) }).href);
+}
 export const commands = { executeCommand: async () => undefined };
 export const l10n = { t: (text: string, ...values: string[]) => fillPlaceholders(text, values) };
 

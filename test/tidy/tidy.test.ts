@@ -101,10 +101,11 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     instead: 'withoutMarkdownLinks or toMarkdown',
   },
   {
-    call: /\bUri\.file\(|\basExternalUri\(/,
-    allowed: ['src/editor/extension/ui/local-files.ts', 'src/editor/extension/ui/open-lab-page.ts'],
-    instead: 'fileUri and openLabPage, which also work in a browser tab,',
+    call: /\bUri\.file\(/,
+    allowed: ['src/editor/extension/ui/local-files.ts'],
+    instead: 'fileUri, which also works in a browser tab,',
   },
+  { call: /\basExternalUri\(/, allowed: [], instead: 'openLabPage, which resolves the address only once,' },
   { call: /\bMath\.random\(/, allowed: ['src/platform/', 'webview/'], instead: 'world.random' },
   {
     call: /\bstructuredClone\(|JSON\.parse\(JSON\.stringify\(/,

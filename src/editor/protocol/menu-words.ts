@@ -14,6 +14,7 @@ export function menuWords(kind: string): readonly string[] {
     kind,
     ...(scalableKinds.has(kind) ? ['scalable'] : []),
     ...(withPods.has(kind) ? ['logs'] : []),
+    ...(kind === 'Service' || kind === 'Ingress' ? ['browsable'] : []),
     ...(kind === 'Pod' || kind === 'Service' || kind === 'Deployment' ? ['forward'] : []),
   ];
 }

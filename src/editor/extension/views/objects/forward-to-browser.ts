@@ -31,7 +31,7 @@ const portsWithoutPages = [53, 1433, 1521, 2181, 3306, 5432, 5672, 6379, 9092, 1
 /** False for the usual ports of databases and queues. */
 export const mayServePages = (port: number): boolean => !portsWithoutPages.includes(port);
 
-/** Open in Browser for a cluster that is not the lab: waits for a ready pod, forwards a free port, and opens that. */
+/** Open in Browser without an address on this computer: waits for a ready pod, forwards a free port, and opens that. */
 export async function forwardToBrowser(forwards: Forwards, session: ClusterSession, object: ObjectRef): Promise<void> {
   const backend = object.kind === 'Ingress' ? await pickBackend(session, object) : { ref: object };
   if (backend === undefined) return;

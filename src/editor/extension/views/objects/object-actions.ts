@@ -95,11 +95,13 @@ export function createObjectActions(
       ),
     portForward: (session, ref) => forwards.start(session, ref),
     async openInBrowser(session, ref) {
-      if (session.other !== undefined)
+      const isLab = session.other === undefined;
+      const addresses = isLab ? outsideAddresses(await session.get(ref), ref.kind) : [];
+      if (addresses.length === 0) {
+        if (isLab)
+          tell(t('{0} has no address on this computer, so a port-forward leads to one of its pods.', ref.name));
         return (await import('./forward-to-browser.ts')).forwardToBrowser(forwards, session, ref);
-      const addresses = outsideAddresses(await session.get(ref), ref.kind);
-      if (addresses.length === 0)
-        return tell(t('{0} has no address on this computer. Use Port-forward, or the type LoadBalancer.', ref.name));
+      }
       const address = addresses.length === 1 ? addresses[0] : await vscode.window.showQuickPick(addresses);
       if (address !== undefined) await forwards.openInBrowser(address);
     },

@@ -6,7 +6,7 @@ import {
   type Pod,
   refKey,
 } from '../../../../kubernetes/api/index.ts';
-import { outsideAddresses, stateOf, waitsForTrust } from '../../../../why/index.ts';
+import { stateOf, waitsForTrust } from '../../../../why/index.ts';
 import { menuWords } from '../../../protocol/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { sayAll, sayState } from '../../ui/translate-health.ts';
@@ -71,13 +71,7 @@ export function objectLine(
     .filter((part) => part !== '')
     .join(' · ');
   const title = `${kind} ${namespace === undefined ? '' : `${namespace}/`}${ref.name}`;
-  const isBrowsable =
-    source.other === undefined ? outsideAddresses(object, kind).length > 0 : kind === 'Service' || kind === 'Ingress';
-  const words = [
-    ...menuWords(kind),
-    ...(isBrowsable ? ['browsable'] : []),
-    ...(kind === 'Pod' && waitsForTrust(object as Pod) ? ['waitsForTrust'] : []),
-  ];
+  const words = [...menuWords(kind), ...(kind === 'Pod' && waitsForTrust(object as Pod) ? ['waitsForTrust'] : [])];
   return {
     ...leaf(`${parent}/${refKey(ref)}`, name, description, reason?.health ?? state.health, words.join(' ')),
     accessibleLabel: `${kind} ${ref.name} ${description}`.trim(),
