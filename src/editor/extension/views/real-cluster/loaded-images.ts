@@ -2,7 +2,7 @@ import { dockerNameOf } from '../../../../formats/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { LocalCluster } from './local-clusters.ts';
 import { type Command, nameInTool } from './real-programs.ts';
-import type { RealDocker } from './run-terminal.ts';
+import type { RealDocker } from './real-run.ts';
 
 /** Rejects if an image has not reached the cluster. minikube and k3d can exit with 0 after a failed load. */
 export async function checkLoadedImages(

@@ -12,7 +12,7 @@ import type { RunPlan } from './apply-plan.ts';
 import type { Source } from './find-source.ts';
 import type { LocalCluster } from './local-clusters.ts';
 import { dockerEngineChoices, loadCommand, realEnvironment } from './real-programs.ts';
-import { commandText } from './run-terminal.ts';
+import { commandText } from '../terminal/run-terminal.ts';
 
 /** A dialog does not scroll on every system. It has room for so many names of one kind, and so many left-out files. */
 const namesMax = 12;

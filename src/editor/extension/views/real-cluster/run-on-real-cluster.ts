@@ -16,7 +16,7 @@ import { readProject, type RenderTarget } from './read-project.ts';
 import { nameInTool } from './real-programs.ts';
 import { runCompose } from './run-compose.ts';
 import { offerBrowser, provideImages, writeInTerminal } from './run-plan.ts';
-import { inRunTerminal } from './run-terminal.ts';
+import { inRunTerminal } from './real-run.ts';
 import { closeSetupPage, showSetupPage } from './setup-page.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
 import { requireTrust } from '../../ui/require-trust.ts';

@@ -10,7 +10,7 @@ import type { RunPlan } from './apply-plan.ts';
 import { checkLoadedImages } from './loaded-images.ts';
 import type { LocalCluster } from './local-clusters.ts';
 import { buildCommand, loadCommand } from './real-programs.ts';
-import type { RunTerminal } from './run-terminal.ts';
+import type { RealRun } from './real-run.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
 
 /** Builds all images before it loads one, so that a failed build leaves the cluster as it was. */
@@ -18,7 +18,7 @@ export async function provideImages(
   { builds }: RunPlan,
   root: string | undefined,
   cluster: LocalCluster,
-  terminal: RunTerminal,
+  terminal: RealRun,
 ): Promise<void> {
   if (root === undefined || builds.length === 0) return;
   const loader = loadCommand(cluster, 'IMAGE')?.[0];
@@ -45,7 +45,7 @@ export async function provideImages(
 /** Prints a line for each write, and stops at the first failure, which the editor shows on its line. */
 export async function writeInTerminal(
   write: (progress: WriteProgress) => Promise<void>,
-  { print, signal }: RunTerminal,
+  { print, signal }: RealRun,
 ): Promise<void> {
   let hasFailed = false;
   await write({

@@ -1,14 +1,14 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import * as vscode from 'vscode';
-import { labEngineName, messageOf, withoutControls } from '../../../../base/index.ts';
+import { labEngineName, messageOf } from '../../../../base/index.ts';
 import { platform, processGroups } from '../../../../platform/real/systems/index.ts';
-import { quoteCommand } from '../terminal/quote-command.ts';
+import { RunTerminal } from '../terminal/run-terminal.ts';
 import { t } from '../../ui/l10n.ts';
 import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
 
-/** The terminal of one run. It has no shell. */
-export interface RunTerminal {
+/** One run of the user's real programs, in a terminal of its own. */
+export interface RealRun {
   /** Aborts at Ctrl-C, and when the terminal is closed. */
   readonly signal: AbortSignal;
   print(line: string): void;
@@ -24,14 +24,13 @@ export interface RealDocker {
   run(command: Command): Promise<string>;
 }
 
-const controlC = '\x03';
 /** Callers read whole lists, and this is enough for 100,000 images. The terminal also shows what comes after it. */
 const outputLengthMax = 16 * 1024 * 1024;
 
-let last: { readonly terminal: vscode.Terminal; isRunning: boolean } | undefined;
+let last: { readonly terminal: RunTerminal; isRunning: boolean } | undefined;
 
 /** Does some work in view. The terminal stays open until the next run, and shows the error if the work rejects. */
-export async function inRunTerminal<T>(name: string, work: (terminal: RunTerminal) => Promise<T>): Promise<T> {
+export async function inRunTerminal<T>(name: string, work: (run: RealRun) => Promise<T>): Promise<T> {
   if (last?.isRunning) {
     last.terminal.show();
     throw new Error(t('The last run has not ended. Wait for it, or press Ctrl-C in its terminal.'));
@@ -41,20 +40,21 @@ export async function inRunTerminal<T>(name: string, work: (terminal: RunTermina
   const stopping = new AbortController();
   const { signal } = stopping;
   const stop = () => stopping.abort(new vscode.CancellationError());
-  const { terminal, write } = openTerminal(name, stop);
+  const terminal = new RunTerminal(name, stop);
+  terminal.show();
   const current = { terminal, isRunning: true };
   last = current;
   process.once('exit', stop);
   try {
     return await work({
       signal,
-      print: (line) => write(`${withoutControls(line)}\n`),
-      findDocker: (folder, otherPrograms = []) => findDocker(otherPrograms, { folder, write, signal }),
+      print: (line) => terminal.print(line),
+      findDocker: (folder, otherPrograms = []) => findDocker(otherPrograms, { folder, terminal, signal }),
     });
   } catch (error) {
     const isReported = error instanceof vscode.CancellationError;
-    if (!isReported) write(`\x1b[31m${withoutControls(messageOf(error))}\x1b[0m\n`);
-    write(`${t('Stopped. The remaining steps were not run.')}\n`);
+    if (!isReported) terminal.printError(messageOf(error));
+    terminal.print(t('Stopped. The remaining steps were not run.'));
     throw error;
   } finally {
     process.off('exit', stop);
@@ -62,43 +62,10 @@ export async function inRunTerminal<T>(name: string, work: (terminal: RunTermina
   }
 }
 
-/** A command as the user could type it. */
-export function commandText(command: Command): string {
-  const syntax = platform === 'win32' ? 'powershell' : 'posix';
-  const isPlain = (word: string) => platform !== 'win32' && /^[\w./:=-]+$/.test(word);
-  const quoted = (word: string) => quoteCommand([withoutControls(word)], syntax)?.replace(/^& /, '');
-  return command.map((word) => (isPlain(word) ? word : quoted(word))).join(' ');
-}
-
-function openTerminal(name: string, stop: () => void): { terminal: vscode.Terminal; write(text: string): void } {
-  const written = new vscode.EventEmitter<string>();
-  // VS Code drops what is written before it has opened the terminal.
-  let early: string[] | undefined = [];
-  const pty: vscode.Pseudoterminal = {
-    onDidWrite: written.event,
-    open() {
-      written.fire(early?.join('') ?? '');
-      early = undefined;
-    },
-    close: stop,
-    handleInput: (keys) => keys.includes(controlC) && stop(),
-  };
-  const terminal = vscode.window.createTerminal({ name, pty, isTransient: true });
-  terminal.show();
-  return {
-    terminal,
-    write(text) {
-      const lines = text.replace(/\r?\n/g, '\r\n');
-      if (early === undefined) written.fire(lines);
-      else early.push(lines);
-    },
-  };
-}
-
 interface RunOptions {
   readonly folder: string;
   readonly signal: AbortSignal;
-  write(text: string): void;
+  readonly terminal: RunTerminal;
 }
 
 async function findDocker(otherPrograms: readonly string[], options: RunOptions): Promise<RealDocker> {
@@ -128,10 +95,10 @@ async function findDocker(otherPrograms: readonly string[], options: RunOptions)
 async function runCommand(
   command: Command,
   env: NodeJS.ProcessEnv,
-  { folder, signal, write }: RunOptions,
+  { folder, signal, terminal }: RunOptions,
 ): Promise<{ exit: number | string; output: string }> {
   signal.throwIfAborted();
-  write(`\x1b[1m$ ${commandText(command)}\x1b[0m\n`);
+  terminal.printCommand(command);
   const child = spawn(findRealProgram(command[0], env, platform), command.slice(1), {
     ...processGroups.spawnOptions,
     cwd: folder,
@@ -140,10 +107,10 @@ async function runCommand(
     windowsHide: true,
   });
   let output = '';
-  child.stderr.setEncoding('utf8').on('data', write);
+  child.stderr.setEncoding('utf8').on('data', (text: string) => terminal.write(text));
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     if (output.length < outputLengthMax) output += text;
-    write(text);
+    terminal.write(text);
   });
 
   const kill = () => processGroups.signal(child, 'SIGTERM');

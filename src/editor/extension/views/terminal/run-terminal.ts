@@ -1,0 +1,89 @@
+import * as vscode from 'vscode';
+import { type Disposable, withoutControls } from '../../../../base/index.ts';
+import { platform } from '../../../../platform/real/systems/index.ts';
+import { quoteCommand } from './quote-command.ts';
+
+const controlC = '\x03';
+
+/** A terminal without a shell, in which a run prints its steps. It opens at its first use, and again if it was closed. */
+export class RunTerminal implements Disposable {
+  private readonly name: string;
+  private readonly onInterrupt: () => void;
+  private opened: OpenTerminal | undefined;
+
+  /** onInterrupt is called at Ctrl-C, and when the terminal is closed. */
+  constructor(name: string, onInterrupt: () => void) {
+    this.name = name;
+    this.onInterrupt = onInterrupt;
+  }
+
+  /** Opens the terminal again if the user has closed it. Until then, all that is printed is dropped. */
+  open(): void {
+    if (this.opened !== undefined) return;
+    this.opened = openTerminal(this.name, this.onInterrupt, () => {
+      this.opened = undefined;
+      this.onInterrupt();
+    });
+  }
+
+  show(preserveFocus = false): void {
+    this.open();
+    this.opened?.terminal.show(preserveFocus);
+  }
+
+  /** Passes escape sequences on. */
+  write(text: string): void {
+    this.opened?.write(text.replace(/\r?\n/g, '\r\n'));
+  }
+
+  print(line: string): void {
+    this.write(`${withoutControls(line)}\n`);
+  }
+
+  printCommand(command: readonly string[]): void {
+    this.write(`\x1b[1m$ ${commandText(command)}\x1b[0m\n`);
+  }
+
+  printError(line: string): void {
+    this.write(`\x1b[31m${withoutControls(line)}\x1b[0m\n`);
+  }
+
+  dispose(): void {
+    this.opened?.terminal.dispose();
+  }
+}
+
+/** A command as the user could type it. */
+export function commandText(command: readonly string[]): string {
+  const syntax = platform === 'win32' ? 'powershell' : 'posix';
+  const isPlain = (word: string) => platform !== 'win32' && /^[\w./:=-]+$/.test(word);
+  const quoted = (word: string) => quoteCommand([withoutControls(word)], syntax)?.replace(/^& /, '');
+  return command.map((word) => (isPlain(word) ? word : quoted(word))).join(' ');
+}
+
+interface OpenTerminal {
+  readonly terminal: vscode.Terminal;
+  write(text: string): void;
+}
+
+function openTerminal(name: string, onControlC: () => void, close: () => void): OpenTerminal {
+  const written = new vscode.EventEmitter<string>();
+  // VS Code drops what is written before it has opened the terminal.
+  let early: string[] | undefined = [];
+  const pty: vscode.Pseudoterminal = {
+    onDidWrite: written.event,
+    open() {
+      written.fire(early?.join('') ?? '');
+      early = undefined;
+    },
+    close,
+    handleInput: (keys) => keys.includes(controlC) && onControlC(),
+  };
+  return {
+    terminal: vscode.window.createTerminal({ name, pty, isTransient: true }),
+    write(text) {
+      if (early === undefined) written.fire(text);
+      else early.push(text);
+    },
+  };
+}
