@@ -178,6 +178,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   'tools/project': [
     'tools/project/apply',
     'why',
+    'why/keeper',
     'tools/shared',
     'tools/kubectl',
     'tools/helm',

@@ -11,3 +11,4 @@ export * from './workflow-agent.ts';
 export * from './workflow.ts';
 export * from './project-source.ts';
 export type * from './run.ts';
+export * from './run-answers.ts';

@@ -1,5 +1,5 @@
 import type { Message } from '../../base/index.ts';
-import type { SourcePlace } from '../origin.ts';
+import type { SourcePlace } from '../index.ts';
 import type { AppliedObject } from './applied-sources.ts';
 import type { ProjectSource } from './project-source.ts';
 
@@ -13,6 +13,17 @@ export interface RunRequest {
   readonly start?: string | undefined;
   /** Asks for the sources again, although some are remembered. */
   readonly choosesAgain?: boolean | undefined;
+  /** The targets that the user has chosen in the editor. The question about the sources preselects them. */
+  readonly targets?: readonly ProjectSource[] | undefined;
+  /** What a command line says about the sources. With it, a folder that has only one source needs no question. */
+  readonly given?: GivenSources | undefined;
+}
+
+/** `[[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…` */
+export interface GivenSources {
+  readonly paths: readonly { readonly path: string; readonly release?: string | undefined }[];
+  readonly namespace?: string | undefined;
+  readonly valuesFiles: readonly string[];
 }
 
 /** What a run tells while it works. */

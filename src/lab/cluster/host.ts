@@ -35,6 +35,7 @@ import { LessonContainers } from './lesson-containers.ts';
 import { type OnOpen, openInOrder } from './open-in-order.ts';
 import { AppliedFiles } from './applied-files.ts';
 import { AppliedSources } from './applied-sources.ts';
+import { RunAnswers } from './run-answers.ts';
 import { RecentCommands } from './recent-commands.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
 import { LabTrustHold } from './trust-hold.ts';
@@ -341,6 +342,8 @@ async function serveHttps(
   const audit = openAudit(options, onOpen);
   const sources = await AppliedSources.open(options.persistent ? world.disk : undefined);
   onOpen(() => sources.saved);
+  const answers = await RunAnswers.open(options.persistent ? world.disk : undefined, options.log);
+  onOpen(() => answers.saved);
   const http = await listenAsBefore(world.disk, options, (wanted) =>
     startHttpServer({
       apiServer: cluster.apiServer,
@@ -353,7 +356,7 @@ async function serveHttps(
       kubelets: cluster.kubelets,
       dialer: cluster.network,
       portForwards,
-      privateLists: [new RecentCommands(world.clock), new AppliedFiles((file) => sources.add(file)), sources],
+      privateLists: [new RecentCommands(world.clock), new AppliedFiles((file) => sources.add(file)), sources, answers],
       dialFromComputer: createDialFromComputer(cluster, docker),
       version,
       ...(outbound === undefined ? {} : { outbound }),

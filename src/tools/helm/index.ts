@@ -68,6 +68,7 @@ export {
   plainItems,
 } from './release/objects.ts';
 export type { Cluster, Manner, Release, StoredValuesFile } from './release/release.ts';
+export { nameProblem as releaseNameProblem } from './release/release.ts';
 export { pendingRevision } from './release/revision.ts';
 export { historyOf, saveRevision } from './release/secret-storage.ts';
 export { uninstall } from './release/uninstall.ts';

@@ -51,7 +51,8 @@ export function sourcesIn(listed: ProjectFiles, folder: string): readonly Projec
   return kustomizationSources(listed, [...new Set(users)]);
 }
 
-const manifestFolderName = /(^|[._-])(k8s|kube|kubernetes|manifests?|deploy)($|[._-])/i;
+/** Such as k8s, deploy and kubernetes-manifests. */
+export const manifestFolderName = /(^|[._-])(k8s|kube|kubernetes|manifests?|deploy)($|[._-])/i;
 
 /**
  * A plain manifest with the others of its app. Subfolders count only below a sign of one project, since elsewhere they
@@ -86,18 +87,19 @@ function kustomizationSources(listed: ProjectFiles, found: readonly ProjectFile[
 }
 
 /** The charts that are no subcharts. */
-function topCharts({ paths, files }: ProjectFiles): readonly ProjectFile[] {
+export function topCharts({ paths, files }: ProjectFiles): readonly ProjectFile[] {
   const charts = files.filter(({ type }) => type === 'chart');
   const isSubchart = ({ file }: ProjectFile): boolean =>
     charts.some((outer) => isInFolder(paths, paths.join(outer.folder, 'charts'), file));
   return charts.filter((each) => !isSubchart(each));
 }
 
-const chartAround = (listed: ProjectFiles, path: string): ProjectFile | undefined =>
+/** The chart that has a path, or whose subchart has it. */
+export const chartAround = (listed: ProjectFiles, path: string): ProjectFile | undefined =>
   topCharts(listed).findLast(({ folder }) => isInFolder(listed.paths, folder, path));
 
 /** A chart with its own values, and then with each other values file beside them. */
-function chartSources(listed: ProjectFiles, chart: ProjectFile): readonly ChartSource[] {
+export function chartSources(listed: ProjectFiles, chart: ProjectFile): readonly ChartSource[] {
   const others = listed.files.filter(
     ({ type, folder, file }) => type === 'values' && folder === chart.folder && nameOfPath(file) !== 'values.yaml',
   );
@@ -111,7 +113,7 @@ function chartSource(chart: ProjectFile, valuesFiles: readonly string[]): ChartS
 }
 
 /** The manifests that no chart or kustomization has. */
-function plainManifests(listed: ProjectFiles): readonly ProjectFile[] {
+export function plainManifests(listed: ProjectFiles): readonly ProjectFile[] {
   const owners = listed.files.filter(({ type }) => type === 'chart' || type === 'kustomize');
   return listed.files.filter(
     ({ type, file }) =>

@@ -1,5 +1,6 @@
 export { withTexts } from './edited-files.ts';
 export { foldersUpToRoot, manifestsAround, sourcesIn, sourcesOfFile } from './find-sources.ts';
+export { ownObjects, releaseSelector, releasesOf } from './live-candidates.ts';
 export { indexOfLive, type LiveOrigin, originOfLiveField } from './live-origin.ts';
 export { listNearbyFiles, rootAround } from './nearby-files.ts';
 export { comparablePath, isInFolder, isSamePath, nameOfPath, namesBelow } from './paths.ts';

@@ -24,3 +24,18 @@ export const isInFolder = (paths: Paths, folder: string, path: string): boolean 
 
 /** The last name of a path. */
 export const nameOfPath = (path: string): string => path.split(/[\\/]/).at(-1) ?? '';
+
+/** The nearest folder that holds all these folders. */
+export function commonFolder(paths: Paths, first: string, ...others: readonly string[]): string {
+  const parent = paths.resolve(first, '..');
+  const holdsAll = others.every((each) => isInFolder(paths, first, each));
+  return holdsAll || parent === first ? first : commonFolder(paths, parent, ...others);
+}
+
+/** The way from a folder to a path, with `/` on every system. A path on another drive stays as it is. */
+export function relativePath(paths: Paths, folder: string, path: string): string {
+  const top = commonFolder(paths, folder, path);
+  const down = namesBelow(paths, top, path);
+  if (down === undefined) return path;
+  return [...(namesBelow(paths, top, folder) ?? []).map(() => '..'), ...down].join('/') || '.';
+}

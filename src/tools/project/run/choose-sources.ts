@@ -1,0 +1,253 @@
+import { jsonEqual, type Message, message, MessageError } from '../../../base/index.ts';
+import type {
+  ChartSource,
+  GivenSources,
+  ProjectSource,
+  RunEvent,
+  RunQuestion,
+  RunRequest,
+} from '../../../formats/messages/index.ts';
+import type { Client } from '../../../kubernetes/client/index.ts';
+import type { Files } from '../../shared/index.ts';
+import { chartAround, chartSources } from '../find-sources.ts';
+import { kustomizationsOf } from '../kustomization-users.ts';
+import { commonFolder, isInFolder, isSamePath, nameOfPath, relativePath } from '../paths.ts';
+import { listProjectFiles, type ProjectFiles } from '../project-files.ts';
+import { renderSource } from '../render-source.ts';
+import type { RunMemory } from './run-memory.ts';
+import {
+  type Candidates,
+  candidatesAround,
+  isSameSource,
+  placeOfSource,
+  purposeOfSource,
+  sourcesUsing,
+} from './sources/candidates.ts';
+import { withGivenFlags } from './sources/command-line.ts';
+import { manifestSetsIn } from './sources/manifest-sets.ts';
+import { offerSources } from './sources/offer-sources.ts';
+import { appFolderOf, buildFolderOf } from './sources/project-folders.ts';
+import { recallSources, refreshSource, rememberSources } from './sources/remembered-sources.ts';
+import { appNamespaceOf, findLiveSources, readSourceFacts } from './sources/source-facts.ts';
+
+/** What choosing needs of the computer and the lab. */
+export interface SourcesHost {
+  readonly files: Files;
+  readonly client: Client;
+  readonly memory: RunMemory;
+}
+
+/** How choosing talks to the user. `ask` resolves with undefined for cancel. */
+export interface SourcesDialog {
+  ask(question: RunQuestion): Promise<unknown>;
+  onEvent(event: RunEvent): void;
+}
+
+/** What a run applies. */
+export interface ChosenSources {
+  /** The app's folder, with its files. In a workspace with several apps it lies below the request's root. */
+  readonly project: ProjectFiles;
+  /** In the order in which they are applied. Never empty. */
+  readonly sources: readonly ProjectSource[];
+}
+
+interface Choosing extends SourcesHost, SourcesDialog {
+  readonly request: RunRequest;
+  readonly listed: ProjectFiles;
+}
+
+/**
+ * Decides the sources of a run: those that the request names, or that are remembered, or else the user's answer.
+ * Resolves with undefined if the user cancels. Rejects with a MessageError if there is nothing to run.
+ */
+export async function chooseSources(
+  host: SourcesHost,
+  request: RunRequest,
+  { ask, onEvent }: SourcesDialog,
+): Promise<ChosenSources | undefined> {
+  const { files, client, memory } = host;
+  const { root, given } = request;
+  const start = request.start ?? given?.paths[0]?.path ?? request.sources?.[0]?.folder ?? root;
+  const listed = await listProjectFiles(files, root, { wanted: start });
+  const choosing = { files, client, memory, ask, onEvent, request, listed };
+  const chosen =
+    request.sources ?? (await (given?.paths.length ? chooseByPaths(choosing, given) : chooseAround(choosing, start)));
+  const [first, ...others] = chosen ?? [];
+  if (chosen === undefined || first === undefined) return undefined;
+
+  const apps = others.map(({ folder }) => appFolderOf(listed, folder));
+  const folder = buildFolderOf(listed, commonFolder(files, appFolderOf(listed, first.folder), ...apps));
+  return {
+    project: { ...listed, root: folder, files: listed.files.filter(({ file }) => isInFolder(files, folder, file)) },
+    sources: given === undefined ? chosen : withGivenFlags(files, chosen, given),
+  };
+}
+
+type Choice = Promise<readonly ProjectSource[] | undefined>;
+
+async function chooseByPaths(choosing: Choosing, { paths, namespace }: GivenSources): Choice {
+  const sources: ProjectSource[] = [];
+  for (const { path, release } of paths) {
+    const named = sourceAt(choosing.listed, path);
+    const found = named === undefined ? await chooseBelow(choosing, path) : [named];
+    if (found === undefined) return undefined;
+    if (release !== undefined && found.filter(({ type }) => type === 'chart').length !== 1)
+      throw new MessageError(message('Only a chart has a release name, and {0} is not one.', shown(choosing, path)));
+    for (const each of found) {
+      const source = each.type === 'chart' && release !== undefined ? { ...each, release } : each;
+      if (source.type === 'chart' || !sources.some((other) => isSameSource(other, source))) sources.push(source);
+    }
+  }
+  const isOpen = ({ type, namespace: own }: ProjectSource): boolean =>
+    type === 'chart' && (namespace ?? own) === undefined;
+  return lendNamespace(choosing, mergeReleases(sources), isOpen);
+}
+
+/** The source that a path names beyond doubt, even if it is a base. */
+function sourceAt(listed: ProjectFiles, path: string): ProjectSource | undefined {
+  const kustomization = kustomizationsOf(listed).find(({ file, folder }) =>
+    [file, folder].some((each) => isSamePath(each, path)),
+  );
+  if (kustomization !== undefined) return { type: 'kustomization', folder: kustomization.folder };
+  const users = sourcesUsing(listed, path);
+  const chart = chartAround(listed, path);
+  if (chart !== undefined) return users.length === 1 ? users[0] : chartSources(listed, chart)[0];
+
+  const own = listed.files.find(({ file }) => isSamePath(file, path));
+  const isPlain = own?.type === 'manifests' && users.every(({ type }) => type === 'manifests');
+  return isPlain ? { type: 'manifests', folder: own.folder, files: [own.file] } : undefined;
+}
+
+/** A path stands only for what is below it. One without sources, such as a Dockerfile, stands for its app. */
+function chooseBelow(choosing: Choosing, path: string): Choice {
+  const { listed } = choosing;
+  const users = sourcesUsing(listed, path);
+  const all = users.length > 0 ? users : manifestSetsIn(listed, path, true);
+  if (all.length === 0) return chooseAround(choosing, path);
+  const isFile = listed.files.some(({ file }) => isSamePath(file, path));
+  const folder = isFile ? listed.paths.resolve(path, '..') : path;
+  return chooseAmong(choosing, { folder, all, started: all, pointed: [] });
+}
+
+async function chooseAround(choosing: Choosing, start: string): Choice {
+  const candidates = candidatesAround(choosing.listed, start);
+  if (candidates.all.length === 0) throw new MessageError(nothingToRun(choosing, start));
+  return chooseAmong(choosing, candidates);
+}
+
+async function chooseAmong(choosing: Choosing, candidates: Candidates): Choice {
+  const { files, request, listed } = choosing;
+  const answer = await recallSources(choosing, candidates.folder);
+  const today = await Promise.all(answer.map((source) => refreshSource(files, listed, candidates, source)));
+  const remembered = today.filter((source) => source !== undefined);
+  const gone = answer.filter((_, at) => today[at] === undefined);
+  if (gone.length === 0 && !request.choosesAgain && fitsStart(candidates, remembered)) {
+    if (!jsonEqual(answer, remembered)) await rememberNewFiles(choosing, candidates.folder, remembered);
+    return remembered;
+  }
+
+  for (const source of gone)
+    choosing.onEvent({
+      type: 'note',
+      text: message(
+        '{0} was a source of the last run, and is gone or has changed.',
+        shown(choosing, placeOfSource(source)),
+      ),
+    });
+  const needsNoQuestion = request.given !== undefined && !request.choosesAgain && gone.length === 0;
+  const only = needsNoQuestion ? onlySource(listed, candidates) : undefined;
+  return only === undefined
+    ? askForSources(choosing, candidates, { remembered, isAnswerWhole: gone.length === 0 })
+    : [only];
+}
+
+/** A file with a mistake hides which others are its alternatives, so such a set is not stored. */
+async function rememberNewFiles(choosing: Choosing, folder: string, sources: readonly ProjectSource[]): Promise<void> {
+  const sets = sources.filter(({ type }) => type === 'manifests');
+  const renderings = await Promise.all(sets.map((source) => renderSource({ files: choosing.files }, source)));
+  if (!renderings.some((each) => 'failure' in each)) await rememberSources(choosing, folder, sources);
+}
+
+/** False if the user has started at a source that the answer lacks, such as another overlay. */
+function fitsStart({ started }: Candidates, remembered: readonly ProjectSource[]): boolean {
+  const covers = (known: ProjectSource, own: ProjectSource): boolean =>
+    known.type === 'chart' && own.type === 'chart'
+      ? isSamePath(known.folder, own.folder) && own.valuesFiles.every((file) => known.valuesFiles.includes(file))
+      : isSameSource(known, own);
+  return remembered.some((known) => started.length === 0 || started.some((own) => covers(known, own)));
+}
+
+/** A chart counts once, with its own values, and examples don't count. Production is never taken unasked. */
+function onlySource(listed: ProjectFiles, { folder, all }: Candidates): ProjectSource | undefined {
+  const [only, other] = all.filter(
+    (each) =>
+      purposeOfSource(listed, folder, each) !== 'example' &&
+      (all.length === 1 || each.type !== 'chart' || each.valuesFiles.length === 0),
+  );
+  return only && other === undefined && purposeOfSource(listed, folder, only) === undefined ? only : undefined;
+}
+
+async function askForSources(
+  choosing: Choosing,
+  candidates: Candidates,
+  earlier: { readonly remembered: readonly ProjectSource[]; readonly isAnswerWhole: boolean },
+): Choice {
+  const { files, client, request, listed } = choosing;
+  const facts = await Promise.all(candidates.all.map((source) => readSourceFacts(files, source)));
+  const live = await findLiveSources(files, client, facts);
+  const { found, chosen, lent } = offerSources(listed, {
+    candidates,
+    facts,
+    ...earlier,
+    targets: request.targets ?? [],
+    live,
+  });
+  const namespace = request.given?.namespace;
+  const offered = namespace === undefined ? found : found.map((source) => ({ ...source, namespace }));
+  const answer = (await choosing.ask({ type: 'sources', found: offered, chosen })) as
+    | readonly ProjectSource[]
+    | undefined;
+  if (answer === undefined || answer.length === 0) return undefined;
+
+  // The user may have taken another overlay than the one whose namespace the charts were offered.
+  const isStillLent = (source: ProjectSource): boolean =>
+    namespace === undefined &&
+    source.namespace === lent.namespace &&
+    lent.charts.some((chart) => source.type === 'chart' && isSamePath(chart.folder, source.folder));
+  const sources = await lendNamespace(choosing, mergeReleases(answer), isStillLent);
+  await rememberSources(choosing, candidates.folder, sources);
+  return sources;
+}
+
+/** Puts these charts into the namespace of the other sources, where their Services are expected. */
+async function lendNamespace(
+  { files }: Choosing,
+  sources: readonly ProjectSource[],
+  borrows: (source: ProjectSource) => boolean,
+): Promise<readonly ProjectSource[]> {
+  const lenders = sources.filter(({ type }) => type !== 'chart');
+  if (lenders.length === 0 || !sources.some(borrows)) return sources;
+  const namespace = appNamespaceOf(await Promise.all(lenders.map((source) => readSourceFacts(files, source))));
+  return sources.map((source) => (borrows(source) ? { ...source, namespace } : source));
+}
+
+/** A release that is there twice, with different values files, gets them all. */
+function mergeReleases(sources: readonly ProjectSource[]): readonly ProjectSource[] {
+  return sources.flatMap((source): readonly ProjectSource[] => {
+    if (source.type !== 'chart') return [source];
+    const same = sources.filter((each) => each.type === 'chart').filter((each) => isSameRelease(each, source));
+    return same[0] === source
+      ? [{ ...source, valuesFiles: [...new Set(same.flatMap((each) => each.valuesFiles))] }]
+      : [];
+  });
+}
+
+const isSameRelease = (one: ChartSource, other: ChartSource): boolean =>
+  isSamePath(one.folder, other.folder) && one.release === other.release && one.namespace === other.namespace;
+
+function nothingToRun(choosing: Choosing, start: string): Message {
+  return message('Found no manifests, kustomization, chart or Dockerfile for {0}.', shown(choosing, start));
+}
+
+const shown = ({ files, listed }: Choosing, path: string): string =>
+  isSamePath(listed.root, path) ? nameOfPath(path) : relativePath(files, listed.root, path);
