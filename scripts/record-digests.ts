@@ -21,6 +21,7 @@ const blobs: Blobs = {
   get: async (digest) => stored.get(digest) ?? new Uint8Array(),
   sizeOf: (digest) => stored.get(digest)?.length,
   digests: () => [...stored.keys()],
+  release: () => undefined,
   keepOnly: async () => undefined,
   async put(source) {
     const chunks: Uint8Array[] = [];

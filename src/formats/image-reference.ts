@@ -1,4 +1,4 @@
-import { shortText } from '../base/index.ts';
+import { registryMirrors, shortText } from '../base/index.ts';
 
 /** A pull failed. The message of `NotFound` lists what the registry has. */
 export class ImageError extends Error {
@@ -126,4 +126,11 @@ export function dockerNameOf(image: string): string {
     if (error instanceof ImageError) return image;
     throw error;
   }
+}
+
+/** The short name of an image's repository, without a mirror. The tag may be a variable. */
+export function originalRepositoryOf(image: string): string {
+  const withoutTag = (name: string) => name.replace(/[:@].*/, '');
+  const mirror = Object.entries(registryMirrors).find(([start]) => image.startsWith(start));
+  return withoutTag(dockerNameOf(withoutTag(mirror ? image.replace(...mirror) : image)));
 }

@@ -9,7 +9,7 @@ export * from './go-flags.ts';
 export * from './go-json.ts';
 export * from './go-struct.ts';
 export * from './go-url.ts';
-export { builtImageName, hasBuildSuffix, withoutBuildSuffix } from './build-tag.ts';
+export * from './build-tag.ts';
 export * from './image-reference.ts';
 export * from './ipv4.ts';
 export { type OwnImage, ownImageIn, withOwnImage } from './own-images.ts';

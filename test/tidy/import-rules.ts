@@ -180,6 +180,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
     'why',
     'why/keeper',
     'tools/shared',
+    'tools/docker',
     'tools/kubectl',
     'tools/helm',
     'formats/messages',

@@ -26,6 +26,16 @@ export interface GivenSources {
   readonly valuesFiles: readonly string[];
 }
 
+/** Where an image comes from, as the user has said it. */
+export interface ImageChoice {
+  /** Without a tag it stands for all tags. */
+  readonly image: string;
+  /** Undefined: the image is pulled. */
+  readonly dockerfile?: string | undefined;
+  /** The Compose service whose `build` counts, if several use that Dockerfile. */
+  readonly service?: string | undefined;
+}
+
 /** What a run tells while it works. */
 export type RunEvent =
   /** A step begins. `command` is what the user could have typed for it. */

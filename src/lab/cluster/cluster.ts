@@ -83,6 +83,8 @@ export interface Cluster {
    * is on.
    */
   startNode(name: string): void;
+  /** Removes the image with this long name from all nodes. */
+  removeImage(name: string): void;
   /** Stops every component and leaves no timer, listener or process. The caller closes a store that it has given. */
   stop(): Promise<void>;
 }
@@ -237,6 +239,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     ready,
     stopNode: machines.stop,
     startNode: machines.start,
+    removeImage: machines.removeImage,
     async stop() {
       isStopping = true;
       await machines.stopAll();

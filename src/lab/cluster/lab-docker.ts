@@ -63,11 +63,12 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     });
   };
   const open = async () => {
-    const { clock } = await options.cluster;
+    const { clock, removeImage } = await options.cluster;
     const opened = await loadEngine({
       ...options,
       onObservation,
       onFailedBuild: (failedBuild) => engines.set([{ object: { ...object, ...(failedBuild && { failedBuild }) } }]),
+      onBuildRemoved: removeImage,
       openFolder: openMachineFolder,
       sleep: (delayMs) => clock.sleep(delayMs),
     });

@@ -53,6 +53,8 @@ export interface Machines {
   applyDamage(next: Damage): void;
   /** Shows the pods of the control planes that run now. A write may fail during an election, so it looks again later. */
   showPlanes(): void;
+  /** Removes the image with this long name from all nodes, also from those that are off. */
+  removeImage(name: string): void;
   /** Kills a container of the pod as if its memory were full. Returns the container's name, if one was running. */
   fillMemory(pod: Pod): string | undefined;
 }
@@ -143,6 +145,10 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     configs,
     reconnect() {
       for (const { running } of machines.values()) if (running?.service.isActive) running.service.kubelet?.reconnect();
+    },
+    removeImage(name) {
+      for (const { images, running } of machines.values())
+        if (images.delete(name)) running?.service.kubelet?.reportStatus();
     },
     running: () => withActiveKubelet(machines),
     podInputs: () => podInputsOf(machines),

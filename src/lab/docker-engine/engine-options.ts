@@ -25,6 +25,8 @@ export interface EngineOptions {
   onObservation?(): void;
   /** Called when a build has failed, and with undefined when that is over. */
   onFailedBuild?(build: FailedBuild | undefined): void;
+  /** Called with the long name of a build of *Run in the Lab* that the nodes must forget. */
+  onBuildRemoved?(name: string): void;
   log(line: string): void;
 }
 

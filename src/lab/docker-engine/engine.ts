@@ -11,6 +11,7 @@ import { openBlobs } from './files/blobs.ts';
 import { SaveRetries } from './files/save-retries.ts';
 import { Hub } from './images/hub-registry.ts';
 import { LocalImages } from './images/local-images.ts';
+import { RunBuilds } from './images/run-builds.ts';
 import { blobsOf, ImageFormat } from './images/oci-image.ts';
 import { migrateEngineFolder } from './migrations/migrate.ts';
 import { NamedVolumes } from './named-volumes.ts';
@@ -36,6 +37,7 @@ export interface Engine {
   readonly format: ImageFormat;
   readonly hub: Hub;
   readonly images: LocalImages;
+  readonly runBuilds: RunBuilds;
   readonly containers: ContainerList;
   readonly volumes: NamedVolumes;
   readonly bridges: Bridges;
@@ -83,6 +85,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const usedBlobs = () => new Set([...images.byId.values(), ...hub.pushed.values()].flatMap(blobsOf));
   const engine: Engine = {
     ...{ around, format, hub, images, containers, bridges, taskImages, pastEvents },
+    runBuilds: new RunBuilds(() => engine),
     volumes: new NamedVolumes(around, await tables.open('volumes.json')),
     saveRetries: new SaveRetries(world.clock, world.disk.reserve.createReservation()),
     runtime: createRuntime({

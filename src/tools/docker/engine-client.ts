@@ -24,6 +24,7 @@ export interface EngineCall {
   /** Bytes are a tar archive. Everything else is sent as JSON. */
   readonly body?: object | undefined;
   readonly headers?: Readonly<Record<string, string>>;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** The version of the Engine API that this client speaks. */
@@ -80,7 +81,11 @@ export class EngineClient {
   }
 
   /** Resolves when the headers of the answer have arrived. */
-  async open(method: string, path: string, { query = {}, body, headers }: EngineCall = {}): Promise<HttpAnswer> {
+  async open(
+    method: string,
+    path: string,
+    { query = {}, body, headers, signal }: EngineCall = {},
+  ): Promise<HttpAnswer> {
     const server = await this.address();
     this.http ??= this.machine.connect(server);
     const isArchive = body instanceof Uint8Array;
@@ -91,6 +96,7 @@ export class EngineClient {
         path: targetOf(path, query),
         headers: { 'content-type': isArchive ? 'application/x-tar' : 'application/json', ...toNodes, ...headers },
         ...(body === undefined ? {} : { body: isArchive ? body : JSON.stringify(body) }),
+        ...(signal && { signal }),
       })
       .catch((error: unknown) => {
         throw error instanceof ConnectionError ? new Error(`error during connect: ${error.message}`) : error;
@@ -106,6 +112,13 @@ export class EngineClient {
     } catch (error) {
       throw error instanceof UpgradeRefused ? new DaemonError(error.status, error.body) : error;
     }
+  }
+
+  /** Closes the connections. The next request looks for the engine again. */
+  disconnect(): void {
+    this.http?.dispose();
+    this.http = undefined;
+    this.server = undefined;
   }
 
   private address(): Promise<ServerAddress> {

@@ -9,10 +9,12 @@ export {
   EngineClient,
   ifFound,
   loadIntoNodesVariable,
+  readAnswer,
   readJsonAnswer,
   streamLines,
 } from './engine-client.ts';
-export { packEntries } from './input/pack-files.ts';
+export { type ListedContext, listContext } from './input/pack-context.ts';
+export { type ListedEntry, packEntries, readEntries } from './input/pack-files.ts';
 export { findEngine, findLabAccess, type LabAccess } from './lab-engine.ts';
 export { createDockerMachine } from './node/docker-machine.ts';
 export { outputFrames } from './output/container-streams.ts';
@@ -23,6 +25,9 @@ export { runDocker } from './run-docker.ts';
 export { checkComposeFile } from './compose/check-file.ts';
 export type { Form } from './compose/check-form.ts';
 export { writtenFileForm } from './compose/compose-schema.ts';
+
+// A project's images are built as its Compose file says.
+export { type ComposeBuild, readComposeBuilds } from './compose/compose-builds.ts';
 
 // Helm uses the lab's registry, and its logins.
 export { dockerVariables } from './installed-docker.ts';

@@ -70,7 +70,7 @@ export {
 export type { Cluster, Manner, Release, StoredValuesFile } from './release/release.ts';
 export { nameProblem as releaseNameProblem } from './release/release.ts';
 export { pendingRevision } from './release/revision.ts';
-export { historyOf, saveRevision } from './release/secret-storage.ts';
+export { historyOf, releaseInSecret, saveRevision } from './release/secret-storage.ts';
 export { uninstall } from './release/uninstall.ts';
 export { baseOfUpgrade, upgrade } from './release/upgrade-and-rollback.ts';
 export { readValuesFiles } from './release/values-files.ts';

@@ -133,6 +133,8 @@ export interface FileFacts {
   readonly sizeBytes: number;
   readonly mode: number;
   readonly modifiedMs: number;
+  /** The time of the last change, which no program can set. Only a real disk has it. */
+  readonly changedMs?: number;
 }
 
 /** A server's address, with the certificates for TLS as PEM: its authority's, and ours. */

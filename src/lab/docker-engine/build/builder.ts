@@ -54,6 +54,8 @@ export interface BuildRequest {
   readonly progress: Progress;
   /** Resolves when the client is gone. */
   readonly closed: Promise<void>;
+  /** Set for *Run in the Lab*, whose steps may be removed later. Returns the name that takes the place of `tags`. */
+  readonly recordRun?: (image: LocalImage, stageIds: readonly string[]) => ImageReference;
 }
 
 /** What is built between one FROM and the next. */
@@ -67,12 +69,14 @@ interface Stage {
 
 /** Builds an image as Docker's classic builder does: each instruction makes an image from the one before. */
 export class Builder {
+  readonly request: BuildRequest;
   /** The instruction that runs, or that has failed. */
   instruction: Instruction | undefined;
   /** The end of what its command has written. */
   output = '';
+  /** True once the client is gone. */
+  isCancelled = false;
   private readonly engine: Engine;
-  private readonly request: BuildRequest;
   private readonly stages: Stage[] = [];
   /** The ARGs before the first FROM. */
   private readonly firstArgs = new Map<string, string>(platformArgs);
@@ -84,6 +88,12 @@ export class Builder {
   constructor(engine: Engine, request: BuildRequest) {
     this.engine = engine;
     this.request = request;
+    void request.closed.then(() => (this.isCancelled = true));
+  }
+
+  /** The id of the latest step of each stage. */
+  get stageIds(): readonly string[] {
+    return this.stages.flatMap(({ image }) => image?.id ?? []);
   }
 
   /** Throws DockerError. */
@@ -92,6 +102,7 @@ export class Builder {
     removeIgnored(this.request);
     this.engine.images.lastBuild = this.results;
     for (const [index, instruction] of instructions.entries()) {
+      if (this.isCancelled) refuse(499, 'context canceled');
       this.instruction = instruction;
       this.output = '';
       await this.say(`Step ${index + 1}/${instructions.length} : ${instruction.text}`);
@@ -113,10 +124,11 @@ export class Builder {
     const unused = [...this.request.args.keys()].filter((name) => !this.declared.has(name) && !/_proxy$/i.test(name));
     if (unused.length > 0)
       await this.say(`[Warning] One or more build-args [${unused.sort().join(' ')}] were not consumed`);
-    await this.engine.images.add(image, this.request.tags);
+    const tags = this.request.recordRun ? [this.request.recordRun(image, this.stageIds)] : this.request.tags;
+    await this.engine.images.add(image, tags);
     await this.request.progress({ aux: { ID: image.id } });
     await this.say(`Successfully built ${shortId(image.id)}`);
-    for (const { name } of this.request.tags) await this.say(`Successfully tagged ${familiarName(name)}`);
+    for (const { name } of tags) await this.say(`Successfully tagged ${familiarName(name)}`);
     return image;
   }
 
@@ -174,6 +186,7 @@ export class Builder {
       : undefined;
     if (cached !== undefined) {
       stage.image = cached;
+      if (cached.isOfRun && !this.request.recordRun) images.byId.set(cached.id, { ...cached, isOfRun: false });
       if (!this.results.has(cached.id)) this.results.set(cached.id, 'cached'); // an earlier stage may have built it
       return this.say(' ---> Using cache');
     }
@@ -200,7 +213,12 @@ export class Builder {
     const created = timeText(around.world.clock.nowMs());
     const image = await format.extend(base, { created, createdBy: text, config, changes });
     this.results.set(image.id, 'built');
-    stage.image = await images.add({ ...image, parent: base?.id, cacheKey });
+    stage.image = await images.add({
+      ...image,
+      parent: base?.id,
+      cacheKey,
+      ...(this.request.recordRun && { isOfRun: true }),
+    });
   }
 
   /** Runs a command in a container, and returns what it has changed. */

@@ -13,30 +13,28 @@ import { CommandFailed } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
 import { listFiles } from '../files/list-files.ts';
 import type { LocalImage } from '../images/local-images.ts';
-import { Builder, type BuildRequest } from './builder.ts';
+import type { Builder, BuildRequest } from './builder.ts';
 
 const textLengthMax = 4096;
 const lineLengthMax = 1024;
 const filesMax = 40;
 
 /** Builds an image, and keeps the engine's last failed build true. folder: the build context, if the client names it. */
-export async function buildAndRecord(engine: Engine, request: BuildRequest, folder?: string): Promise<LocalImage> {
+export async function buildAndRecord(engine: Engine, builder: Builder, folder?: string): Promise<LocalImage> {
+  const { request } = builder;
   const { context, dockerfile: dockerfileName } = request;
   const tags = request.tags.map(({ name }) => familiarName(name));
   // The builder removes these two files if they are ignored.
   const dockerfile = startOfFile(request, dockerfileName) ?? '';
   const ignoreRules = startOfFile(request, '.dockerignore');
-  const builder = new Builder(engine, request);
-  let isCancelled = false;
-  void request.closed.then(() => (isCancelled = true));
 
   try {
-    const image = await builder.build();
+    const image = await engine.runBuilds.holdSteps(() => builder.build());
     const last = engine.failedBuild;
     if (last && isRebuild(last, tags, folder, dockerfileName)) setFailedBuild(engine, undefined);
     return image;
   } catch (error) {
-    if (isCancelled) throw error;
+    if (builder.isCancelled) throw error;
     const mask = createMasker({ values: privateValuesOf(request) });
     const files = listFiles(context.rootVolume.root);
     const { instruction, output } = builder;

@@ -1,6 +1,6 @@
 import { closest, serverText } from '../../../base/index.ts';
 import { DamagedTextError, lineComments, refuseDamagedScript, refuseDamagedText } from '../../../formats/index.ts';
-import { refuse } from '../docker-error.ts';
+import { ParseError, refuse } from '../docker-error.ts';
 
 /** The length of a Dockerfile, and of a line after its variables were replaced. */
 export const dockerfileBytesMax = 64 * 1024;
@@ -83,7 +83,7 @@ function asParseError(check: () => void): void {
     check();
   } catch (error) {
     if (!(error instanceof DamagedTextError)) throw error;
-    refuse(400, `dockerfile parse error on line ${error.mark.line + 1}: ${error.problem}`);
+    throw new ParseError(error.mark.line + 1, error.problem);
   }
 }
 
@@ -91,7 +91,9 @@ type Lines = Iterator<[number, string], undefined>;
 
 /** Takes the lines of its here-documents from `following`. */
 function parseInstruction(text: string, line: number, following: Lines): Instruction {
-  const wrong = (words: string) => refuse(400, `dockerfile parse error on line ${line}: ${words}`);
+  const wrong = (words: string): never => {
+    throw new ParseError(line, words);
+  };
   let [word, rest] = firstWord(text);
   const name = word.toUpperCase();
   if (name === 'ONBUILD') wrong(serverText('the lab does not have ONBUILD'));

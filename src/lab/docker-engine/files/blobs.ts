@@ -23,6 +23,8 @@ export interface Blobs {
   get(digest: string): Promise<Uint8Array>;
   sizeOf(digest: string): number | undefined;
   digests(): readonly string[];
+  /** Lets `keepOnly` remove these blobs although they are new, until they are put again. */
+  release(digests: readonly string[]): void;
   /** Removes all other blobs. */
   keepOnly(digests: ReadonlySet<string>): Promise<void>;
 }
@@ -69,6 +71,12 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
     },
     sizeOf: (digest) => known.get(digest)?.size,
     digests: () => [...known.keys()],
+    release(digests) {
+      for (const digest of digests) {
+        const blob = known.get(digest);
+        if (blob !== undefined) known.set(digest, { ...blob, keptUntilMs: 0 });
+      }
+    },
     keepOnly: (digests) =>
       inTurn(async () => {
         for (const [digest, { size, keptUntilMs }] of known)

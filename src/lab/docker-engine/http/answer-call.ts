@@ -12,6 +12,7 @@ import { imageRoutes } from './image-routes.ts';
 import { networkRoutes } from './network-routes.ts';
 import { nodeImageRoutes } from './node-image-routes.ts';
 import { registryError, registryRoutes } from './registry-routes.ts';
+import { runBuildRoutes } from './run-build-routes.ts';
 import { streamRoutes } from './stream-routes.ts';
 import { minorVersions, systemRoutes } from './system-routes.ts';
 import { volumeRoutes } from './volume-routes.ts';
@@ -27,6 +28,7 @@ const routes = [
   buildRoutes,
   imageArchiveRoutes,
   nodeImageRoutes,
+  runBuildRoutes,
   networkRoutes,
   volumeRoutes,
   registryRoutes,

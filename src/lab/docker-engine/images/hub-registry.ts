@@ -42,6 +42,7 @@ export class Hub {
   private readonly around: Surroundings;
   private readonly format: ImageFormat;
   private readonly catalog = createRegistry(catalogWithAddOns);
+  private catalogRepositories: ReadonlySet<string> | undefined;
   /** The names of the lab's own images that were asked for, by the digest of their manifest. */
   private readonly served = new Map<string, string>();
 
@@ -95,6 +96,15 @@ export class Hub {
       if (error instanceof ImageError) return false;
       throw error;
     }
+  }
+
+  /** Those of these images whose repository is one of the lab's own. */
+  inCatalog(names: readonly string[]): readonly string[] {
+    this.catalogRepositories ??= new Set(this.catalog.repositories().keys());
+    return names.filter((name) => {
+      const reference = parseImageReference(name);
+      return this.catalogRepositories?.has((this.catalog.originalOf(reference) ?? reference).repository);
+    });
   }
 
   /** A pushed image as a node runs it. */

@@ -1,5 +1,11 @@
 import { serverText } from '../../../base/index.ts';
-import { familiarName, type ImageReference, parseImageReference, shortId } from '../../../formats/index.ts';
+import {
+  familiarName,
+  type ImageReference,
+  parseImageReference,
+  type RecordedBuild,
+  shortId,
+} from '../../../formats/index.ts';
 import { refuse } from '../docker-error.ts';
 import { byIdPrefix } from '../identifiers.ts';
 import type { KeptMap } from '../kept-map.ts';
@@ -24,6 +30,10 @@ export interface LocalImage extends OciImage {
   /** For a step of a build: the image before it, and what the step did. */
   readonly parent?: string | undefined;
   readonly cacheKey?: string;
+  /** True for a step that only *Run in the Lab* has built and used. */
+  readonly isOfRun?: boolean;
+  /** The builds of *Run in the Lab* that have given this image, each with the last steps of its stages. */
+  readonly runBuilds?: readonly (RecordedBuild & { readonly stageIds: readonly string[] })[];
 }
 
 /** A line of the answer to `docker rmi`. */

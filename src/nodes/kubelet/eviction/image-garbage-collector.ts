@@ -60,7 +60,10 @@ export function createImageCollector(
       const isNew = !usedAtMs.has(imageId);
       usedAtMs.set(imageId, clock.nowMs());
       onChange();
-      if (isNew) watch();
+      if (!isNew) return;
+      const present = sizes();
+      for (const id of usedAtMs.keys()) if (!present.has(id)) usedAtMs.delete(id);
+      watch();
     },
     removeUnused: () => shrinkTo(0),
     dispose: () => timer?.dispose(),

@@ -2,7 +2,7 @@ import { createTarReader, decodeBase64, decodeText } from '../../../base/index.t
 import { flag, type HttpAnswer } from '../../shared/index.ts';
 import { type Docker, dockerCommand } from '../docker-command.ts';
 import { ifFound } from '../engine-client.ts';
-import { packEntries, readTree } from '../input/pack-files.ts';
+import { packEntries, listTree, readEntries } from '../input/pack-files.ts';
 import { decimalSize } from '../output/human-units.ts';
 import { checkOutputFolder } from '../output/output-folder.ts';
 
@@ -50,7 +50,10 @@ async function copyIn({ engine, machine }: Docker, source: string, { container, 
   const there = target === path ? first : await stat(target);
   checkKinds(isFolder, there, target);
   const ownName = meansContents(source) ? '' : lastName(machine.files.resolve(source));
-  const entries = await readTree(machine, source, there?.isFolder ? ownName : lastName(target));
+  const entries = await readEntries(
+    machine.files,
+    await listTree(machine, source, there?.isFolder ? ownName : lastName(target)),
+  );
   return put(there?.isFolder ? target : target.replace(/\/?[^/]*\/*$/, '') || '/', packEntries(entries));
 }
 

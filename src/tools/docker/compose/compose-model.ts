@@ -35,6 +35,7 @@ export async function loadModel(
   docker: ProjectHost,
   names: readonly string[],
   interpolates = true,
+  readsEnvFiles = interpolates,
 ): Promise<ComposeModel> {
   const { machine } = docker;
   const {
@@ -74,7 +75,7 @@ export async function loadModel(
       trail: reader.trail,
       enabled: enabledServices(top.at('services'), profiles, names),
     };
-    return interpolates ? { ...model, top: await withResolvedServices(model, reader) } : model;
+    return readsEnvFiles ? { ...model, top: await withResolvedServices(model, reader) } : model;
   });
 }
 

@@ -2,7 +2,7 @@ import { decodeText, encodeText, messageOf, type TarEntry } from '../../../base/
 import type { Machine } from '../../shared/index.ts';
 import { decodeTextFile, lineComments, readDockerignore, refuseDamagedText } from '../../../formats/index.ts';
 import type { Docker } from '../docker-command.ts';
-import { packEntries, readTree } from './pack-files.ts';
+import { type ListedEntry, listTree, packEntries, readEntries } from './pack-files.ts';
 
 /** What a build sends: a tar archive, and the path of the Dockerfile in it. */
 export interface PackedContext {
@@ -12,15 +12,19 @@ export interface PackedContext {
   readonly folder?: string;
 }
 
+/** The same before its files are read. */
+export interface ListedContext extends Omit<PackedContext, 'archive'> {
+  readonly entries: readonly ListedEntry[];
+}
+
+type ContextHost = Pick<Docker, 'userFiles' | 'warn' | 'prefersContainerfile'> & { readonly machine: Machine };
+
 /** The name in the archive for a Dockerfile from elsewhere. */
 const addedName = '.dockerfile.added';
 
 /** Packs a folder for a build. `-` as folder or as file is the standard input; an empty file is the usual one. */
-export async function packContext(
-  { machine, userFiles, warn, prefersContainerfile }: Docker,
-  folder: string,
-  file: string,
-): Promise<PackedContext> {
+export async function packContext(docker: ContextHost, folder: string, file: string): Promise<PackedContext> {
+  const { machine, userFiles } = docker;
   const { files, input } = machine;
   if (folder === '-') {
     const data = await input.readAll();
@@ -30,6 +34,17 @@ export async function packContext(
       dockerfile: file || 'Dockerfile',
     };
   }
+  const { entries, ...names } = await listContext(docker, folder, file);
+  return { ...names, archive: packEntries(await readEntries(files, entries)) };
+}
+
+/** Lists what a build of a folder sends. */
+export async function listContext(
+  { machine, userFiles, warn, prefersContainerfile }: ContextHost,
+  folder: string,
+  file: string,
+): Promise<ListedContext> {
+  const { files, input } = machine;
   if (/^(https?:\/\/|git@|git:\/\/)/.test(folder))
     throw unprepared(machine.errors.t('the lab has no internet; download the files and name their folder'));
   if ((await files.stat(folder))?.isFolder !== true) throw unprepared(`path "${folder}" not found`);
@@ -48,7 +63,7 @@ export async function packContext(
   const ignoreFile = await preferred('.containerignore');
   if (ignoreFile !== '') {
     const patterns = readPatterns(await files.read(ignoreFile), '.containerignore');
-    return { ...(await packWithAddedDockerfile(machine, root, content, `${patterns}\n.dockerignore`)), folder: root };
+    return { ...(await listWithAddedDockerfile(machine, root, content, `${patterns}\n.dockerignore`)), folder: root };
   }
   const rules = await files.read(files.join(root, '.dockerignore')).catch(() => undefined);
   const ignored = rules && readPatterns(rules, '.dockerignore');
@@ -57,24 +72,24 @@ export async function packContext(
     const dockerfile = path.slice(inside.length).replaceAll('\\', '/');
     // The engine needs these two. It leaves them out itself if they are ignored.
     const filter = readDockerignore(`${ignored ?? ''}\n!.dockerignore\n!${dockerfile}`);
-    return { archive: packEntries(await readTree(machine, root, '', filter)), dockerfile, folder: root };
+    return { entries: await listTree(machine, root, '', filter), dockerfile, folder: root };
   }
-  return { ...(await packWithAddedDockerfile(machine, root, content, ignored)), folder: root };
+  return { ...(await listWithAddedDockerfile(machine, root, content, ignored)), folder: root };
 }
 
 /** Sends the Dockerfile under another name, with a .dockerignore that hides it from COPY. */
-async function packWithAddedDockerfile(
+async function listWithAddedDockerfile(
   machine: Machine,
   root: string,
   content: Uint8Array,
   ignored: string | undefined,
-): Promise<PackedContext> {
+): Promise<ListedContext> {
   const entries = [
-    ...(await readTree(machine, root, '', readDockerignore(`${ignored ?? ''}\n.dockerignore`))),
+    ...(await listTree(machine, root, '', readDockerignore(`${ignored ?? ''}\n.dockerignore`))),
     fileEntry(addedName, content),
     fileEntry('.dockerignore', encodeText(`${ignored ?? '.dockerignore'}\n${addedName}\n`)),
   ];
-  return { archive: packEntries(entries), dockerfile: addedName };
+  return { entries, dockerfile: addedName };
 }
 
 /** The path as the disk spells it. So `DockerFile` is found on Windows and macOS, and not on Linux. */

@@ -76,7 +76,7 @@ export async function deleteRevisions({ api }: Cluster, releases: readonly Relea
 
 async function find({ api }: Cluster, namespace: string, labelSelector: string): Promise<readonly Release[]> {
   const { items } = await api.get<KubernetesList<Secret>>(secretsIn(namespace), { query: { labelSelector } });
-  return items.flatMap((secret) => fromSecret(secret) ?? []);
+  return items.flatMap((secret) => releaseInSecret(secret) ?? []);
 }
 
 function toSecret({ machine }: Cluster, release: Release, timeLabel: string): object {
@@ -102,7 +102,7 @@ function toSecret({ machine }: Cluster, release: Release, timeLabel: string): ob
 }
 
 /** Undefined for a Secret that holds no release, or one that belongs elsewhere. Helm skips the first kind too. */
-function fromSecret({ data, metadata }: Secret): Release | undefined {
+export function releaseInSecret({ data, metadata }: Secret): Release | undefined {
   const decode = (text: string) => decodeBase64(text) ?? new Uint8Array();
   try {
     const bytes = decode(decodeText(decode(data?.release ?? '')));

@@ -43,6 +43,7 @@ export function createNodeFiles(workingFolder: string): Files {
           sizeBytes: facts.size,
           mode: facts.mode & 0o777,
           modifiedMs: facts.mtimeMs,
+          changedMs: facts.ctimeMs,
         };
       } catch {
         return undefined;

@@ -6,6 +6,7 @@ import {
   builtImageName,
   familiarName,
   ImageError,
+  originalRepositoryOf,
   parseImageReference,
   readDockerignore,
 } from '../../../../formats/index.ts';
@@ -14,7 +15,7 @@ import { valueAt } from '../../../graph/index.ts';
 import { isIn } from '../../cluster/other-cluster/contexts.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Source } from './find-source.ts';
-import { limitOf, originalRepositoryOf } from './image-limits.ts';
+import { limitOf } from './image-limits.ts';
 import { pathArgument } from './project-files.ts';
 import {
   foldersUpToRoot,
@@ -72,7 +73,7 @@ export async function planBuilds(
     paired[index] = recipe;
     if (recipe === undefined) continue;
     const { dockerfile, context, unusedFields } = recipe;
-    builds.push({ image, builtImage: builtImageName(image, nowMs), dockerfile, context, unusedFields });
+    builds.push({ image, builtImage: builtImageName(image, { nowMs }), dockerfile, context, unusedFields });
   }
   return builds;
 }

@@ -1,13 +1,6 @@
 // What the name of an image alone tells about the lab's limits.
-import {
-  isAbsentImage,
-  type Message,
-  message,
-  otherLanguage,
-  placeholderNamed,
-  registryMirrors,
-} from '../../../../base/index.ts';
-import { dockerNameOf } from '../../../../formats/index.ts';
+import { isAbsentImage, type Message, message, otherLanguage, placeholderNamed } from '../../../../base/index.ts';
+import { originalRepositoryOf } from '../../../../formats/index.ts';
 
 /** The name of an image in a line. */
 export interface WrittenImage {
@@ -28,13 +21,6 @@ export function imagesInLine(line: string, pattern: RegExp = imageField): readon
     image,
     column: index + whole.length - image.length,
   }));
-}
-
-/** The short name of an image's repository, without a mirror. The tag may be a variable. */
-export function originalRepositoryOf(image: string): string {
-  const withoutTag = (name: string) => name.replace(/[:@].*/, '');
-  const mirror = Object.entries(registryMirrors).find(([start]) => image.startsWith(start));
-  return withoutTag(dockerNameOf(withoutTag(mirror ? image.replace(...mirror) : image)));
 }
 
 /** What the lab cannot run of an image. Undefined if it runs, or may be the user's own. */

@@ -1,0 +1,4 @@
+export { buildImages, type BuiltImages } from './build-images.ts';
+export { createImageHost, type ImageHost } from './image-host.ts';
+export { type ImagePlan, type ImageRequest, planImages } from './plan-images.ts';
+export { removeOldBuilds } from './remove-old-builds.ts';

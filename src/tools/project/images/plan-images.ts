@@ -1,0 +1,140 @@
+import { type Message, message, MessageError, messageOf } from '../../../base/index.ts';
+import { builtImageName, dockerNameOf, isValidImageName, type LabBuilds } from '../../../formats/index.ts';
+import type { ImageChoice, RunOutcome, RunQuestion } from '../../../formats/messages/index.ts';
+import { listContext, type ListedContext } from '../../docker/index.ts';
+import { UserFiles } from '../../shared/index.ts';
+import { relativePath } from '../paths.ts';
+import { startOf } from '../rendering.ts';
+import type { Recipe } from './find-recipes.ts';
+import { digestOfContext, fingerprintOf, settingsOf } from './fingerprint.ts';
+import type { ImageHost } from './image-host.ts';
+import { imageQuestion, type PairedImage, pairImages, type PairRequest } from './pair-images.ts';
+
+/** The images of a project's objects, and its files. */
+export type ImageRequest = Pick<PairRequest, 'project' | 'images' | 'near' | 'choices'>;
+
+/** One of the project's own images. */
+export interface PlannedImage extends PairedImage {
+  /** The name for its present contents. A build may end with another: see `buildImages`. */
+  readonly builtImage: string;
+  /** Where the lab has that build. */
+  readonly place: 'nodes' | 'docker' | 'nowhere';
+  readonly settings: string;
+}
+
+/** What a run has to build and load. */
+export interface ImagePlan {
+  readonly type: 'planned';
+  readonly request: ImageRequest;
+  readonly images: readonly PlannedImage[];
+  /** What the user was asked. Remember them, and pass them as `choices`. */
+  readonly answers: readonly ImageChoice[];
+  /** For the user. `buildImages` tells them. */
+  readonly notes: readonly Message[];
+  /** The Dockerfiles, Compose files and folders of contexts. */
+  readonly inputs: readonly string[];
+  /** The names of the project's builds that the lab had before. */
+  readonly earlierBuilds: readonly string[];
+}
+
+/** How planning or building can end a run. */
+export type ImageFailure = Extract<RunOutcome, { readonly type: 'failed' | 'cancelled' }>;
+
+type Ask = (question: RunQuestion) => Promise<unknown>;
+
+/**
+ * Finds the Dockerfile of each own image, and whether the lab has a build of its present contents. It changes nothing.
+ * A failure has its `inputs` too, since an edit there may mend it. Rejects if the lab's Docker does not answer.
+ */
+export async function planImages(
+  host: ImageHost,
+  request: ImageRequest,
+  ask: Ask,
+): Promise<ImagePlan | (ImageFailure & Pick<ImagePlan, 'inputs'>)> {
+  const { project, choices = [] } = request;
+  const mayBuild = project.files.some(({ type }) => type === 'dockerfile') || choices.some((each) => each.dockerfile);
+  const lab = mayBuild ? await readLabBuilds(host, request.images) : { builds: [], userImages: [], publicImages: [] };
+  const known = { publicImages: lab.publicImages, userImages: lab.userImages.map(([name]) => name) };
+  const pairing = await pairImages(host.machine, { ...request, ...known }, async (image, recipes) => {
+    const answer = await ask(imageQuestion(project, image, recipes));
+    return typeof answer === 'number' ? answer : undefined;
+  });
+  if (pairing === undefined) return { type: 'cancelled', inputs: [] };
+  const composeFiles = project.files.flatMap(({ type, file, folder }) =>
+    type === 'compose' && pairing.pairs.length > 0 ? [file, project.paths.join(folder, '.env')] : [],
+  );
+  const paths = pairing.pairs.flatMap(({ recipe }) => [recipe.dockerfile, recipe.context]);
+  const inputs = [...new Set([...paths, ...composeFiles])];
+
+  host.digests.nextRound();
+  const images: PlannedImage[] = [];
+  const notes = [...pairing.notes];
+  for (const { image, recipe } of pairing.pairs) {
+    try {
+      const context = await listContextOf(host, recipe);
+      const settings = settingsOf(recipe, lab.userImages);
+      const contextDigest = await digestOfContext(host.digests, context.entries);
+      const fingerprint = fingerprintOf(contextDigest, context.dockerfile, settings);
+      images.push({ image, recipe, settings, ...findBuild(lab, image, fingerprint) });
+      notes.push(...notesOf(request, { image, recipe }, context));
+    } catch (error) {
+      return { ...buildFailure(image, recipe, error), inputs };
+    }
+  }
+  const earlierBuilds = lab.builds.flatMap((build) => (build.project === project.root ? build.name : []));
+  return { type: 'planned', request, images, answers: pairing.answers, notes, inputs, earlierBuilds };
+}
+
+/** Lists what a build sends. `warn` gets docker's warnings. */
+export function listContextOf(
+  { machine }: ImageHost,
+  { context, dockerfile }: Recipe,
+  warn: (...lines: readonly string[]) => void = () => undefined,
+): Promise<ListedContext> {
+  const docker = { machine, userFiles: new UserFiles(machine.files), warn: async (line = '') => warn(line) };
+  return listContext(docker, context, dockerfile);
+}
+
+/** The end of a run whose image can't be built. Without a line, it leads to the start of the Dockerfile. */
+export function buildFailure(image: string, { dockerfile }: Recipe, error: unknown, line = 1): ImageFailure {
+  const cause = error instanceof MessageError ? error.reason : messageOf(error);
+  const place = { ...startOf(dockerfile), line };
+  return { type: 'failed', reason: message('The image {0} cannot be built: {1}', image, cause), place };
+}
+
+/** A lab that has started again has another address, so a failure is tried once more. */
+function readLabBuilds({ engine, mutex }: ImageHost, images: readonly string[]): Promise<LabBuilds> {
+  const image = [...new Set(images.filter(isValidImageName))];
+  const read = () => engine.get<LabBuilds>('/drydock/builds', { image });
+  return mutex(() =>
+    read().catch(() => {
+      engine.disconnect();
+      return read();
+    }),
+  );
+}
+
+function findBuild(lab: LabBuilds, image: string, fingerprint: string): Pick<PlannedImage, 'builtImage' | 'place'> {
+  const build = lab.builds.find(
+    (each) => each.image === dockerNameOf(image) && each.fingerprints.includes(fingerprint),
+  );
+  if (build === undefined) return { builtImage: builtImageName(image, { fingerprint }), place: 'nowhere' };
+  return { builtImage: build.name, place: build.isOnNodes ? 'nodes' : 'docker' };
+}
+
+function notesOf({ project }: ImageRequest, { image, recipe }: PairedImage, { entries }: ListedContext): Message[] {
+  const notes: Message[] = [];
+  const fields = recipe.unusedFields.join(', ');
+  if (fields !== '') notes.push(message('{0} is built without these fields of the Compose file: {1}', image, fields));
+  const packages = entries.find(({ name }) => /(^|\/)(node_modules|\.venv)$/.test(name))?.name;
+  const ignoreFile = relativePath(project.paths, project.root, project.paths.join(recipe.context, '.dockerignore'));
+  if (packages !== undefined)
+    notes.push(
+      message(
+        'Each build sends {0}, which is slow. If the image does not need it, add that line to {1}.',
+        packages,
+        ignoreFile,
+      ),
+    );
+  return notes;
+}
