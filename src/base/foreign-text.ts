@@ -16,6 +16,16 @@ export const withoutControls = (text: string): string => text.replace(/\p{Cc}/gu
 export const withoutColours = (text: string): string => text.replace(/\x1b\[[\d;]*m/g, '');
 
 /**
+ * For one line of a log among others. Colours and tabs pass. Sequences that move the cursor or choose a character set
+ * are dropped, and every other control character is shown as its symbol, such as ␛.
+ */
+export function withOnlyColours(line: string): string {
+  return line.replace(/\r$|(\x1b\[[\d;]*m|\t)|\x1b\[[0-?]*[ -/]*[@-~]|\x1b\(B|(\p{Cc})/gu, (_, kept = '', control) =>
+    control === undefined ? kept : String.fromCharCode(control < ' ' ? 0x2400 + control.charCodeAt(0) : 0xfffd),
+  );
+}
+
+/**
  * Returns a filter for the chunks of a log that is shown in a terminal. Colours and cursor movements pass. Sequences
  * that make links, set the clipboard or speak for the shell are shown as text.
  */

@@ -93,6 +93,7 @@ export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';
 export {
   createLogFilter,
+  withOnlyColours,
   withoutColours,
   withoutControls,
   withoutLinks,

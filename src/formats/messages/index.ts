@@ -3,6 +3,7 @@ export * from './applied-sources.ts';
 export * from './cluster-host.ts';
 export * from './lab-terminal.ts';
 export type * from './lesson-task.ts';
+export * from './log-entry.ts';
 export * from './parse.ts';
 export * from './recent-commands.ts';
 export * from './remote-edit.ts';

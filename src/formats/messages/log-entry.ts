@@ -1,0 +1,23 @@
+import type { Message } from '../../base/index.ts';
+
+/** One row of a workload's merged logs. It is plain JSON. */
+export type LogEntry =
+  /** What a container has written. Of all control characters, it may have only tabs and the sequences for colours. */
+  | { readonly type: 'line'; readonly source: LogSource; readonly text: string }
+  /** What has happened to a pod or a container, or without a source to the connection. */
+  | { readonly type: LogMark; readonly source?: LogSource; readonly text: Message };
+
+/** `failed`: a container has ended with an error. `note`: anything else that explains a gap. */
+export type LogMark = 'added' | 'removed' | 'ended' | 'failed' | 'note';
+
+/** The pod, or the container, that an entry is about. */
+export interface LogSource {
+  readonly pod: string;
+  /** Only if the pod has several containers. */
+  readonly container?: string;
+  /** The index of the pod's colour, below `logColourCount`. */
+  readonly colour: number;
+}
+
+/** Pods share a colour only if more than so many exist at a time. */
+export const logColourCount = 6;
