@@ -171,6 +171,7 @@ export const bundles: readonly BuildOptions[] = [
       'webview/dashboard': 'webview/dashboard/main.ts',
       'webview/graph': 'webview/graph/main.ts',
       'webview/lesson': 'webview/lesson/main.ts',
+      'webview/logs': 'webview/logs/main.ts',
       'webview/preview': 'webview/preview/main.ts',
       'webview/read': 'webview/read/main.ts',
       'webview/welcome': 'webview/welcome/main.ts',

@@ -16,6 +16,7 @@ export function touchedWalks(changed: readonly string[]): string[] {
   const byPage: Readonly<Record<string, string>> = {
     course: 'course',
     dashboard: 'dashboard',
+    logs: 'logs',
     preview: 'objects',
     read: 'read',
     welcome: 'first',

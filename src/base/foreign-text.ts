@@ -24,18 +24,3 @@ export function withOnlyColours(line: string): string {
     control === undefined ? kept : String.fromCharCode(control < ' ' ? 0x2400 + control.charCodeAt(0) : 0xfffd),
   );
 }
-
-/**
- * Returns a filter for the chunks of a log that is shown in a terminal. Colours and cursor movements pass. Sequences
- * that make links, set the clipboard or speak for the shell are shown as text.
- */
-export function createLogFilter(): (chunk: string) => string {
-  const esc = '\x1b';
-  const unwanted = new RegExp(`${esc}(?![[(])|[\x80-\x9f]`, 'g');
-  let held = '';
-  return (chunk) => {
-    const text = held + chunk;
-    held = text.endsWith(esc) ? esc : ''; // the next chunk says what it begins
-    return text.slice(0, text.length - held.length).replace(unwanted, '␛');
-  };
-}

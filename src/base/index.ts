@@ -92,7 +92,6 @@ export { systemUse } from './system-use.ts';
 export { strictInitIn } from './strict-init.ts';
 export * from './version.ts';
 export {
-  createLogFilter,
   withOnlyColours,
   withoutColours,
   withoutControls,

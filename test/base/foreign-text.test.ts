@@ -1,7 +1,7 @@
 // @module-tag mocks-vscode
 import { marked } from 'marked';
 import { expect, it, vi } from 'vitest';
-import { createLogFilter, variableLines, withoutControls } from '../../src/base/index.ts';
+import { variableLines, withOnlyColours, withoutControls } from '../../src/base/index.ts';
 import { createReporter, OnlyInLab } from '../../src/editor/extension/ui/report-errors.ts';
 import { toMarkdown } from '../../src/editor/language/lsp-forms.ts';
 
@@ -25,12 +25,10 @@ it.each(['[a](command:b)', '![a](b.png)', '![a][b]\n\n[b]: c.png', '[a]\n\n> [a]
   },
 );
 
-it('keeps the colours of a log and shows other sequences as text, wherever a chunk ends', () => {
-  const log = '\x1b[31m빨강\x1b(B\x1b[m\n\x1b]52;c;eA==\x07\x1b\x1b]8;;a\x9d0;b';
-  for (let cut = 0; cut <= log.length; cut++)
-    expect([log.slice(0, cut), log.slice(cut)].map(createLogFilter()).join('')).toBe(
-      '\x1b[31m빨강\x1b(B\x1b[m\n␛]52;c;eA==\x07␛␛]8;;a␛0;b',
-    );
+it('keeps the colours of a log, drops its cursor movements, and shows other sequences as text', () => {
+  expect(withOnlyColours('\x1b[31m빨강\x1b(B\x1b[m\x1b[2K\t\r\x1b]52;c;eA==\x07\x1b\x1b]8;;a\x9d0;b\r')).toBe(
+    '\x1b[31m빨강\x1b[m\t␍␛]52;c;eA==␇␛␛]8;;a\ufffd0;b',
+  );
 });
 
 it('writes a message for a terminal as one plain line', () => {

@@ -189,6 +189,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
     'platform',
   ],
   'tools/project/apply': ['tools/kubectl', 'why', 'kubernetes/api', 'kubernetes/client', 'platform'],
+  'tools/project/logs': ['formats/messages', 'kubernetes/api', 'kubernetes/client', 'platform'],
   'tools/remote': ['tools/shared', 'platform'],
   'tools/shared': ['formats/messages', 'platform'],
   'tools/why': [
@@ -219,6 +220,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
     'tools/kubectl',
     'tools/project',
     'tools/project/apply',
+    'tools/project/logs',
     'tools/helm',
     'tools/why',
     'formats/messages',

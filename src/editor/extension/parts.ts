@@ -166,6 +166,7 @@ function createActions(core: Core) {
   const manifests = createManifestActions({ language, problems, refused, recreations, warnOfOutage }, texts);
   const charts = createChartActions({ language, manifests, texts }, path.join(core.context.extensionPath, 'dist'));
   const objects = createObjectActions(
+    core,
     texts,
     forwards,
     draftsFolderOf(core.context),

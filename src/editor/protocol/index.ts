@@ -3,6 +3,7 @@ export * from './cover.ts';
 export * from './dashboard-panel.ts';
 export * from './graph-panel.ts';
 export * from './lesson-panel.ts';
+export * from './logs-panel.ts';
 export * from './menu-words.ts';
 export * from './panel.ts';
 export * from './past.ts';

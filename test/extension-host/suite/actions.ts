@@ -181,8 +181,8 @@ describe('what can be done with an object', () => {
     const ref = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: pod.metadata.name };
     await vscode.commands.executeCommand('drydock.logs', ref);
     assert.ok(
-      await eventually('a terminal with the log', () =>
-        vscode.window.terminals.some(({ name }) => name.includes(pod.metadata.name ?? '?')),
+      await eventually('the tab with the logs of its Deployment', () =>
+        vscode.window.tabGroups.all.some(({ tabs }) => tabs.some(({ label }) => label === `Logs: ${deployment.name}`)),
       ),
     );
     const port = 20_000 + Math.floor(Math.random() * 20_000);

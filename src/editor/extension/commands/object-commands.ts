@@ -24,7 +24,8 @@ export function objectCommands(parts: Parts) {
     },
     'drydock.openYaml': (args) => withObject(args, objects.openYaml),
     'drydock.describe': (args) => withObject(args, objects.describe),
-    'drydock.logs': (args) => withObject(args, objects.logs, 'Pod'),
+    'drydock.logs': (args) =>
+      withObject(args, objects.logs, 'Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job', 'Pod'),
     'drydock.showFiles': (args) => withObject(args, objects.showFiles, 'PersistentVolumeClaim'),
     'drydock.shell': (args) => withObject(args, objects.shell, 'Pod'),
     'drydock.openInBrowser': (args) =>

@@ -7,7 +7,7 @@ import { tabsOfPanel } from './editor-column.ts';
 import { currentLanguage } from './l10n.ts';
 
 /** A panel's folder in webview/. Its script and its view type have this name too. */
-type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'preview' | 'read' | 'welcome';
+type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'logs' | 'preview' | 'read' | 'welcome';
 
 /** A page that is covered at once may never load. */
 const loadMsMax = 3000;
@@ -38,7 +38,7 @@ export function createPanel(
     retainContextWhenHidden: name !== 'welcome',
     enableFindWidget: name === 'read',
   };
-  const stale = name === 'preview' ? [] : tabsOfPanel(name); // previews are not restored
+  const stale = name === 'preview' || name === 'logs' ? [] : tabsOfPanel(name); // these are not restored
   const panel = vscode.window.createWebviewPanel(`drydock.${name}`, title, { viewColumn, preserveFocus }, options);
   if (stale.length > 0) void vscode.window.tabGroups.close(stale, true);
   return panel;

@@ -38,7 +38,11 @@ const reconnectMs = 1000;
  * Merges the logs of all containers of the targets' pods, as stern does. It begins with the newest lines of the pods
  * that exist, and follows each later pod and each restart from its first line.
  */
-export function followLogs(transport: LogTransport, targets: readonly LogTarget[], options: LogOptions): LogFollower {
+export function followLogs(
+  transport: LogTransport | undefined,
+  targets: readonly LogTarget[],
+  options: LogOptions,
+): LogFollower {
   const follower = new Follower(options);
   follower.follow(targets);
   follower.connect(transport);
@@ -87,7 +91,7 @@ class Follower implements LogFollower, ContainerHost {
   }
 
   connect(transport: LogTransport | undefined): void {
-    if (transport === this.transport) return;
+    if (transport !== undefined && transport === this.transport) return;
     this.transport = transport;
     this.isConnected = false;
     for (const container of this.containers()) container.interrupt();

@@ -3,11 +3,9 @@ import type { Disposable } from '../../../../base/index.ts';
 import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import { isLabFile } from '../../editing/live-files/live-files.ts';
 import { isLabText } from '../../ui/read-only-texts.ts';
-import { closeTerminal } from '../terminal/terminal-dock.ts';
-import { isLabLog } from './pod-logs.ts';
 
 /**
- * Closes the tabs of a lab's objects when the window goes to another lab: their YAML, descriptions, logs and diffs.
+ * Closes the tabs of a lab's objects when the window goes to another lab: their YAML, descriptions and diffs.
  * They would pass for objects of the new lab. A tab with unsaved changes stays.
  */
 export function closeTabsOfLeftLabs(labs: Pick<WindowLabs, 'exerciseId' | 'onDidChange'>): Disposable {
@@ -16,11 +14,10 @@ export function closeTabsOfLeftLabs(labs: Pick<WindowLabs, 'exerciseId' | 'onDid
     if (labs.exerciseId === shownId) return;
     shownId = labs.exerciseId;
 
-    const { tabGroups, terminals } = vscode.window;
+    const { tabGroups } = vscode.window;
     const left = tabGroups.all.flatMap(({ tabs }) => tabs).filter((tab) => !tab.isDirty && showsLabObject(tab));
     // It rejects if the user has just closed one of them.
     if (left.length > 0) tabGroups.close(left, true).then(undefined, () => undefined);
-    for (const terminal of terminals.filter(isLabLog)) void closeTerminal(terminal);
   });
 }
 

@@ -14,8 +14,8 @@ import { sayAll } from '../../ui/translate-health.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { showClaimFiles } from './claim-files.ts';
 import { followObject } from './follow-object.ts';
+import type { LogTabTools } from './log-tabs.ts';
 import { pickContainer } from './pick-pod.ts';
-import { openLogs } from './pod-logs.ts';
 import { openNodeShell, openShell } from './pod-shell.ts';
 import type { Forwards } from './port-forward-menu.ts';
 import { switchLoad } from './service-load.ts';
@@ -42,6 +42,7 @@ const visibleBelowSpec = 5;
 
 /** Creates the actions. They open texts with `texts` and ports with `forwards`. */
 export function createObjectActions(
+  tools: LogTabTools,
   texts: Texts,
   forwards: Forwards,
   draftsFolder: string,
@@ -75,10 +76,7 @@ export function createObjectActions(
       const resource = await session.resourceOf(ref);
       followObject(session, resource, nameIn(session, resource, ref), uri, () => texts.refresh(uri));
     },
-    async logs(session, ref, container) {
-      const target = await pickContainer(session, ref, container);
-      if (target !== undefined) await openLogs(session, target, texts);
-    },
+    logs: async (session, ref, container) => (await import('./log-tabs.ts')).showLogs(tools, session, ref, container),
     async shell(session, ref, container) {
       const target = ref.kind === 'Node' ? 'node' : await pickContainer(session, ref, container);
       if (target === undefined) return;

@@ -36,7 +36,7 @@ export async function podsBehind(session: ClusterSession, ref: ObjectRef): Promi
 }
 
 /** The selector of a workload or Service, as text. Returns undefined if it has none. */
-function selectorTextOf(object: KubernetesObject): string | undefined {
+export function selectorTextOf(object: KubernetesObject): string | undefined {
   const { selector } = (object as { readonly spec?: { readonly selector?: LabelSelector | Labels } }).spec ?? {};
   const isMap = selector !== undefined && !('matchLabels' in selector) && !('matchExpressions' in selector);
   const found = isMap ? selectorOfMap(selector as Labels) : selectorOf(selector as LabelSelector | undefined);

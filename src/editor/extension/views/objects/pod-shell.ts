@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { messageOf } from '../../../../base/index.ts';
+import { messageOf, withoutControls } from '../../../../base/index.ts';
 import type { Draft } from '../../../../formats/messages/index.ts';
 import { resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { realClock } from '../../../../platform/real/index.ts';
@@ -10,11 +10,17 @@ import { rescueDraft } from '../terminal/rescued-drafts.ts';
 import { createTerminal } from '../terminal/terminal-dock.ts';
 import { currentLanguage, t } from '../../ui/l10n.ts';
 import type { PodContainer } from './pick-pod.ts';
-import { dim, terminalName } from './pod-logs.ts';
 
 /** The exit codes of SIGKILL and SIGTERM, which a shell gets when its container stops. */
 const killedCodes: ReadonlySet<number | undefined> = new Set([137, 143]);
 const terminalStreams = { stdin: 'true', stdout: 'true', tty: 'true' };
+
+/** Text of ours in a terminal. It is dim, so that it looks different from the program's output. */
+const dim = (text: string) => `\u001b[2m${withoutControls(text)}\u001b[0m\r\n`;
+
+/** A terminal stays open when the choice changes, so that of another cluster has its name. */
+const terminalName = ({ other }: ClusterSession, { pod, container }: PodContainer) =>
+  `${other === undefined ? '' : `${other.name} · `}${pod.metadata.name}/${container}`;
 
 /** Opens a terminal with a shell in a container. Text that its vi leaves unsaved goes to `draftsFolder`. */
 export function openShell(session: ClusterSession, target: PodContainer, draftsFolder: string): Promise<void> {

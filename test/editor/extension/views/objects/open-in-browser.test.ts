@@ -13,7 +13,7 @@ vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
 const { home, host } = await startLabServer();
 const session = await connectSession(home.write('lab-kubeconfig', host.kubeconfig), 30_000, () => undefined);
 const forwards = createForwards({ warn: () => undefined } as never);
-const actions = createObjectActions(undefined as never, forwards, '', async () => undefined);
+const actions = createObjectActions(undefined as never, undefined as never, forwards, '', async () => undefined);
 afterAll(() => {
   forwards.dispose();
   session.dispose();

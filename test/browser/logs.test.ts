@@ -1,0 +1,109 @@
+import assert from 'node:assert/strict';
+import path from 'node:path';
+import type { Frame } from 'playwright-core';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { runHere } from '../support/run-here.ts';
+import { it } from '../support/window/fixture.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
+
+const serve = (version: string) =>
+  String.raw`trap "exit 0" TERM; echo "listening ${version}"; printf 'GET /주문 \033[32m200\033[0m <b>ok</b>\n'; while true; do sleep 1; done`;
+
+/** A learner who reads Korean, on a small screen, follows an app through all that can happen to it. */
+it('one tab has the logs of a workload', async ({ walk }) => {
+  const { step, scratch } = walk;
+  const code = await startVsCode(walk, 'logs', { settings: { 'drydock.language': 'ko' } });
+  const page = await code.open(path.join(scratch, 'workspace'));
+  await page.setViewportSize({ width: 1366, height: 650 });
+  const { picture } = partsOf(page);
+  const kubectl = async (...args: readonly string[]): Promise<string> => {
+    const env = { KUBECONFIG: path.join(code.lab, 'kubeconfig') };
+    const { exitCode, output } = await runHere(['kubectl', ...args], { cwd: scratch, env });
+    assert.equal(exitCode, 0, output);
+    return output;
+  };
+  const deploy = (name: string, script: string) =>
+    kubectl('create', 'deployment', name, '--image=busybox', '--replicas=2', '--', 'sh', '-c', script);
+  const change = (script: string) => {
+    const patch = [{ op: 'replace', path: '/spec/template/spec/containers/0/command/2', value: script }];
+    return kubectl('patch', 'deployment', 'api', '--type=json', '-p', JSON.stringify(patch));
+  };
+  const openLogs = async (name: string): Promise<void> => {
+    await page.locator('.statusbar').click({ position: { x: 700, y: 10 } });
+    await runCommand(page, 'Drydock: Logs');
+    await page.getByPlaceholder(t('Choose by name')).fill(name);
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
+  };
+  let logs!: Frame;
+  const rows = (text: string | RegExp) => logs.locator('.entry', { hasText: text });
+  const tabs = page.locator('.tab', { hasText: t('Logs: {0}', '') });
+
+  await step('it merges the pods, and follows a rollout and a crash', async () => {
+    await page.locator('.statusbar-item', { hasText: t('{0} nodes', 3) }).waitFor({ timeout: 2 * waitMsMax });
+    await deploy('api', serve('one'));
+    await openLogs('api');
+    logs = await webviewWith(page, '.log');
+    await rows('listening one').nth(1).waitFor();
+    await change(serve('two'));
+    await rows(t('The pod is gone.')).nth(1).waitFor();
+    await change('echo "cannot find the database"; exit 3');
+    await rows(t('The container has ended with exit code {0}.', '3 (Error)')).first().waitFor();
+    assert.equal(await rows('GET /주문 200 <b>ok</b>').count(), 4);
+    await picture('logs-1-merged');
+  });
+
+  await step('the keyboard finds the filter, which covers old lines too', async () => {
+    await logs.locator('.log').click();
+    await page.keyboard.press('ControlOrMeta+f');
+    await page.keyboard.type('LISTENING');
+    await logs.getByText(/줄 중 4줄/).waitFor();
+    assert.equal(await rows('GET').count(), 0);
+    await picture('logs-2-filter');
+    await page.keyboard.press('Escape');
+    await rows('GET').first().waitFor();
+  });
+
+  await step('the logs of a pod open in its workload’s tab', async () => {
+    const [pod = ''] = (await kubectl('get', 'pods', '-o', 'jsonpath={.items[*].metadata.name}')).split(' ');
+    await openLogs(pod);
+    await logs.getByRole('button', { name: t('Show all') }).waitFor();
+    assert.deepEqual([...new Set(await logs.locator('.source').allTextContents())], [`${pod} `]);
+    assert.equal(await tabs.count(), 1);
+    await logs.getByRole('button', { name: t('Show all') }).click();
+  });
+
+  await step('it goes on after a restart of the lab', async () => {
+    await change(serve('three'));
+    await kubectl('rollout', 'status', 'deployment/api');
+    await page.locator('.statusbar').click({ position: { x: 700, y: 10 } });
+    await runCommand(page, 'Drydock: Restart Cluster');
+    await rows(t('The cluster answers again.')).waitFor();
+    await rows('listening three').nth(3).waitFor();
+    assert.equal(await rows('listening three').count(), 4);
+    for (const [index, theme] of ['Light Modern', 'Dark High Contrast'].entries()) {
+      await setTheme(page, theme);
+      await picture(`logs-${3 + index}-theme`);
+    }
+  });
+
+  await step('a flood is thinned out, and the tab shows its end', async () => {
+    await change(
+      'trap "exit 0" TERM; timeout 12 yes "a line of a flood"; echo; echo "the end"; while true; do sleep 1; done',
+    );
+    await rows(/건너뛰었습니다/)
+      .first()
+      .waitFor({ state: 'attached' });
+    await rows('the end').nth(1).waitFor({ state: 'attached' });
+    assert.ok((await logs.locator('.entry').count()) <= 10_001);
+    await picture('logs-5-flood');
+  });
+
+  await step('the tab of a deleted workload closes when another opens', async () => {
+    await kubectl('delete', 'deployment', 'api');
+    await deploy('web', serve('one'));
+    await openLogs('web');
+    await tabs.filter({ hasText: 'web' }).waitFor();
+    await tabs.filter({ hasText: 'api' }).waitFor({ state: 'detached' });
+  });
+});
