@@ -16,9 +16,17 @@ export interface Descriptor {
   readonly size: number;
 }
 
+/** A blob that is not on disk yet. */
+export interface NewBlob {
+  readonly descriptor: Descriptor;
+  readonly parts: readonly Uint8Array[];
+}
+
 /** Layers, configs and manifests on disk. Docker's images and the registry share them. */
 export interface Blobs {
   put(chunks: Chunks): Promise<Descriptor>;
+  /** Writes blobs at the same time, so that they wait for the disk only once. */
+  putAll(blobs: readonly NewBlob[]): Promise<void>;
   /** Throws DockerError if the blob is missing or damaged. */
   get(digest: string): Promise<Uint8Array>;
   sizeOf(digest: string): number | undefined;
@@ -40,24 +48,30 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
     else known.set(`sha256:${hash}`, { size: Number(size), keptUntilMs: 0 });
   }
   const inTurn = createMutex();
+  const write = async ({ descriptor, parts }: NewBlob) => {
+    if (!known.has(descriptor.digest)) await disk.writeAtomic(fileOf(descriptor), Readable.from(parts));
+    known.set(descriptor.digest, { size: descriptor.size, keptUntilMs: clock.nowMs() + newBlobMs });
+  };
+  const putAll = (blobs: readonly NewBlob[]) =>
+    inTurn(async () => {
+      const added = blobs.map(({ descriptor }) => descriptor).filter(({ digest }) => !known.has(digest));
+      if (added.length > 0 && [...known.values(), ...added].reduce((sum, { size }) => sum + size, 0) > blobsBytesMax)
+        refuse(
+          507,
+          serverText(
+            'no space left on device: the lab keeps 2 GiB of images. Make room with: docker image prune -a. Images of the last five minutes take room until a later prune',
+          ),
+        );
+      const writes = blobs.map(write);
+      await Promise.allSettled(writes); // after a failure too, the next turn must not meet a write of this one
+      await Promise.all(writes);
+    });
   return {
+    putAll,
     async put(chunks) {
-      const parts: Uint8Array[] = await Readable.from(chunks).toArray();
-      const blob = { digest: await digestOf(parts, pause), size: parts.reduce((sum, { length }) => sum + length, 0) };
-      return inTurn(async () => {
-        if (!known.has(blob.digest)) {
-          if ([...known.values()].reduce((sum, { size }) => sum + size, blob.size) > blobsBytesMax)
-            refuse(
-              507,
-              serverText(
-                'no space left on device: the lab keeps 2 GiB of images. Make room with: docker image prune -a. Images of the last five minutes take room until a later prune',
-              ),
-            );
-          await disk.writeAtomic(fileOf(blob), Readable.from(parts));
-        }
-        known.set(blob.digest, { size: blob.size, keptUntilMs: clock.nowMs() + newBlobMs });
-        return blob;
-      });
+      const blob = await toNewBlob(chunks, pause);
+      await putAll([blob]);
+      return blob.descriptor;
     },
     async get(digest) {
       const size = known.get(digest)?.size;
@@ -84,6 +98,13 @@ export async function openBlobs({ world: { disk, clock }, pause }: Surroundings)
             await disk.remove(fileOf({ digest, size }));
       }),
   };
+}
+
+/** Collects bytes, and names them. */
+export async function toNewBlob(chunks: Chunks, pause: Pause): Promise<NewBlob> {
+  const parts: Uint8Array[] = await Readable.from(chunks).toArray();
+  const size = parts.reduce((sum, { length }) => sum + length, 0);
+  return { descriptor: { digest: await digestOf(parts, pause), size }, parts };
 }
 
 /** The checksum of small parts, as sha256:… */

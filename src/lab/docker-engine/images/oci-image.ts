@@ -1,7 +1,7 @@
 import { decodeText, encodeText, serverText } from '../../../base/index.ts';
 import type { FolderNode } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
-import type { Blobs, Descriptor } from '../files/blobs.ts';
+import { type Blobs, type Descriptor, type NewBlob, toNewBlob } from '../files/blobs.ts';
 import { copyOf, emptyTree, slicesOf, type TreeEntry } from '../files/file-tree.ts';
 import { readTar, writeTar } from '../files/tar-archive.ts';
 import { type RunConfig, runConfig } from '../run-config.ts';
@@ -65,6 +65,8 @@ export class ImageFormat {
   private readonly pause: Pause;
   /** Trees that are in use, by the digests of their layers. */
   private readonly trees = new Map<string, WeakRef<FolderNode>>();
+  /** A tree keeps the one below it in use, with which it shares its files. So a rebuild unpacks only its new layers. */
+  private readonly lowerTrees = new WeakMap<FolderNode, FolderNode>();
   /** The number of the layer, from 1, that has written a node of a tree. The key is the node's owner. */
   private readonly layerNumbers = new WeakMap<object, number>();
 
@@ -95,8 +97,9 @@ export class ImageFormat {
     base: OciImage | undefined,
     { created, createdBy, author, comment, config, changes }: ImageStep,
   ): Promise<OciImage> {
-    const added = changes === undefined ? [] : [await this.blobs.put(writeTar(changes, this.pause))];
-    const configBlob = await this.putJson({
+    const newLayers = changes === undefined ? [] : [await toNewBlob(writeTar(changes, this.pause), this.pause)];
+    const added = newLayers.map((layer) => layer.descriptor);
+    const configBlob = await this.toJsonBlob({
       architecture: 'amd64',
       os: 'linux',
       created,
@@ -108,18 +111,23 @@ export class ImageFormat {
         { created, created_by: createdBy, comment, empty_layer: changes === undefined },
       ],
     });
-    return this.assemble(configBlob, [...(base?.layers ?? []), ...added]);
+    return this.assemble(configBlob.descriptor, [...(base?.layers ?? []), ...added], [...newLayers, configBlob]);
   }
 
-  /** Makes an image of blobs that exist. */
-  async assemble(configBlob: Descriptor, layers: readonly Descriptor[]): Promise<OciImage> {
-    const manifest = await this.putJson({
+  /** Makes an image of blobs that exist, or are among `newBlobs`. */
+  async assemble(
+    configBlob: Descriptor,
+    layers: readonly Descriptor[],
+    newBlobs: readonly NewBlob[] = [],
+  ): Promise<OciImage> {
+    const manifest = await this.toJsonBlob({
       schemaVersion: 2,
       mediaType: `${oci}.manifest.v1+json`,
       config: { mediaType: `${oci}.config.v1+json`, ...configBlob },
       layers: layers.map((blob) => ({ mediaType: `${oci}.layer.v1.tar`, ...blob })),
     });
-    return this.read(manifest.digest);
+    await this.blobs.putAll([...newBlobs, manifest]);
+    return this.read(manifest.descriptor.digest);
   }
 
   /** The files of an image. Never change them. */
@@ -129,10 +137,12 @@ export class ImageFormat {
     const key = layers.map(({ digest }) => digest).join();
     const known = this.trees.get(key)?.deref();
     if (known !== undefined) return known;
-    const files = copyOf(await this.treeOf({ layers: layers.slice(0, -1) }));
+    const lower = await this.treeOf({ layers: layers.slice(0, -1) });
+    const files = copyOf(lower);
     await readTar(slicesOf(await this.blobs.get(last.digest)), files, this.pause, { isLayer: true });
     for (const [other, tree] of this.trees) if (tree.deref() === undefined) this.trees.delete(other);
     this.trees.set(key, new WeakRef(files.rootVolume.root));
+    this.lowerTrees.set(files.rootVolume.root, lower);
     this.layerNumbers.set(files.rootVolume, layers.length);
     return files.rootVolume.root;
   }
@@ -143,8 +153,8 @@ export class ImageFormat {
     return listBuiltFiles(tree, ({ owner }) => ((owner && this.layerNumbers.get(owner)) ?? 0) > labLayerCount);
   }
 
-  private putJson(value: object): Promise<Descriptor> {
-    return this.blobs.put([encodeText(JSON.stringify(value))]);
+  private toJsonBlob(value: object): Promise<NewBlob> {
+    return toNewBlob([encodeText(JSON.stringify(value))], this.pause);
   }
 
   private async document(digest: string): Promise<string> {
