@@ -177,6 +177,8 @@ export interface ProgramFolder {
   readonly socketPrefix: string | undefined;
   /** Writes files. A folder must come before its content. Skips names that Windows forbids. Rejects if the disk fails. */
   fill(files: Iterable<ProgramFile>): Promise<void>;
+  /** Deletes files, links and folders with their content. No path may be below another. Rejects if the disk fails. */
+  delete(paths: readonly string[]): Promise<void>;
   /** Deletes the folder. Call it after the program has ended. Never rejects. */
   remove(): Promise<void>;
 }

@@ -1,5 +1,5 @@
 import { decodeText, serverText } from '../../base/index.ts';
-import type { Processes, ProgramFile, ProgramFolder } from '../../platform/index.ts';
+import { type Processes, type ProgramFile, type ProgramFolder, sha256 } from '../../platform/index.ts';
 import {
   contentStamp,
   fileBytes,
@@ -14,12 +14,22 @@ import type { Work } from '../../linux/lib/index.ts';
 const codeBytesMax = 256 * 1024 * 1024;
 /** How many folders stay on the disk after their last program has ended. */
 const unusedFoldersMax = 4;
+/** The search for code pauses after a file of this size. */
+const largeFileBytes = 64 * 1024;
 
 /** The modules of a container. Containers with the same key have the same modules. */
 export interface Code {
   readonly key: string;
   readonly files: readonly ProgramFile[];
+  /** By path. Two files or folders with the same stamp are equal. A link has none. */
+  readonly stamps: Stamps;
 }
+
+type Stamps = ReadonlyMap<string, string | undefined>;
+
+const folderStamp = 'folder';
+/** The stamps of the files of images, which never change. */
+const digests = new WeakMap<FileNode, string>();
 
 interface Copy {
   readonly folder: Promise<ProgramFolder>;
@@ -27,10 +37,11 @@ interface Copy {
   readonly filled: Promise<void>;
   /** For each program that uses it, the id of its container. */
   readonly users: string[];
+  readonly stamps: Stamps;
 }
 
 /** One program's use of a copy. */
-export interface CodeFolder extends Omit<Copy, 'users'> {
+export interface CodeFolder extends Pick<Copy, 'folder' | 'filled'> {
   /** Adds a file, unless another container uses the copy too. No later program gets this copy then. */
   add(path: string, bytes: Uint8Array): Promise<void>;
   /** The same copy for one more program of the container. */
@@ -41,7 +52,8 @@ export interface CodeFolder extends Omit<Copy, 'users'> {
 
 /**
  * Copies of containers' modules on the machine's disk, because Node.js looks for modules without `fs`. Programs only
- * read them. So replicas, restarts and probes share one copy.
+ * read them. So replicas, restarts and probes share one copy. A new build takes over the unused copy of an earlier one,
+ * and writes only what differs.
  */
 export class CodeFolders {
   /** By key. The one that was used last is at the end. */
@@ -79,11 +91,25 @@ export class CodeFolders {
     return { folder: copy.folder, filled: copy.filled, add, share: () => this.use(key, copy, containerId), release };
   }
 
-  private copy({ key, files }: Code): Copy {
-    const folder = this.makeFolder();
-    const copy = { folder, filled: folder.then((made) => made.fill(files)), users: [] };
-    copy.filled.catch(() => this.remove(key, copy)); // the next start tries again
+  private copy(code: Code): Copy {
+    const old = this.takeSimilar(code);
+    const folder = old?.folder ?? this.makeFolder();
+    const filled = old === undefined ? folder.then((made) => made.fill(code.files)) : update(old, code);
+    const copy = { folder, filled, users: old?.users ?? [], stamps: code.stamps };
+    filled.catch(() => this.remove(code.key, copy)); // the next start tries again
     return copy;
+  }
+
+  /** Takes an unused copy out of the list, if it has more in common with the code than it has to lose. */
+  private takeSimilar({ stamps }: Code): Copy | undefined {
+    for (const [key, copy] of [...this.copies].reverse()) {
+      if (copy.users.length > 0) continue;
+      const equal = [...copy.stamps].filter(([path]) => isEqualAt(path, copy.stamps, stamps));
+      if (equal.length * 2 <= copy.stamps.size || hasLookalikes(copy.stamps)) continue;
+      this.copies.delete(key);
+      return copy;
+    }
+    return undefined;
   }
 
   private async remove(key: string, copy: Copy): Promise<void> {
@@ -93,14 +119,34 @@ export class CodeFolders {
   }
 }
 
+async function update(old: Copy, { files, stamps }: Code): Promise<void> {
+  const [folder] = await Promise.all([old.folder, old.filled]);
+  const gone = new Set([...old.stamps.keys()].filter((path) => !isEqualAt(path, old.stamps, stamps)));
+  await folder.delete([...gone].filter((path) => !gone.has(folderName(path))));
+  await folder.fill(files.filter(({ path }) => !isEqualAt(path, old.stamps, stamps)));
+}
+
+const isEqualAt = (path: string, one: Stamps, other: Stamps): boolean =>
+  one.get(path) !== undefined && one.get(path) === other.get(path);
+
+/** True if two paths may be one file on Windows or macOS. Deleting the one would lose the other. */
+const hasLookalikes = (stamps: Stamps): boolean =>
+  new Set(Array.from(stamps.keys(), (path) => path.normalize().toUpperCase())).size < stamps.size;
+
 /** Finds the files of a container that Node.js can load, and the links to them. Throws if they are too large. */
 export function* findCode(container: FileSystem): Work<Code> {
   const found = new Map<string, ProgramFile>();
-  const stamps: string[] = [];
-  const add = (file: ProgramFile) => {
+  const stamps = new Map<string, string | undefined>();
+  const keyParts: string[] = [];
+  const volumes = new Set<unknown>([
+    container.rootVolume,
+    ...Array.from(container.mounts.values(), ({ volume }) => volume),
+  ]);
+  const add = (file: ProgramFile, stamp?: string) => {
     const parent = folderName(file.path);
-    if (parent !== '/' && !found.has(parent)) add({ kind: 'folder', path: parent });
+    if (parent !== '/' && !found.has(parent)) add({ kind: 'folder', path: parent }, folderStamp);
     found.set(file.path, file);
+    stamps.set(file.path, stamp);
   };
   const links: string[] = [];
   const folders = ['/'];
@@ -120,8 +166,11 @@ export function* findCode(container: FileSystem): Work<Code> {
           throw new Error(
             serverText("the container has more than {0} MiB of code, the lab's limit", codeBytesMax / 1024 ** 2),
           );
-        add({ kind: 'file', path, bytes });
-        stamps.push(path, contentStamp(node));
+        const mayChange = volumes.has(node.owner) || node.generate !== undefined || node.readAt !== undefined;
+        const stamp = mayChange ? contentStamp(node) : digestOf(node);
+        add({ kind: 'file', path, bytes }, stamp);
+        keyParts.push(path, stamp);
+        if (bytes.length > largeFileBytes) yield;
       }
     }
   }
@@ -130,9 +179,16 @@ export function* findCode(container: FileSystem): Work<Code> {
     const target = found.get(tryResolve(container, path) ?? '');
     if (target === undefined) continue;
     add({ kind: 'link', path, target: target.path, isFolder: target.kind === 'folder' });
-    stamps.push(path, target.path);
+    keyParts.push(path, target.path);
   }
-  return { key: stamps.join('\0'), files: [...found.values()] };
+  return { key: keyParts.join('\0'), files: [...found.values()], stamps };
+}
+
+/** Each build unpacks its changed layers again, so only the content shows that a file is still the same. */
+function digestOf(node: FileNode): string {
+  const digest = digests.get(node) ?? sha256(fileBytes(node));
+  digests.set(node, digest);
+  return digest;
 }
 
 function isCode(name: string, node: FileNode): boolean {

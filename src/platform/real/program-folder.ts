@@ -20,20 +20,25 @@ export async function makeProgramFolder(system: System, parent: string): Promise
     path: folder,
     socketPrefix: system.socketPrefix === undefined ? undefined : `${system.socketPrefix}${path.basename(folder)}-`,
     fill: (files) => fill(system, folder, files),
+    async delete(paths) {
+      const safePaths = paths.filter((file) => !unsafeName.test(file));
+      await Promise.all(safePaths.map((file) => rm(pathIn(folder, file), { recursive: true, force: true })));
+    },
     remove: () => rm(folder, { recursive: true, force: true }).catch(() => undefined), // if this fails, the next start deletes it
   };
 }
 
+const pathIn = (folder: string, file: string): string => path.join(folder, path.posix.normalize(`/${file}`));
+
 async function fill(system: System, folder: string, files: Iterable<ProgramFile>): Promise<void> {
-  const inside = (file: string) => path.join(folder, path.posix.normalize(`/${file}`));
   const links: (() => Promise<void>)[] = [];
   const folders = new Map<string, Promise<unknown>>();
   const waiting = [...files].values();
   const work = async () => {
     for (const file of waiting) {
       if (unsafeName.test(file.path) || (file.kind === 'link' && unsafeName.test(file.target))) continue;
-      const target = inside(file.path);
-      if (file.kind === 'link') links.push(() => system.link(inside(file.target), target, file.isFolder));
+      const target = pathIn(folder, file.path);
+      if (file.kind === 'link') links.push(() => system.link(pathIn(folder, file.target), target, file.isFolder));
       else if (file.kind === 'folder') await folders.set(target, mkdir(target, { recursive: true })).get(target);
       else {
         await folders.get(path.dirname(target));

@@ -27,6 +27,10 @@ export function createTabProcesses(startWorker: () => WebWorker): Processes {
         async fill(files) {
           for (const file of files) content.set(file.path, file);
         },
+        async delete(paths) {
+          for (const file of content.keys())
+            if (paths.some((gone) => `${file}/`.startsWith(`${gone}/`))) content.delete(file);
+        },
         async remove() {
           folders.delete(path);
         },
