@@ -1,6 +1,5 @@
 // Writes the digests of the catalog's images, in pods and in Docker, and moves those that have changed to the migration.
 // Usage: node scripts/record-digests.ts
-import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { parseImageReference } from '../src/formats/index.ts';
 import { catalog } from '../src/images/catalog/catalog.ts';
@@ -18,18 +17,14 @@ type Table = Record<string, string>;
 
 const stored = new Map<string, Buffer>();
 const blobs: Blobs = {
+  put: () => Promise.reject(new Error('no image is loaded here')),
   get: async (digest) => stored.get(digest) ?? new Uint8Array(),
   sizeOf: (digest) => stored.get(digest)?.length,
   digests: () => [...stored.keys()],
   release: () => undefined,
   keepOnly: async () => undefined,
-  async put(source) {
-    const chunks: Uint8Array[] = [];
-    for await (const chunk of source) chunks.push(chunk);
-    const bytes = Buffer.concat(chunks);
-    const digest = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
-    stored.set(digest, bytes);
-    return { digest, size: bytes.length };
+  async putAll(added) {
+    for (const { descriptor, parts } of added) stored.set(descriptor.digest, Buffer.concat(parts));
   },
 };
 const format = new ImageFormat(blobs, () => undefined);

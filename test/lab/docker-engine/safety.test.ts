@@ -339,7 +339,11 @@ it('has its images, pushes, volumes and containers after kill -9', async () => {
     await docker.send(`POST /containers/was-${name}/start`);
   }
   await docker.send('POST /containers/was-stopped/kill');
+  await docker.build('failed', { Dockerfile: 'FROM alpine\nCOPY c /\nCOPY missing /', c: 'a step of a failed build' });
+  const imagesAndSteps = async () => (await docker.send('GET /images/json?all=1')).text.match(/"Id":"[^"]+"/g);
+  const before = await imagesAndSteps();
   await lab.killAndStart();
+  expect(await imagesAndSteps()).toEqual(before);
   const spec = {
     restartPolicy: 'Never',
     containers: [

@@ -213,12 +213,14 @@ export class Builder {
     const created = timeText(around.world.clock.nowMs());
     const image = await format.extend(base, { created, createdBy: text, config, changes });
     this.results.set(image.id, 'built');
-    stage.image = await images.add({
+    stage.image = images.addUnsaved({
       ...image,
       parent: base?.id,
       cacheKey,
       ...(this.request.recordRun && { isOfRun: true }),
     });
+    // The end of the build saves the others, which are quick to repeat after a crash.
+    if (name === 'RUN') await images.byId.save();
   }
 
   /** Runs a command in a container, and returns what it has changed. */

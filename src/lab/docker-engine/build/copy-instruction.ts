@@ -19,6 +19,7 @@ import { type HereDocument, type Instruction, jsonForm, withVariables, wordsOf }
 /** What a COPY or ADD will do. */
 export interface Copy {
   readonly digest: string;
+  /** The copies share their bytes with the source: only read them. */
   into(files: FileSystem, workingFolder: string): Promise<void>;
 }
 
@@ -66,8 +67,10 @@ export async function planCopy(
       const mode = flags.has('chmod')
         ? { mode: Number.parseInt(flags.get('chmod') ?? '', 8) || fail('--chmod needs a number like 755') }
         : {};
-      const put = (path: string, node: FileSystemNode) =>
-        putNode(files, path, { ...node, ...owner, ...mode } as FileSystemNode, pause);
+      const put = (path: string, node: FileSystemNode) => {
+        const bytes = node.kind === 'file' ? fileBytes(node) : undefined;
+        return putNode(files, path, { ...node, ...owner, ...mode } as FileSystemNode, pause, bytes);
+      };
       let hasWrittenPlace = false;
       for (const path of paths) {
         const { node } = from.get(path);

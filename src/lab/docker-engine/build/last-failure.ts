@@ -34,6 +34,7 @@ export async function buildAndRecord(engine: Engine, builder: Builder, folder?: 
     if (last && isRebuild(last, tags, folder, dockerfileName)) setFailedBuild(engine, undefined);
     return image;
   } catch (error) {
+    await engine.images.byId.save().catch(() => undefined); // its steps so far. The first error is the one to report
     if (builder.isCancelled) throw error;
     const mask = createMasker({ values: privateValuesOf(request) });
     const files = listFiles(context.rootVolume.root);

@@ -7,6 +7,7 @@ import {
   folderName,
   type FolderNode,
   joinPath,
+  setOwner,
   Volume,
 } from '../../../linux/kernel/index.ts';
 import type { Pause } from '../engine-options.ts';
@@ -69,30 +70,40 @@ export async function removeAll(files: FileSystem, path: string, pause: Pause): 
 /**
  * Puts a copy of a node at a path, without what a folder contains. A folder that is there stays; all else is replaced.
  * A file's bytes come from `content`, or else from the node. Nobody sees half of them, also if `content` rejects.
+ * An array is not copied, so neither file may be changed in place afterwards.
  */
 export async function putNode(
   files: FileSystem,
   path: string,
   node: FileSystemNode,
   pause: Pause,
-  content?: AsyncIterable<Uint8Array>,
+  content?: AsyncIterable<Uint8Array> | Uint8Array,
 ): Promise<void> {
   await pause();
   if (node.kind === 'device') return;
-  const data =
-    node.kind === 'file' ? await collect(node.lengthBytes, content ?? slicesOf(fileBytes(node)), pause) : undefined;
+  let data: Uint8Array | undefined;
+  if (content instanceof Uint8Array) data = content;
+  else if (node.kind === 'file') data = await collect(node.lengthBytes, content ?? slicesOf(fileBytes(node)), pause);
   files.makeFolders(folderName(path));
   const there = files.find(path, node.kind === 'folder');
   const isOwnFile = there?.node.kind === 'file' && there.node.owner === there.volume; // it may be mounted
-  if (node.kind === 'folder' ? there?.node.kind !== 'folder' : node.kind === 'link' || !isOwnFile)
+  if (
+    node.kind === 'folder' ? there?.node.kind !== 'folder' : there !== undefined && (node.kind === 'link' || !isOwnFile)
+  )
     await removeAll(files, path, pause);
   if (node.kind === 'link') return files.makeLink(node.target, path);
-  if (data === undefined) files.makeFolders(path);
-  else {
+  if (data !== undefined) {
     const { node: file, volume } = files.open(path, { write: true, create: true });
     if (file.kind !== 'file') return;
     volume.replace(file, data);
+    // A build puts thousands of files, so the path is not walked again for each of these.
+    file.mode = node.mode;
+    file.modifiedAtMs = node.modifiedAtMs;
+    setOwner(file, node.uid ?? 0, node.gid ?? 0);
+    volume.watcher?.nodeChanged(file);
+    return;
   }
+  files.makeFolders(path);
   files.changeMode(path, node.mode);
   files.changeOwner(path, node.uid ?? 0, node.gid ?? 0);
   files.setModified(path, node.modifiedAtMs);

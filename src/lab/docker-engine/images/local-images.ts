@@ -87,6 +87,14 @@ export class LocalImages {
   /** Keeps an image, and moves these names to it. */
   async add(image: Omit<LocalImage, 'names'>, references: readonly ImageReference[] = []): Promise<LocalImage> {
     const moved = references.map(({ name }) => name);
+    const added = this.addUnsaved(image, moved);
+    await this.byId.save();
+    for (const name of moved) this.around.tell('image', 'tag', image.id, { name: familiarName(name) });
+    return added;
+  }
+
+  /** The same with long names, but the caller must save the table before it answers. */
+  addUnsaved(image: Omit<LocalImage, 'names'>, moved: readonly string[] = []): LocalImage {
     const count = [...this.byId.values()].reduce((sum, { names }) => sum + (names.length || 1), moved.length);
     if (count >= imagesMax)
       refuse(
@@ -96,8 +104,7 @@ export class LocalImages {
     for (const other of this.byId.values()) this.untag({ ...other, formerNames: other.names }, moved);
     const known = this.byId.get(image.id) ?? { ...image, names: [], namesOnNodes: [] };
     const added = { ...known, names: [...new Set([...known.names, ...moved])] };
-    await this.byId.set(image.id, added).save();
-    for (const name of moved) this.around.tell('image', 'tag', image.id, { name: familiarName(name) });
+    this.byId.set(image.id, added);
     return added;
   }
 
