@@ -130,7 +130,7 @@ export function dockerNameOf(image: string): string {
 
 /** The short name of an image's repository, without a mirror. The tag may be a variable. */
 export function originalRepositoryOf(image: string): string {
-  const withoutTag = (name: string) => name.replace(/[:@].*/, '');
+  const withoutTag = (name: string) => name.replace(/@.*/, '').replace(/:[^/]*$/, '');
   const mirror = Object.entries(registryMirrors).find(([start]) => image.startsWith(start));
   return withoutTag(dockerNameOf(withoutTag(mirror ? image.replace(...mirror) : image)));
 }

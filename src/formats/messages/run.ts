@@ -17,6 +17,8 @@ export interface RunRequest {
   readonly targets?: readonly ProjectSource[] | undefined;
   /** What a command line says about the sources. With it, a folder that has only one source needs no question. */
   readonly given?: GivenSources | undefined;
+  /** What a command line says about images. It takes the place of remembered answers. */
+  readonly images?: readonly ImageChoice[] | undefined;
 }
 
 /** `[[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…` */

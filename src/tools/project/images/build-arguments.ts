@@ -7,7 +7,7 @@ export function buildArguments(paths: Paths, root: string, recipe: Recipe, built
   const dotted = (path: string) => relativePath(paths, root, path).replace(/^(?!\.\.?(\/|$))/, './');
   return [
     `--tag=${builtImage}`,
-    ...(dockerfile === paths.join(context, 'Dockerfile') ? [] : [`--file=${dotted(dockerfile)}`]),
+    `--file=${dotted(dockerfile)}`,
     ...(target === undefined ? [] : [`--target=${target}`]),
     ...Object.entries(args).map(([name, value]) => `--build-arg=${name}=${value}`),
     dotted(context),

@@ -1,4 +1,4 @@
-import { createMutexByKey, mapConcurrently, message } from '../../../base/index.ts';
+import { createMutexByKey, isSecretName, mapConcurrently, message } from '../../../base/index.ts';
 import { type BuildEnd, builtImageName, dockerNameOf } from '../../../formats/index.ts';
 import type { RunEvent } from '../../../formats/messages/index.ts';
 import { packEntries, readEntries, streamLines } from '../../docker/index.ts';
@@ -109,7 +109,9 @@ async function sendBuild(
   // A file may have changed since the plan, and the name must be that of the bytes that are sent.
   const fingerprint = fingerprintOf(await digestOfContext(host.digests, entries), dockerfile, settings);
   const name = builtImageName(image, { fingerprint });
-  const command = ['docker', 'build', ...buildArguments(project.paths, project.root, recipe, name)];
+  const shown = Object.entries(recipe.args).map(([arg, value]) => [arg, isSecretName(arg) ? '***' : value] as const);
+  const shownRecipe = { ...recipe, args: Object.fromEntries(shown) };
+  const command = ['docker', 'build', ...buildArguments(project.paths, project.root, shownRecipe, name)];
   onEvent({ type: 'step', title: message('Building {0}', image), command });
   for (const text of warnings) onEvent({ type: 'output', text });
 

@@ -13,6 +13,7 @@ import { foldersUpToRoot } from '../find-sources.ts';
 import { isInFolder, isSamePath, relativePath } from '../paths.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { findRecipes, plainRecipe, type Recipe, type RecipeMachine } from './find-recipes.ts';
+import { isChoiceFor, nameForChoice } from './image-choices.ts';
 import { isDeclaredFor, recipesNamed, scoreOf, startsFrom } from './match-names.ts';
 
 /** The images of a project, and what is known about them. */
@@ -24,6 +25,8 @@ export interface PairRequest {
   readonly near?: readonly string[] | undefined;
   /** What the user has said. Of two choices for one image, the last counts. */
   readonly choices?: readonly ImageChoice[] | undefined;
+  /** Also asks about a lone image whose name fits no Dockerfile. */
+  readonly choosesAgain?: boolean | undefined;
   /** Those images that the user has built in the lab. */
   readonly userImages?: readonly string[] | undefined;
   /** Those images whose repository is in the lab's catalog. */
@@ -72,7 +75,7 @@ export async function pairImages(
       (await chosenGuess(machine, request, found.recipes, image)) ?? guessByName(request, found.recipes, near, image),
     );
   doubtSharedRecipes(guesses, request);
-  pairLoneImage(guesses, near, request);
+  if (request.choosesAgain !== true) pairLoneImage(guesses, near, request);
 
   const recipesInUse = () => [...guesses.values()].flatMap((guess) => (guess.type === 'built' ? guess.recipe : []));
   const answers: ImageChoice[] = [];
@@ -85,7 +88,8 @@ export async function pairImages(
     if (index === undefined) return undefined;
     const recipe = offered[index];
     guesses.set(image, recipe === undefined ? { type: 'pulled' } : { type: 'built', recipe });
-    answers.push({ image, ...(recipe && { dockerfile: recipe.dockerfile, service: recipe.services[0] }) });
+    const name = nameForChoice(image, request.images);
+    answers.push({ image: name, dockerfile: recipe?.dockerfile, service: recipe?.services[0] });
   }
 
   const pairs = [...new Set(request.images)].flatMap((image) => {
@@ -100,7 +104,13 @@ export async function pairImages(
 }
 
 /** The question for an unclear image. Its last choice is the pull. */
-export function imageQuestion({ paths, root }: ProjectFiles, image: string, recipes: readonly Recipe[]): RunQuestion {
+export function imageQuestion(
+  { project, images }: PairRequest,
+  image: string,
+  recipes: readonly Recipe[],
+): RunQuestion {
+  const { paths, root } = project;
+  const name = nameForChoice(image, images);
   const builds = recipes.map((recipe) => {
     const file = relativePath(paths, root, recipe.dockerfile);
     const [service] = recipe.services;
@@ -108,9 +118,9 @@ export function imageQuestion({ paths, root }: ProjectFiles, image: string, reci
     return isShared && service !== undefined
       ? {
           title: message('Build it from {0}, like the Compose service {1}', file, service),
-          flag: `--build ${image}=${file}#${service}`,
+          flag: `--build ${name}=${file}#${service}`,
         }
-      : { title: message('Build it from {0}', file), flag: `--build ${image}=${file}` };
+      : { title: message('Build it from {0}', file), flag: `--build ${name}=${file}` };
   });
   const isPlaceholder = placeholderNamed(originalRepositoryOf(image)) !== undefined;
   const title = isPlaceholder ? message('Run a placeholder') : message('Pull it from its registry');
@@ -118,12 +128,12 @@ export function imageQuestion({ paths, root }: ProjectFiles, image: string, reci
     type: 'choice',
     text: message('Where does the image {0} come from?', image),
     details: [],
-    choices: [...builds, { title, flag: `--pull ${image}` }],
+    choices: [...builds, { title, flag: `--pull ${name}` }],
   };
 }
 
 /** No build can meet a digest. A valid name never looks like a flag. */
-const isBuildable = (image: string): boolean =>
+export const isBuildable = (image: string): boolean =>
   isValidImageName(image) && !image.includes('@') && !hasBuildSuffix(image);
 
 /** For each source, the recipes below the nearest folder around it that has any. */
@@ -140,11 +150,6 @@ function nearRecipes(recipes: readonly Recipe[], { project, near = [project.root
 function choiceFor({ choices = [] }: PairRequest, image: string): ImageChoice | undefined {
   return choices.findLast((choice) => isChoiceFor(choice, image));
 }
-
-/** True if a choice names this image, or its repository. */
-const isChoiceFor = (choice: ImageChoice, image: string): boolean =>
-  dockerNameOf(choice.image) === dockerNameOf(image) ||
-  (!/:[^/]*$/.test(choice.image) && originalRepositoryOf(choice.image) === originalRepositoryOf(image));
 
 /** Undefined without a choice, and if its Dockerfile is gone. */
 async function chosenGuess(

@@ -5,13 +5,22 @@ import { listContext, type ListedContext } from '../../docker/index.ts';
 import { UserFiles } from '../../shared/index.ts';
 import { relativePath } from '../paths.ts';
 import { startOf } from '../rendering.ts';
+import type { RunMemory } from '../run/run-memory.ts';
 import type { Recipe } from './find-recipes.ts';
 import { digestOfContext, fingerprintOf, settingsOf } from './fingerprint.ts';
 import type { ImageHost } from './image-host.ts';
-import { imageQuestion, type PairedImage, pairImages, type PairRequest } from './pair-images.ts';
+import { isChoiceFor, recallChoices, rememberChoices, withChoices } from './image-choices.ts';
+import { imageQuestion, isBuildable, type PairedImage, pairImages, type PairRequest } from './pair-images.ts';
 
 /** The images of a project's objects, and its files. */
-export type ImageRequest = Pick<PairRequest, 'project' | 'images' | 'near' | 'choices'>;
+export interface ImageRequest extends Pick<PairRequest, 'project' | 'images' | 'near'> {
+  /** Keeps the user's answers and `given`. */
+  readonly memory: RunMemory;
+  /** The `images` of the run's request. */
+  readonly given?: readonly ImageChoice[] | undefined;
+  /** Forgets the earlier answers, and asks again. */
+  readonly choosesAgain?: boolean | undefined;
+}
 
 /** One of the project's own images. */
 export interface PlannedImage extends PairedImage {
@@ -27,8 +36,6 @@ export interface ImagePlan {
   readonly type: 'planned';
   readonly request: ImageRequest;
   readonly images: readonly PlannedImage[];
-  /** What the user was asked. Remember them, and pass them as `choices`. */
-  readonly answers: readonly ImageChoice[];
   /** For the user. `buildImages` tells them. */
   readonly notes: readonly Message[];
   /** The Dockerfiles, Compose files and folders of contexts. */
@@ -43,7 +50,7 @@ export type ImageFailure = Extract<RunOutcome, { readonly type: 'failed' | 'canc
 type Ask = (question: RunQuestion) => Promise<unknown>;
 
 /**
- * Finds the Dockerfile of each own image, and whether the lab has a build of its present contents. It changes nothing.
+ * Finds the Dockerfile of each own image, and whether the lab has a build of its present contents. It changes only the memory.
  * A failure has its `inputs` too, since an edit there may mend it. Rejects if the lab's Docker does not answer.
  */
 export async function planImages(
@@ -51,15 +58,22 @@ export async function planImages(
   request: ImageRequest,
   ask: Ask,
 ): Promise<ImagePlan | (ImageFailure & Pick<ImagePlan, 'inputs'>)> {
-  const { project, choices = [] } = request;
+  const { project, memory, given = [], choosesAgain } = request;
+  const remembered = await recallChoices(memory, project);
+  const choices = withChoices(choosesAgain ? [] : remembered, given);
   const mayBuild = project.files.some(({ type }) => type === 'dockerfile') || choices.some((each) => each.dockerfile);
   const lab = mayBuild ? await readLabBuilds(host, request.images) : { builds: [], userImages: [], publicImages: [] };
-  const known = { publicImages: lab.publicImages, userImages: lab.userImages.map(([name]) => name) };
+  const known = { choices, publicImages: lab.publicImages, userImages: lab.userImages.map(([name]) => name) };
   const pairing = await pairImages(host.machine, { ...request, ...known }, async (image, recipes) => {
-    const answer = await ask(imageQuestion(project, image, recipes));
+    const answer = await ask(imageQuestion(request, image, recipes));
     return typeof answer === 'number' ? answer : undefined;
   });
   if (pairing === undefined) return { type: 'cancelled', inputs: [] };
+  const [reason] = given.flatMap((choice) => problemOfChoice(choice, request, pairing.pairs) ?? []);
+  if (reason !== undefined) return { type: 'failed', reason, inputs: [] };
+  const answered = withChoices(choices, pairing.answers);
+  if (JSON.stringify(answered) !== JSON.stringify(remembered)) await rememberChoices(memory, project, answered);
+
   const composeFiles = project.files.flatMap(({ type, file, folder }) =>
     type === 'compose' && pairing.pairs.length > 0 ? [file, project.paths.join(folder, '.env')] : [],
   );
@@ -82,7 +96,7 @@ export async function planImages(
     }
   }
   const earlierBuilds = lab.builds.flatMap((build) => (build.project === project.root ? build.name : []));
-  return { type: 'planned', request, images, answers: pairing.answers, notes, inputs, earlierBuilds };
+  return { type: 'planned', request, images, notes, inputs, earlierBuilds };
 }
 
 /** Lists what a build sends. `warn` gets docker's warnings. */
@@ -100,6 +114,24 @@ export function buildFailure(image: string, { dockerfile }: Recipe, error: unkno
   const cause = error instanceof MessageError ? error.reason : messageOf(error);
   const place = { ...startOf(dockerfile), line };
   return { type: 'failed', reason: message('The image {0} cannot be built: {1}', image, cause), place };
+}
+
+/** Why a flag has no effect. */
+function problemOfChoice(
+  choice: ImageChoice,
+  { images }: ImageRequest,
+  pairs: readonly PairedImage[],
+): Message | undefined {
+  const { image, dockerfile, service } = choice;
+  const named = images.filter((each) => isChoiceFor(choice, each));
+  if (named.length === 0)
+    return message('No container has the image {0}. The images are: {1}', image, [...new Set(images)].join(', '));
+  if (dockerfile !== undefined && !named.some(isBuildable))
+    return message('{0} is pinned to one build, so no new build can take its place.', named.join(', '));
+  const isOfService = (pair: PairedImage) => named.includes(pair.image) && pair.recipe.services.includes(service ?? '');
+  if (service !== undefined && !pairs.some(isOfService))
+    return message('No Compose service {0} builds {1}.', service, dockerfile ?? '');
+  return undefined;
 }
 
 /** A lab that has started again has another address, so a failure is tried once more. */

@@ -27,11 +27,11 @@ const env = { HOME: home, KUBECONFIG: kubeconfig, DRYDOCK_KUBECONFIG: kubeconfig
 const dockerfile = 'FROM busybox\nCOPY page /page\n';
 
 function createProject(images: readonly string[], texts: Readonly<Record<string, string>>) {
-  const { root, write, machine } = createFolder(texts, env);
+  const { root, write, machine, memory } = createFolder(texts, env);
   const host = createImageHost(machine);
   onTestFinished(host.dispose);
   const plan = async () =>
-    planImages(host, { project: await listProjectFiles(machine.files, root), images }, async () => undefined);
+    planImages(host, { project: await listProjectFiles(machine.files, root), images, memory }, async () => undefined);
   async function build(onEvent: (event: RunEvent) => void = () => undefined, signal?: AbortSignal) {
     const events: RunEvent[] = [];
     const planned = await plan();
@@ -75,8 +75,8 @@ it('builds only what has changed, and goes back to an earlier build', async () =
   const { root, write, build, run } = createProject(['a-api:dev', 'a-web', 'redis:7'], files);
   const first = await build();
   expect(first.steps).toEqual([
-    '$ docker build --tag=a-api:dev-ID ./api',
-    '$ docker build --tag=a-web:latest-ID ./web',
+    '$ docker build --tag=a-api:dev-ID --file=./api/Dockerfile ./api',
+    '$ docker build --tag=a-web:latest-ID --file=./web/Dockerfile ./web',
     '$ minikube image load a-api:dev-ID a-web:latest-ID',
   ]);
   expect(first.output.match(/^Step \d/gm)).toEqual(['Step 1', 'Step 2', 'Step 1', 'Step 2']);
@@ -86,7 +86,10 @@ it('builds only what has changed, and goes back to an earlier build', async () =
 
   write('api/page', 'two');
   const second = await build();
-  expect(second.steps).toEqual(['$ docker build --tag=a-api:dev-ID ./api', '$ minikube image load a-api:dev-ID']);
+  expect(second.steps).toEqual([
+    '$ docker build --tag=a-api:dev-ID --file=./api/Dockerfile ./api',
+    '$ minikube image load a-api:dev-ID',
+  ]);
   expect(await run(`docker run --rm ${second.names[0]} cat /page`)).toBe('two');
 
   write('api/page', 'one');

@@ -2,8 +2,11 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { inEnglish, say } from '../../../../src/base/index.ts';
 import type { RunEvent } from '../../../../src/formats/messages/index.ts';
+import type { RunMemory } from '../../../../src/tools/project/run/run-memory.ts';
 import { createNodeFiles, createNodeMachine, type Machine } from '../../../../src/tools/shared/index.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+const computer = createNodeMachine();
 
 /** A folder with these files, and a machine that works there. */
 export function createFolder(texts: Readonly<Record<string, string>>, environment: Machine['environment'] = {}) {
@@ -14,8 +17,13 @@ export function createFolder(texts: Readonly<Record<string, string>>, environmen
     writeFileSync(path.join(root, file), text);
   };
   for (const [file, text] of Object.entries(texts)) write(file, text);
-  const machine = { ...createNodeMachine(root), environment, homeFolder: home, files: createNodeFiles(root) };
-  return { root, write, machine };
+  const machine = { ...computer, workingFolder: root, environment, homeFolder: home, files: createNodeFiles(root) };
+  const answers = new Map<string, string>();
+  const memory: RunMemory = {
+    read: async (_, topic) => JSON.parse(answers.get(topic) ?? 'null'),
+    write: async (_, topic, value) => void answers.set(topic, JSON.stringify(value)),
+  };
+  return { root, write, machine, memory };
 }
 
 /** The steps and notes among events, without the ids of builds. */

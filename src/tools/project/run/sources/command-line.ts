@@ -3,6 +3,7 @@ import type { GivenSources, ProjectSource, RunRequest } from '../../../../format
 import { dns1123LabelErrors } from '../../../../kubernetes/api/index.ts';
 import { releaseNameProblem } from '../../../helm/index.ts';
 import { type Files, flag, type FlagValues, type Machine } from '../../../shared/index.ts';
+import { choicesOfFlags, imageFlags } from '../../images/image-choices.ts';
 import { rootAround } from '../../nearby-files.ts';
 import { commonFolder, isInFolder, isSamePath, relativePath } from '../../paths.ts';
 import { listProjectFiles } from '../../project-files.ts';
@@ -16,7 +17,8 @@ export const sourceFlags = {
     completes: 'namespace',
   }),
   values: flag.list('A values file for the charts. Can be repeated.', { short: 'f', completes: 'file' }),
-  choose: flag.boolean('Ask for the sources again, although an answer is remembered.'),
+  ...imageFlags,
+  choose: flag.boolean('Ask for the sources and images again, although an answer is remembered.'),
 };
 
 type Place = Pick<Machine, 'files' | 'workingFolder' | 'homeFolder'>;
@@ -25,7 +27,7 @@ type Place = Pick<Machine, 'files' | 'workingFolder' | 'homeFolder'>;
 export async function requestOfArguments(
   place: Place,
   positional: readonly string[],
-  { namespace, values, choose }: FlagValues<typeof sourceFlags>,
+  { namespace, values, choose, build, pull }: FlagValues<typeof sourceFlags>,
 ): Promise<RunRequest> {
   const { files } = place;
   const [problem] = namespace === '' ? [] : dns1123LabelErrors(namespace);
@@ -41,6 +43,7 @@ export async function requestOfArguments(
     root: await findRoot(place, commonFolder(files, first, ...others)),
     start: paths.length === 0 ? first : undefined,
     choosesAgain: choose,
+    images: await choicesOfFlags(files, { build, pull }),
     given: { paths, namespace: namespace || undefined, valuesFiles },
   };
 }
