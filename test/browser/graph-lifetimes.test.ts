@@ -44,7 +44,7 @@ async function outcomeOf(browser: Browser, { before, use, after }: Trial, isUsed
       "[...document.querySelectorAll('.grid:not([hidden]) .row')].map((row) => getComputedStyle(row).getPropertyValue('--app'))",
     ),
     followed: sent.slice(sentBefore).filter(({ type }) => type === 'follow'),
-    cpu: sent.findLast(({ type }) => type === 'watchCpu'),
+    cpu: sent.findLast(({ type }) => type === 'watchUsage'),
   };
   assert.deepEqual(panel.problems, []);
   await page.context().close();

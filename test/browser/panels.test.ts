@@ -4,6 +4,7 @@ import path from 'node:path';
 import { checkDockerTab } from './docker-tab.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
+import { checkCardAndList } from './graph-cards.ts';
 import { checkCloseUp } from './graph-close-up.ts';
 import { checkGraphRoom } from './graph-room.ts';
 import { checkSeveralApps } from './graph-several-apps.ts';
@@ -24,6 +25,7 @@ import { screens } from '../support/window/walk.ts';
 it('the panels can be used', async ({ walk }) => {
   const { browser, step } = walk;
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
+  await step('a card has its image and events, and the list kubectl’s columns', () => checkCardAndList(browser));
   await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
   await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
   await step('twelve apps are whole in Apps, and it scrolls by whole rows', () => checkGraphRoom(browser));

@@ -53,6 +53,7 @@ export class Page {
       showPacket: (packet) => this.showPacket(packet),
       lessonFilter: () => state.lesson.filter,
       covers: () => state.covers,
+      events: this.stage.events,
       hiddenApps: () => state.lesson.filter.hiddenIn(state.census),
       isCovered: state.isCovered,
       uidOfPod: (pod) => state.lab.census.uidOf(pod),

@@ -1,5 +1,6 @@
 import type { App, Census, Listing, GraphItem } from '../../src/editor/graph/index.ts';
 import type { Cover, GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
+import type { EventWatch } from './box/event-watch.ts';
 import type { LessonFilter } from './lesson-filter.ts';
 import type { ShownPacket } from './scene.ts';
 
@@ -63,6 +64,7 @@ export interface ViewContext extends PanelContext {
   /** The filter of the open lesson. */
   lessonFilter(): LessonFilter;
   covers(): readonly Cover[];
+  readonly events: EventWatch;
   isCovered(app: App): boolean;
   /** The ids of the apps that the lesson's filter leaves out. */
   hiddenApps(): ReadonlySet<string>;

@@ -1,5 +1,6 @@
-import type { App, Census, CpuUse, FailingCall, Plan } from '../../src/editor/graph/index.ts';
+import type { App, Census, FailingCall, Plan, PodUsage } from '../../src/editor/graph/index.ts';
 import type { GraphPacket, GraphPanelMessage, ObjectRef } from '../../src/editor/protocol/index.ts';
+import type { EventWatch } from './box/event-watch.ts';
 import type { Reasons } from './reasons.ts';
 
 /** What all parts of the picture share: the cluster, and what the user looks at. */
@@ -23,7 +24,9 @@ export interface Scene {
   readonly open: ReadonlyMap<string, string>;
   readonly packet: ShownPacket | undefined;
   /** Empty unless it is switched on, and in the past. */
-  readonly cpu: CpuUse;
+  readonly cpu: PodUsage;
+  /** Undefined in the past. */
+  readonly events: EventWatch | undefined;
   /** What the user may do now. Nothing can be changed in the past. */
   readonly can: Abilities;
   readonly post: (message: GraphPanelMessage) => void;

@@ -20,13 +20,15 @@ import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
 import { addStyles, element } from '../shared/dom.ts';
 import { translate } from '../shared/translate.ts';
 import { createAnnouncer } from './announcer.ts';
+import { workloadOfBox } from './box/box-content.ts';
+import { EventWatch } from './box/event-watch.ts';
 import { showChoices } from './break-menu.ts';
 import { chooseRows, type RowChoice } from './choose-rows.ts';
 import { closeStyles } from './close/close-styles.ts';
 import { countAll, countFinished, podsByNode, speakOfChanges } from './counts.ts';
 import { type DrawnGrid, GridInput, type StageContext } from './grid-input.ts';
 import { keepTabStop } from './grid-keys.ts';
-import { createListView, type ListView } from './list-view.ts';
+import { createListView, type ListView } from './list-view.tsx';
 import { createHeads, type Heads } from './nodes/heads.ts';
 import { objectKey } from './object-key.ts';
 import { roomAbovePacket } from './packet/packet-line.ts';
@@ -64,6 +66,7 @@ export class Stage implements DrawnGrid {
   readonly heads: Heads;
   readonly list: ListView;
   readonly input: GridInput;
+  readonly events: EventWatch;
   scene: Scene | undefined;
 
   private readonly state: GraphState;
@@ -85,6 +88,7 @@ export class Stage implements DrawnGrid {
   constructor(state: GraphState, context: StageContext) {
     this.state = state;
     this.post = context.post;
+    this.events = new EventWatch(context.post);
     this.input = new GridInput(state, this, context);
     this.tools = this.createTools(context);
     this.heads = createHeads(this.tools.caption);
@@ -93,6 +97,7 @@ export class Stage implements DrawnGrid {
       state.step.unfolded.add(app.id);
       state.step.wanted = pod.item;
     });
+    this.disposables.add(this.list);
     this.grid.setAttribute('aria-label', translate('Apps and the nodes that they run on'));
     this.grid.append(this.heads.root, this.picture.root, this.empty);
     this.observe();
@@ -103,7 +108,8 @@ export class Stage implements DrawnGrid {
     // The tab etcd has such menus too, so there may be no scene yet.
     if (message.type === 'choices')
       showChoices(message, { census: this.state.census, canHurry: this.scene?.can.hurry === true, post: this.post });
-    if (message.type === 'point') this.watchCpu();
+    if (message.type === 'point') this.watchUsage();
+    if (message.type === 'events') this.events.receive(message);
     if (scrollsToTop) this.grid.scrollTop = 0;
     if (changesRows) this.change();
     else this.requestFrame();
@@ -113,6 +119,7 @@ export class Stage implements DrawnGrid {
   setOpen(isOpen: boolean): void {
     this.grid.hidden = !isOpen;
     this.list.root.hidden = true;
+    this.watchUsage();
     this.requestFrame();
   }
 
@@ -132,6 +139,7 @@ export class Stage implements DrawnGrid {
     const rows = chooseRows(this.state);
     if (lesson.view === 'apps') this.drawTab(rows);
     else this.showSummary(rows, this.pageWidth >= wideMin);
+    this.watchEvents();
     clearTimeout(this.timer);
     if (isBusy || census.nodes.some(({ name }) => census.isSilent(name)))
       this.timer = setTimeout(() => this.requestFrame(), restMs);
@@ -155,6 +163,7 @@ export class Stage implements DrawnGrid {
   dispose(): void {
     this.disposables.dispose();
     this.scene = undefined;
+    this.watchEvents();
   }
 
   private createTools({ post, toggleLeftovers }: StageContext): Tools {
@@ -169,7 +178,8 @@ export class Stage implements DrawnGrid {
       showsCpu: () => state.showsCpu,
       switchCpu: (isOn) => {
         state.lesson.showsCpu = isOn;
-        this.watchCpu();
+        this.watchUsage();
+        this.change();
       },
       setLevel: (level) => {
         state.step.closeUpId = undefined;
@@ -306,7 +316,7 @@ export class Stage implements DrawnGrid {
       isList: !this.list.root.hidden,
       hasRequests: isNow && hasRequests(census, plan.rows),
     });
-    this.list.update(scene);
+    this.list.update(scene, isNow ? lab.usage : undefined);
     return this.picture.draw(scene, { top: view.top, height: view.height + plainHeadsHeight - this.headsHeight });
   }
 
@@ -366,7 +376,8 @@ export class Stage implements DrawnGrid {
       lit: new Set([...apps, ...litMarks].map(objectKey)),
       subject: about && { ref: about, app: subject },
       packet: lesson.packet,
-      cpu: (isNow && lab.cpu) || {},
+      cpu: (isNow && this.state.showsCpu && lab.usage?.use) || {},
+      events: isNow ? this.events : undefined,
       open: lesson.packet === undefined ? step.boxes.abouts : new Map(),
       can: {
         change: canChange,
@@ -381,17 +392,26 @@ export class Stage implements DrawnGrid {
   }
 
   /** Asks the extension to start or stop sending what the pods use, if that wish has changed. */
-  private watchCpu(): void {
+  private watchUsage(): void {
     const { lab, showsCpu } = this.state;
-    if (showsCpu === (lab.cpu !== undefined)) return;
-    lab.cpu = showsCpu ? {} : undefined;
-    this.post({ type: 'watchCpu', isOn: showsCpu });
-    this.change();
+    const isOn = showsCpu || !this.list.root.hidden;
+    if (isOn === (lab.usage !== undefined)) return;
+    lab.usage = isOn ? { type: 'usage', use: {} } : undefined;
+    this.post({ type: 'watchUsage', isOn });
+  }
+
+  /** Asks for the events of the workloads whose boxes are drawn. */
+  private watchEvents(): void {
+    const { scene } = this;
+    const rows = scene?.events === undefined || this.grid.hidden ? [] : this.picture.drawn;
+    const workloads = rows.flatMap(({ row: { app } }) => (scene && workloadOfBox(app, scene)) ?? []);
+    this.events.want('apps', workloads);
   }
 
   private showList(isShown: boolean): void {
     this.list.root.hidden = !isShown;
     this.grid.hidden = isShown;
+    this.watchUsage();
     this.change();
     if (isShown) this.list.root.querySelector('input')?.focus();
   }

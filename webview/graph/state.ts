@@ -1,12 +1,4 @@
-import {
-  type App,
-  AppColours,
-  Census,
-  type CpuUse,
-  keyOfObject,
-  type Level,
-  type Plan,
-} from '../../src/editor/graph/index.ts';
+import { type App, AppColours, Census, keyOfObject, type Level, type Plan } from '../../src/editor/graph/index.ts';
 import {
   belongsTo,
   type Cover,
@@ -15,6 +7,7 @@ import {
   type GraphObjects,
   type GraphPoint,
   type GraphReasons,
+  type GraphUsage,
   type GraphView,
   type ObjectRef,
 } from '../../src/editor/protocol/index.ts';
@@ -43,7 +36,7 @@ export interface LabState {
   /** The level that the user has chosen. */
   level: Level | undefined;
   /** Undefined: the extension has not been asked for it. */
-  cpu: CpuUse | undefined;
+  usage: GraphUsage | undefined;
   /** The revision of the learner's latest change, or 0. */
   latestChange: number;
   /** The revision whose story the page has, or has asked for. */
@@ -164,10 +157,10 @@ export class GraphState {
       case 'abilities':
         lab.abilities = message;
         return { changesRows: true };
-      case 'cpu':
-        if (lab.cpu === undefined || JSON.stringify(message.use) === JSON.stringify(lab.cpu)) return {};
-        lab.cpu = message.use;
-        return { changesRows: true };
+      case 'usage':
+        if (lab.usage === undefined || JSON.stringify(message) === JSON.stringify(lab.usage)) return {};
+        lab.usage = message;
+        return { changesRows: this.showsCpu };
       case 'guided':
         this.isGuided = message.isGuided;
         return {};
@@ -265,7 +258,7 @@ function newLab(): LabState {
     abilities: { canBreak: false, canHurry: false },
     filter: { hidden: new Set(), showsSystem: false },
     level: undefined,
-    cpu: undefined,
+    usage: undefined,
     latestChange: 0,
     toldChange: 0,
   };

@@ -253,6 +253,13 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .proof { display: flex; gap: 10px; align-items: baseline; margin-top: 3px; font-size: 12px; line-height: 18px; color: var(--muted); }
 .proof span { flex: none; }
 .fact { width: 100%; margin-top: 3px; font-size: 12px; line-height: 18px; overflow-wrap: anywhere; }
+.event-list { display: contents; }
+.events { display: grid; grid-template-columns: auto 1fr; gap: 1px 10px; width: 100%; margin: 0; padding: 5px 0 0; border-top: 1px solid var(--line); font-size: 12px; line-height: 17px; }
+.events li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; }
+.events .age { min-width: 3.4em; text-align: right; font-variant-numeric: tabular-nums; color: var(--muted); }
+.events .age + span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; overflow-wrap: anywhere; }
+.events i { font-style: normal; color: var(--muted); }
+.events .warning { color: var(--yellow); }
 code { padding: 0; background: none; font-family: var(--vscode-editor-font-family, monospace); font-size: 12px; color: var(--vscode-foreground); overflow-wrap: anywhere; white-space: pre-wrap; }
 mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); background: none; font-weight: 700; text-decoration: underline; text-underline-offset: 3px; }
 .actions { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
@@ -275,10 +282,17 @@ mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); back
 .list { flex: 1; min-height: 0; overflow: auto; padding: 8px 12px; }
 .list input { width: 100%; height: 26px; margin-bottom: 8px; padding: 0 8px; border: 1px solid var(--vscode-contrastBorder, var(--vscode-input-border, var(--line))); border-radius: 2px; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--page)); }
 .list input::placeholder { color: var(--vscode-input-placeholderForeground, var(--muted)); }
-.list button { display: grid; grid-template-columns: 3fr 2fr 1fr; gap: 12px; width: 100%; min-height: 24px; padding: 2px 8px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); font-size: 12px; }
-.list button:hover { background: var(--vscode-list-hoverBackground); }
-.list b { font-weight: 600; }
-.list span { color: var(--muted); }
+.list table { width: 100%; border-collapse: collapse; font-size: 12px; }
+.list :is(th, td) { height: 24px; padding: 2px 8px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); text-align: left; font-weight: inherit; color: var(--muted); }
+.narrow .list { padding-inline: 8px; }
+.narrow .list :is(th, td) { padding-inline: 3px; }
+.list thead th { position: sticky; top: -8px; background: var(--page); white-space: nowrap; }
+.list td:last-child { white-space: nowrap; }
+.list .figure { text-align: right; font-variant-numeric: tabular-nums; }
+.list button { min-height: 24px; font-weight: 600; color: var(--vscode-foreground); overflow-wrap: anywhere; }
+.list p { margin: 4px 0; font-size: 12px; color: var(--muted); }
+.lines tr { cursor: pointer; }
+.lines tr:hover { background: var(--vscode-list-hoverBackground); }
 .list .bad { color: var(--red); }
 
 .empty { position: absolute; left: 12px; right: 12px; top: 60px; display: flex; flex-wrap: wrap; gap: 8px; align-items: center; min-height: 56px; padding: 8px 12px; border-left: 3px dotted var(--muted); border-bottom: 1px solid var(--line); background: var(--page); color: var(--muted); }

@@ -49,7 +49,7 @@ export function toDeclaredItem(object: unknown, named: Name, isDetailed: boolean
 }
 
 /** A pod, or the template of a workload. Undefined for other kinds. */
-function podIn(object: unknown, named: Name): object | undefined {
+export function podIn(object: unknown, named: Name): object | undefined {
   const family = familyOf(named);
   if (family !== 'pod' && family !== 'workload') return undefined;
   const templatePath = named.kind === 'CronJob' ? 'spec.jobTemplate.spec.template' : 'spec.template';

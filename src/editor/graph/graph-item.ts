@@ -153,6 +153,8 @@ export interface PodItem extends GraphItem, PodStatus {
   readonly isFailedTry?: true;
   /** For a pod that was deleted: how long it may take to end. */
   readonly graceSeconds?: number;
+  /** When a container was last restarted, in RFC 3339. */
+  readonly lastRestart?: string;
   readonly node?: string;
   readonly image: string;
   /** With init containers and sidecars. Missing if it has only one. */
@@ -204,6 +206,8 @@ export interface WorkloadItem extends GraphItem {
   /** How many of its pods its controller has reported as ready. Only with `wanted`. */
   readonly ready?: number | undefined;
   readonly labels: Labels;
+  /** The images of its template's containers. A manifest has them only in `details`. */
+  readonly image?: string;
   /** For ReplicaSets of a Deployment: the newest has the highest. */
   readonly revision?: number | undefined;
   /** For StatefulSets: the revision of pods with the newest template. Behind a partition, new pods get an old one. */

@@ -16,7 +16,7 @@ export type { DrawnStack, ImageRow, NodeUse } from './docker/image-rows.ts';
 export * from './failing-calls.ts';
 export * from './node-columns.ts';
 export * from './count-app.ts';
-export * from './cpu-use.ts';
+export * from './pod-usage.ts';
 export * from './graph-item.ts';
 export { isLeftover, type LessonObjects, leftoverApps } from './leftovers.ts';
 export * from './place-packet.ts';

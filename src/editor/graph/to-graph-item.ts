@@ -19,6 +19,7 @@ import {
   isPodTerminal,
   podGraceSeconds,
   podRequests,
+  podSummary,
   type Quantity,
   quantityMilliValue,
   quantityValue,
@@ -30,7 +31,7 @@ import {
 } from '../../kubernetes/api/index.ts';
 import { type JsonObject, shortText } from '../../base/index.ts';
 import { applicationParts } from './application-item.ts';
-import { toDeclaredItem } from './declared-item.ts';
+import { podIn, toDeclaredItem } from './declared-item.ts';
 import { liveCaptionOf } from './describe-object.ts';
 import {
   type AutoscalerItem,
@@ -167,6 +168,7 @@ function podParts(pod: Pod): Parts<PodItem> {
   const { spec, metadata } = pod;
   const summary = podState(pod);
   const { state } = summary;
+  const { lastRestart } = podSummary(pod);
   const requests = isPodTerminal(pod) ? undefined : podRequests(pod);
   const message = state === 'ready' || state === 'ending' ? '' : messageOf(pod);
   const revision = metadata.labels?.['controller-revision-hash'];
@@ -178,6 +180,7 @@ function podParts(pod: Pod): Parts<PodItem> {
     cpuMilli: inUnits(requests?.get('cpu'), nanosPerMilli),
     memoryBytes: inUnits(requests?.get('memory'), nanosPerUnit),
     ...(message === '' ? {} : { message: cut(message) }),
+    ...(lastRestart === '' ? {} : { lastRestart }),
     ...(spec.nodeName === undefined ? {} : { node: spec.nodeName }),
     ...(revision === undefined ? {} : { revision }),
     ...(containerCount > 1 ? { containerCount } : {}),
@@ -235,6 +238,7 @@ function workloadParts(
   const updateRevision = kind === 'StatefulSet' ? (object as StatefulSet).status?.updateRevision : undefined;
   const partOf = labels?.['app.kubernetes.io/part-of'];
   return {
+    image: imagesOf((podIn(object, declared) as Partial<Pod>).spec?.containers),
     ...(wanted === undefined ? {} : { wanted, ready: readyReplicasOf(object) }),
     ...(revision ? { revision } : {}),
     ...(updateRevision === undefined ? {} : { updateRevision }),

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../base/index.ts';
 import type { ObjectRef } from '../../kubernetes/api/index.ts';
-import type { Listing, CpuUse, DockerPicture, GraphItem } from '../graph/index.ts';
+import type { Listing, DockerPicture, GraphItem, PodUsage } from '../graph/index.ts';
 import type { CauseClass, CauseId, ProofPart } from '../../why/index.ts';
 import type { GraphCovers } from './cover.ts';
 import type { TypedSelector } from './objects.ts';
@@ -176,10 +176,30 @@ export interface GraphPoint {
   readonly hasOwnLab?: boolean;
 }
 
-/** What the pods use now. Empty if nobody knows. */
-export interface GraphCpu {
-  readonly type: 'cpu';
-  readonly use: CpuUse;
+/** What the pods use now. */
+export interface GraphUsage {
+  readonly type: 'usage';
+  readonly use: PodUsage;
+  /** Why nothing is measured: the metrics API is missing or fails, or there are more pods than `measuredPodsMax`. */
+  readonly gap?: 'noMetrics' | 'tooMany';
+}
+
+/** An event, in the user's language. */
+export interface GraphEvent {
+  /** Since it was last seen, as kubectl says it. */
+  readonly age: string;
+  readonly count: number;
+  readonly isWarning: boolean;
+  readonly reason: string;
+  /** As kubectl names it: `pod/web-0`. */
+  readonly object: string;
+  readonly message: string;
+}
+
+/** The last events of the workloads that the panel has asked for. One whose causes a lesson hides is missing. */
+export interface GraphEvents {
+  readonly type: 'events';
+  readonly byUid: Readonly<Record<string, readonly GraphEvent[]>>;
 }
 
 /** All that the tab *Docker* draws. */
@@ -199,7 +219,8 @@ export type GraphHostMessage =
   | GraphAbilities
   | GraphChoices
   | GraphPoint
-  | GraphCpu
+  | GraphUsage
+  | GraphEvents
   | GraphDocker
   | GraphMembers
   | GraphRaft
@@ -272,8 +293,10 @@ const fromPanel = {
   watchDocker: { isOpen: parseFlag },
   /** A link on the card of a Docker container. */
   containerAction: { action: oneOf('logs', 'shell'), name: parseContainerName },
-  /** The panel wants GraphCpu from now on, or no longer. */
-  watchCpu: { isOn: parseFlag },
+  /** The panel wants GraphUsage from now on, or no longer. */
+  watchUsage: { isOn: parseFlag },
+  /** The panel wants GraphEvents of these workloads from now on, and of no others. */
+  watchEvents: { workloads: parseObjectRefs },
   /** The user has opened or closed the Raft view. */
   watchRaft: { isOpen: parseFlag },
   /** The panel has drawn a GraphRaft, and can take the next. */
@@ -327,6 +350,12 @@ function parseSpeed(fields: JsonObject, name: string): number {
 
 function parseOptionalRef(fields: JsonObject, name: string): ObjectRef | undefined {
   return fields[name] === undefined ? undefined : parseObjectRef(fields, name);
+}
+
+function parseObjectRefs(fields: JsonObject, name: string): readonly ObjectRef[] {
+  const refs = fields[name];
+  if (!Array.isArray(refs)) throw new ProtocolError(`${name} must be a list`);
+  return refs.map((ref) => parseObjectRef({ ref }, 'ref'));
 }
 
 function parseRevision(fields: JsonObject, name: string): string {

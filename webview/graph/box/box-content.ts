@@ -1,5 +1,8 @@
 import {
   type App,
+  type GraphItem,
+  isKind,
+  isWorkload,
   lineToPod,
   makerOf,
   type Pod,
@@ -52,13 +55,28 @@ export function boxContent(app: App, about: string, scene: Scene): BoxContent {
   const pod = scene.census.podOf(about);
   if (pod === undefined) {
     const reason = scene.reasons.ofRow(app, about);
-    return reason === undefined ? aboutApp(app, scene) : ofReason(reason, scene);
+    const content = reason === undefined ? aboutApp(app, scene) : ofReason(reason, scene);
+    return withImage(content, workloadOfBox(app, scene), app.workloads.length > 1);
   }
   const look = scene.census.lookOf(pod);
   const isThere = look !== 'lost' && look !== 'ending' && look !== 'deleted';
   const reason = scene.reasons.ofPod(pod.item) ?? (look === 'ready' ? undefined : scene.reasons.ofApp(app));
   const isShown = isThere || (look === 'ending' && reason?.class === 'stop-wait');
   return reason !== undefined && isShown ? ofReason(reason, scene) : aboutPod(app, pod, scene);
+}
+
+/** The first workload of an app, if the app's own box is open. That box has the workload's image and events. */
+export function workloadOfBox({ id, workloads }: App, { open, census }: Scene): GraphItem | undefined {
+  return open.get(id) === '' ? census.ofUid(workloads[0]?.uid)?.item : undefined;
+}
+
+/** Adds the images of a workload or a pod, unless the box quotes them already. isNamed: it is one of several. */
+export function withImage(content: BoxContent, item: GraphItem | undefined, isNamed = false): BoxContent {
+  const image = isWorkload(item) || isKind(item, 'Pod') ? item.image : undefined;
+  const isQuoted = content.proofs.some(({ parts }) => parts.map(({ text }) => text).join('') === image);
+  if (!image || isQuoted) return content;
+  const label = isNamed ? `${translate('Image')} (${item?.name})` : translate('Image');
+  return { ...content, proofs: [...content.proofs, code(label, image)] };
 }
 
 /** What a reason says, and its ways out. */

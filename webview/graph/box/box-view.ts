@@ -1,10 +1,12 @@
+import { h, render } from 'preact';
 import { type PlacedPod, type PlannedRow, boxYOf } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { opensChoices } from '../break-menu.ts';
 import { aboutNode } from '../nodes/node-box.ts';
 import type { Scene } from '../scene.ts';
-import { type BoxButton, type BoxContent, boxContent } from './box-content.ts';
+import { type BoxButton, type BoxContent, boxContent, workloadOfBox } from './box-content.ts';
+import { EventList } from './workload-events.tsx';
 
 /** The box below a row's pods. It pushes the rows below down, and covers nothing. */
 export interface BoxView {
@@ -25,10 +27,14 @@ export function createBoxView(): BoxView {
     { class: 'close-box', title: translate('Close'), 'aria-label': translate('Close') },
     '✕',
   );
-  const inner = element('div', { class: 'box', role: 'gridcell', 'aria-colindex': '1' }, notch, words, actions, close);
+  // Below the buttons, which must not move under the pointer when an event comes.
+  const eventList = element('div', { class: 'event-list' });
+  const parts = [notch, words, actions, eventList, close];
+  const inner = element('div', { class: 'box', role: 'gridcell', 'aria-colindex': '1' }, ...parts);
   const root = element('div', { class: 'box-row', role: 'row' }, inner);
   let height = 0;
   let seen = '';
+  let seenEvents = '';
   return {
     root,
     get height() {
@@ -49,10 +55,17 @@ export function createBoxView(): BoxView {
       if (place !== undefined)
         notch.style.left = `${place.x - grid.textX + Math.max(-4, Math.min(9, place.width / 2 - 5))}px`;
       const now = JSON.stringify([content, width, scene.can]);
-      if (now === seen) return false;
+      const workload = workloadOfBox(row.app, scene);
+      const events = (workload && scene.events?.of(workload)) ?? [];
+      const nowEvents = JSON.stringify(events);
+      if (now === seen && nowEvents === seenEvents) return false;
+      if (now !== seen) {
+        content.shown?.();
+        fill(inner, words, actions, content, scene);
+      }
+      render(h(EventList, { events }), eventList);
       seen = now;
-      content.shown?.();
-      fill(inner, words, actions, content, scene);
+      seenEvents = nowEvents;
       const before = height;
       height = inner.offsetHeight;
       return height !== before;

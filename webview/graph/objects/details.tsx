@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { type Box, isKind, type Line } from '../../../src/editor/graph/index.ts';
+import { type Box, isKind, isWorkload, type Line } from '../../../src/editor/graph/index.ts';
 import { translate } from '../../shared/translate.ts';
-import type { BoxButton, BoxContent } from '../box/box-content.ts';
+import { type BoxButton, type BoxContent, withImage } from '../box/box-content.ts';
+import { WatchedEvents } from '../box/workload-events.tsx';
 import { lookWord } from '../state-words.ts';
 import type { DiagramSource } from './source.ts';
 import {
@@ -33,10 +34,12 @@ export function Details({ box, lines, source, toggleStack, close }: DetailsProps
   const broken = box.items.length === 0 ? lines.find(({ state }) => state === 'broken') : undefined;
   const why = box.isGone ? undefined : source.whyOf(broken?.holder ?? box);
   const actions = source.actionsOf(broken?.holder ?? box);
-  const content = why ?? {
+  const workload = box.form === 'object' && !box.isGone ? box.items.find(isWorkload) : undefined;
+  const words = why ?? {
     ...(broken === undefined ? about(box, lines, source) : aboutBroken(box, broken)),
     ...actions,
   };
+  const content = withImage(words, workload);
   const { stackKey } = box;
   const fold = box.form === 'stack' ? translate('Show each one') : translate('Fold into one box');
   const taken = new Set([...content.buttons, ...content.links].map(({ text }) => text));
@@ -86,6 +89,7 @@ export function Details({ box, lines, source, toggleStack, close }: DetailsProps
         )}
         {links.map((each) => Action(each, 'link'))}
       </div>
+      {workload && source.events && <WatchedEvents watch={source.events} item={workload} />}
       <button type="button" class="ob-close" title={translate('Close')} aria-label={translate('Close')} onClick={close}>
         ✕
       </button>

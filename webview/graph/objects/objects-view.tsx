@@ -179,6 +179,7 @@ class ObjectsView implements ViewPart {
       calls: this.callLog.calls,
       isPreview: false,
       canChange: !isPast,
+      events: isPast ? undefined : this.context.events,
       notices: noticesOf(listing),
       emptyText: covers.some(({ presence }) => presence === 'open')
         ? ''

@@ -1,6 +1,7 @@
 import { type Box, type DiagramOptions, type Frame, type Census, withLabels } from '../../../src/editor/graph/index.ts';
 import type { Cover, TypedSelector } from '../../../src/editor/protocol/index.ts';
 import type { BoxContent } from '../box/box-content.ts';
+import type { EventWatch } from '../box/event-watch.ts';
 import type { Wording } from './words.ts';
 
 /** What a lesson speaks of, by the keys of objects. */
@@ -38,6 +39,8 @@ export interface DiagramSource extends Wording, Pick<DiagramOptions, 'isListed' 
   readonly emptyText: string;
   /** False in the past. */
   readonly canChange: boolean;
+  /** Missing for a file, and in the past. */
+  readonly events?: EventWatch | undefined;
   /** What the user can do with the object of a box. */
   actionsOf(box: Box): Pick<BoxContent, 'buttons' | 'links'>;
   /** The *Why?* of a box. */

@@ -22,6 +22,7 @@ export {
   podStatusText,
   podSummary,
   type PodSummary,
+  restartsText,
 } from './pod-status.ts';
 export { pods, prepareEphemeralContainers } from './pod.ts';
 export { preparePodResize, validatePodResize } from './pod-resize.ts';

@@ -53,7 +53,14 @@ export function podStatusText(pod: Pod): string {
 
 /** The RESTARTS column: 3 (5m ago). */
 export function podRestartsText(pod: Pod, nowMs: number): string {
-  const { restarts, lastRestart } = podSummary(pod);
+  return restartsText(podSummary(pod), nowMs);
+}
+
+/** The RESTARTS column, from a pod's summary. */
+export function restartsText(
+  { restarts, lastRestart = '' }: { readonly restarts: number; readonly lastRestart?: string },
+  nowMs: number,
+): string {
   return restarts !== 0 && lastRestart !== '' ? `${restarts} (${ageText(lastRestart, nowMs)} ago)` : `${restarts}`;
 }
 

@@ -5,6 +5,7 @@ import {
   createInformerFactory,
   type Informer,
   type InformerFactory,
+  type ReflectorSelection,
 } from '../../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import type { GroupResource } from './discovery.ts';
@@ -16,8 +17,12 @@ import type { GroupResource } from './discovery.ts';
 export interface ObjectStore extends Disposable {
   /** Returns the informer of a resource. Its watch starts at the first call, and ends when the store is disposed. */
   informer<T extends KubernetesObject>(ref: ResourceRef<T>): Informer<T>;
-  /** Returns the shared informer of a resource if it runs, and else one whose watch ends with `until`. */
-  borrow<T extends KubernetesObject>(ref: ResourceRef<T>, until: DisposableStore): Informer<T>;
+  /** Returns the shared informer of a resource if it runs, and else one of `selection` whose watch ends with `until`. */
+  borrow<T extends KubernetesObject>(
+    ref: ResourceRef<T>,
+    until: DisposableStore,
+    selection?: ReflectorSelection,
+  ): Informer<T>;
   /** The same watches, for code that has its own refs. */
   readonly informers: InformerFactory;
   /** The resources that have changed. Fires at most ten times a second. */
@@ -78,8 +83,9 @@ export function createObjectStore(
       }
       return informer;
     },
-    borrow: <T extends KubernetesObject>(ref: ResourceRef<T>, until: DisposableStore) =>
-      (informers.get(resourceKey(ref)) as Informer<T> | undefined) ?? until.add(startFactory()).informer(ref),
+    borrow: <T extends KubernetesObject>(ref: ResourceRef<T>, until: DisposableStore, selection?: ReflectorSelection) =>
+      (informers.get(resourceKey(ref)) as Informer<T> | undefined) ??
+      until.add(startFactory()).informer(ref, selection),
     informers: factory,
     onDidChange: changes.event,
     onDidChangeOf: (resources, listener) =>

@@ -2,6 +2,7 @@ import { message } from '../../../../base/index.ts';
 import { causeOf, isFixedOnNode, isProblem, type Reason, withoutFactsIn } from '../../../../why/index.ts';
 import { isLiveFile } from '../../../language/index.ts';
 import { lessonNameOf, lessonReferenceOf } from '../../../lessons/index.ts';
+import type { ObjectAddress } from '../../../protocol/index.ts';
 import type { Disclosure, HiddenCause } from './disclosure.ts';
 import { asPartOfLesson, isAbout, type LessonScope, withoutRepair, withoutShortCut } from './lesson-scope.ts';
 
@@ -38,11 +39,10 @@ function isWithheld(found: Reason, { hidden, scope }: Disclosure): boolean {
 
 /** The reason without its cause and its way out, if that would reveal the hidden cause. */
 function withoutAnswer(found: Reason, hiddenCause: HiddenCause, scope: LessonScope | undefined): Reason {
-  const { namespaces, names, askedBy } = hiddenCause;
+  const { askedBy } = hiddenCause;
   // A fact may be about another object than its reason, such as the pod behind a Service.
-  const reason = withoutFactsIn(names.length > 0 ? [...namespaces, 'default'] : namespaces, found);
-  const isPosedHere = scope?.hasFaults === true && (askedBy === 'step' || askedBy === 'laterStep');
-  const isAsked = isAbout(reason, hiddenCause) || (isPosedHere && isFixedOnNode(reason));
+  const reason = withoutFactsIn(namespacesOf(hiddenCause), found);
+  const isAsked = isAbout(reason, hiddenCause) || (mayBeFault(hiddenCause, scope) && isFixedOnNode(reason));
   if (isAsked && reason.id === 'claim-waits') {
     const { more: _, ...rest } = reason;
     return { ...rest, short: message('no volume yet') };
@@ -62,6 +62,21 @@ function withoutAnswer(found: Reason, hiddenCause: HiddenCause, scope: LessonSco
     fixes: reason.fixes.filter((fix) => fix.kind === 'refused' && (fix.what === 'open' || fix.what === 'dismiss')),
   };
 }
+
+/** True if an object's events could reveal a hidden cause. A fault of a node or a component shows in those of any app. */
+export function hidesEventsOf({ namespace = '' }: ObjectAddress, { hidden, scope }: Disclosure): boolean {
+  return hidden.some(
+    (cause) => cause.isWholeLab === true || mayBeFault(cause, scope) || namespacesOf(cause).includes(namespace),
+  );
+}
+
+/** Where a lesson's objects are, with all that they make. */
+const namespacesOf = ({ namespaces, names }: HiddenCause): readonly string[] =>
+  names.length > 0 ? [...namespaces, 'default'] : namespaces;
+
+/** True if the open lesson asks for a cause that may be in a node or a component. */
+const mayBeFault = ({ askedBy }: HiddenCause, scope: LessonScope | undefined): boolean =>
+  scope?.hasFaults === true && (askedBy === 'step' || askedBy === 'laterStep');
 
 /** Problems of meaning. Wrong YAML and misspelt fields are always shown, because the learner types them, too. */
 const answerCodes: ReadonlySet<unknown> = new Set([

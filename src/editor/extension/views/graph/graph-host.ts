@@ -32,7 +32,8 @@ import type { HiddenCauseTools } from '../why/why-sources.ts';
 import { abilitiesOf, actOnObject, choose, findChoices } from './graph-actions.ts';
 import type { HiddenCause } from '../../editing/documents/disclosure.ts';
 import { coveredOf, pointBesideCovers, toCovers } from './graph-covers.ts';
-import { sendCpu } from './graph-cpu.ts';
+import { EventFeed } from './graph-events.ts';
+import { sendUsage } from './graph-usage.ts';
 import { coreResourcesIn } from './graph-resources.ts';
 import { askForPacket, readPacket, toGraphPacket } from '../why/graph-packet.ts';
 import { readPastObject, readStory, sendMoments } from './graph-time-line.ts';
@@ -87,8 +88,9 @@ export class GraphHost {
   private isRaftOpen = false;
   private readonly dockerView: DockerFollower;
   /** Sends what the pods use while the page wants it and is in sight. */
-  private cpu: Disposable | undefined;
-  private wantsCpu = false;
+  private usage: Disposable | undefined;
+  private wantsUsage = false;
+  private readonly events: EventFeed;
   /** Sends the replay while the view *Inside* is open and in sight. */
   private replay: Disposable | undefined;
   private replayWish: ReplayWish = { isOn: false };
@@ -121,6 +123,10 @@ export class GraphHost {
       (message) => this.post(message),
       () => this.covered,
     );
+    this.events = new EventFeed(
+      () => ({ session: chosen.session, disclosure: reasons.disclosure, panel }),
+      (message) => this.post(message),
+    );
     this.why = new WhyHost(
       tools,
       (message) => this.post(message),
@@ -134,6 +140,7 @@ export class GraphHost {
         this.sendState(message);
         if (state === 'running') this.startFeed();
         this.followRaft();
+        this.events.follow();
       }),
       trust.onDidChange(() => this.sendState(chosen.other?.message)),
       reasons.onDidChange(() => this.followReasons()),
@@ -141,7 +148,8 @@ export class GraphHost {
       planes.onDidChange(() => this.sendMembers()),
       panel.onDidChangeViewState(() => {
         this.followRaft();
-        this.followCpu();
+        this.followUsage();
+        this.events.follow();
         if (panel.visible !== (this.replay !== undefined)) this.followReplay();
       }),
       toDisposable(() => this.stopSending()),
@@ -209,7 +217,8 @@ export class GraphHost {
     this.dockerView.setOpen(false);
     this.wantObjects({ isOpen: false });
     this.followRaft(false);
-    this.followCpu(false);
+    this.followUsage(false);
+    this.events.follow([]);
     this.followReplay({ isOn: false });
     this.feed?.dispose();
     this.moments?.dispose();
@@ -222,7 +231,8 @@ export class GraphHost {
       case 'ready':
         this.dockerView.setOpen(false);
         this.wantObjects({ isOpen: false });
-        this.followCpu(false);
+        this.followUsage(false);
+        this.events.follow([]);
         this.followReplay({ isOn: false });
         return this.begin();
       case 'startCluster':
@@ -305,8 +315,10 @@ export class GraphHost {
         return this.dockerView.setOpen(message.isOpen);
       case 'containerAction':
         return report(() => runContainerAction(this.tools.terminal, message.action, message.name));
-      case 'watchCpu':
-        return this.followCpu(message.isOn);
+      case 'watchUsage':
+        return this.followUsage(message.isOn);
+      case 'watchEvents':
+        return this.events.follow(message.workloads);
       case 'watchReplay':
         return this.followReplay(message);
       case 'watchRaft':
@@ -400,11 +412,11 @@ export class GraphHost {
     this.objects?.want(wish);
   }
 
-  private followCpu(isWanted = this.wantsCpu): void {
-    this.wantsCpu = isWanted;
-    this.cpu?.dispose();
+  private followUsage(isWanted = this.wantsUsage): void {
+    this.wantsUsage = isWanted;
+    this.usage?.dispose();
     if (isWanted && this.panel.visible)
-      this.cpu = sendCpu(this.tools.chosen, realClock, (message) => this.post(message));
+      this.usage = sendUsage(this.tools.chosen, realClock, (message) => this.post(message));
   }
 
   private followReplay(wish = this.replayWish): void {

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { PodMetrics } from '../../../src/kubernetes/api/index.ts';
-import { cpuOf, toCpuUse } from '../../../src/editor/graph/index.ts';
+import { cpuOf, toPodUsage } from '../../../src/editor/graph/index.ts';
 import { pod } from './items.ts';
 
 const containers = ['45000000n', '15m'].map((cpu) => ({ name: cpu, usage: { cpu } }));
-const use = toCpuUse([{ metadata: { namespace: 'default', name: 'shop' }, containers } as unknown as PodMetrics]);
+const use = toPodUsage([{ metadata: { namespace: 'default', name: 'shop' }, containers } as unknown as PodMetrics]);
 
 it.each([
   [100, 'CPU 60%', 60],
