@@ -3,6 +3,7 @@ export * from './corefile.ts';
 export * from './damaged-text.ts';
 export * from './dns-name.ts';
 export * from './docker-api-values.ts';
+export * from './dockerfile.ts';
 export * from './dockerignore.ts';
 export * from './duration.ts';
 export * from './go-flags.ts';
@@ -28,6 +29,7 @@ export {
 } from './large-numbers.ts';
 export * from './trust-record.ts';
 export * from './manifest-documents.ts';
+export * from './manifest-snippets.ts';
 export type * from './origin.ts';
 export * from './pasted-characters.ts';
 export * from './tab-writer.ts';

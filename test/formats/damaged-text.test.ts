@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
   decodeTextFile,
+  parseDockerfile,
   readManifestDocuments,
   readYaml,
   refuseDamagedScript,
   toYaml,
 } from '../../src/formats/index.ts';
-import { parseDockerfile } from '../../src/lab/docker-engine/build/parse-dockerfile.ts';
 import { readDotenv } from '../../src/tools/docker/compose/dotenv.ts';
 import { inEditor } from '../editor/language/editor.ts';
 import { asCp949 } from '../saved-forms.ts';

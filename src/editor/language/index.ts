@@ -17,7 +17,6 @@ export * from './project-requests.ts';
 export { targetName } from './project/target-name.ts';
 export * from './requests.ts';
 export * from './schema/schema.ts';
-export * from './completion/snippets.ts';
 export * from './documents/stringify.ts';
 export * from './schema/definition-kinds.ts';
 export * from './schema/with-custom-kinds.ts';

@@ -26,6 +26,9 @@ export interface GivenSources {
   readonly paths: readonly { readonly path: string; readonly release?: string | undefined }[];
   readonly namespace?: string | undefined;
   readonly valuesFiles: readonly string[];
+  /** The answers to the questions about a Dockerfile without manifests. */
+  readonly writesManifests?: boolean | undefined;
+  readonly port?: number | undefined;
 }
 
 /** Where an image comes from, as the user has said it. */
@@ -50,6 +53,8 @@ export type RunEvent =
 export type RunQuestion =
   /** The answer is a list of sources. `chosen` has the indexes of those that are certain or remembered. */
   | { readonly type: 'sources'; readonly found: readonly ProjectSource[]; readonly chosen: readonly number[] }
+  /** The answer is a number from 1 to 65535. `flag` is that of `drydock run` which gives it. */
+  | { readonly type: 'port'; readonly text: Message; readonly suggested?: number | undefined; readonly flag: string }
   /** The answer is the index of a choice. */
   | {
       readonly type: 'choice';

@@ -17,15 +17,6 @@ export class CommandFailed extends DockerError {
   }
 }
 
-/** A Dockerfile can't be parsed. */
-export class ParseError extends DockerError {
-  readonly line: number;
-  constructor(line: number, problem: string) {
-    super(400, `dockerfile parse error on line ${line}: ${problem}`);
-    this.line = line;
-  }
-}
-
 /** Throws a DockerError. */
 export function refuse(status: number, message: string): never {
   throw new DockerError(status, message);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { snippets } from '../../../src/formats/index.ts';
 import { loadApiSchema } from '../../../src/editor/language/schema/api-schema.ts';
-import { snippets, withCustomKinds } from '../../../src/editor/language/index.ts';
+import { withCustomKinds } from '../../../src/editor/language/index.ts';
 import { open, problems } from './check.ts';
 
 const schema = loadApiSchema();

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { snippets } from '../../../src/formats/index.ts';
 import path from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import { root } from '../../../scripts/root.ts';
-import { snippets } from '../../../src/editor/language/completion/snippets.ts';
 import { type FieldType, findKind, type SchemaSource } from '../../../src/editor/language/schema/schema.ts';
 import { withFields } from '../../../src/editor/practice/fields.ts';
 import { fromSketch } from '../../../src/editor/practice/sketch.ts';

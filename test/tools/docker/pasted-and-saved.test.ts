@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { pairWordsOf, parseDockerfile, wordsOf } from '../../../src/formats/index.ts';
 import { readTarEntries } from '../../../src/base/index.ts';
 import type { Docker } from '../../../src/tools/docker/docker-command.ts';
 import { type DockerMachine, runDocker } from '../../../src/tools/docker/index.ts';
 import { readVariables } from '../../../src/tools/docker/input/container-flags.ts';
 import { packContext } from '../../../src/tools/docker/input/pack-context.ts';
-import { pairWordsOf, parseDockerfile, wordsOf } from '../../../src/lab/docker-engine/build/parse-dockerfile.ts';
 import { UserFiles } from '../../../src/tools/shared/index.ts';
 import { machineWith, type SavedFiles } from './machine-with.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';

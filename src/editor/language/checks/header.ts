@@ -1,6 +1,6 @@
 import { isMap, isScalar, isSeq, type Node, type YAMLMap } from 'yaml';
+import { snippets } from '../../../formats/index.ts';
 import { closest, type Translate } from '../../../base/index.ts';
-import { snippets } from '../completion/snippets.ts';
 import { isList, type ManifestDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import { errorAt, keyOf, keyText, mergedPairs, resolved, stringAt, valueOf } from '../documents/nodes.ts';

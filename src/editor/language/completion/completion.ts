@@ -1,4 +1,5 @@
 import type { Translate } from '../../../base/index.ts';
+import { snippets } from '../../../formats/index.ts';
 import { documentAt, type PlacedDocument } from '../documents/document.ts';
 import { firstContentOf } from '../documents/lines.ts';
 import { isToolFile } from '../documents/purpose.ts';
@@ -15,7 +16,6 @@ import {
 } from '../schema/schema.ts';
 import { type Cursor, findCursor } from './cursor.ts';
 import { suggestOffers } from './suggest-offers.ts';
-import { snippets } from './snippets.ts';
 import type { Completion, Suggestion } from './suggestion.ts';
 import { booleansAt, type ValueShape, writeKey, writeValue } from './written-form.ts';
 

@@ -1,11 +1,16 @@
 import { compileRegex } from '../../../base/index.ts';
 import {
   decodeTextFile,
+  dockerfileBytesMax,
   familiarName,
   type ImageReference,
+  type Instruction,
+  pairWordsOf,
+  parseDockerfile,
   parseImageReference,
   readDockerignore,
   shortId,
+  wordsOf,
 } from '../../../formats/index.ts';
 import { containerUser, type FileSystem, type FolderNode, resolvePath } from '../../../linux/kernel/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
@@ -19,7 +24,6 @@ import { type Progress, pullImage } from '../images/pull-and-push.ts';
 import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '../run-config.ts';
 import { commandOfRun, configure } from './config-instructions.ts';
 import { planCopy } from './copy-instruction.ts';
-import { dockerfileBytesMax, type Instruction, pairWordsOf, parseDockerfile, wordsOf } from './parse-dockerfile.ts';
 import { neededFor } from './needed-stages.ts';
 import { mountOptionsOf, planMount, planSecret } from './run-mounts.ts';
 

@@ -1,8 +1,16 @@
-import { durationProblem, keySet, parseDurationNanos } from '../../../formats/index.ts';
+import {
+  durationProblem,
+  firstWord,
+  type Instruction,
+  jsonForm,
+  keySet,
+  pairWordsOf,
+  parseDurationNanos,
+  wordsOf,
+} from '../../../formats/index.ts';
 import { resolvePath } from '../../../linux/kernel/index.ts';
 import { refuse } from '../docker-error.ts';
 import { type RunConfig, toEnv, variablesOf } from '../run-config.ts';
-import { firstWord, type Instruction, jsonForm, pairWordsOf, wordsOf } from './parse-dockerfile.ts';
 
 /** The command of CMD or ENTRYPOINT. */
 const commandIn = (rest: string, { Shell }: RunConfig): readonly string[] =>

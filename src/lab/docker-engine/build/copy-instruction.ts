@@ -1,4 +1,5 @@
 import { encodeText, globBase, serverText } from '../../../base/index.ts';
+import { type HereDocument, type Instruction, jsonForm, withVariables, wordsOf } from '../../../formats/index.ts';
 import {
   baseName,
   containerUser,
@@ -14,7 +15,6 @@ import { digestOf } from '../files/blobs.ts';
 import { changesOf, copyOf, putNode, slicesOf } from '../files/file-tree.ts';
 import { readTar } from '../files/tar-archive.ts';
 import type { Pause } from '../engine-options.ts';
-import { type HereDocument, type Instruction, jsonForm, withVariables, wordsOf } from './parse-dockerfile.ts';
 
 /** What a COPY or ADD will do. */
 export interface Copy {

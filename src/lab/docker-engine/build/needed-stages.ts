@@ -1,5 +1,5 @@
 import { refuse } from '../docker-error.ts';
-import type { Instruction } from './parse-dockerfile.ts';
+import type { Instruction } from '../../../formats/index.ts';
 
 /**
  * The instructions for a target, or for the last stage if it is empty. As with BuildKit, a stage that the target does

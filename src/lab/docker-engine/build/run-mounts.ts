@@ -1,11 +1,11 @@
 import { decodeText, ownValue, serverText } from '../../../base/index.ts';
+import { type Instruction, wordsOf } from '../../../formats/index.ts';
 import { baseName, type FileSystem, resolvePath, Volume } from '../../../linux/kernel/index.ts';
 import type { OpenMount } from '../containers/container-mounts.ts';
 import { refuse } from '../docker-error.ts';
 import { filesOf, treeBytesMax } from '../files/file-tree.ts';
 import type { Pause } from '../engine-options.ts';
 import { digestOfFiles } from './copy-instruction.ts';
-import { type Instruction, wordsOf } from './parse-dockerfile.ts';
 
 /** The options of each --mount of a RUN, such as type and target. */
 export function mountOptionsOf({ mounts }: Instruction, variables: ReadonlyMap<string, string>) {

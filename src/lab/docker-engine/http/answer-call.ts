@@ -1,5 +1,5 @@
 import { messageOf, RegexError, serverText } from '../../../base/index.ts';
-import { ImageError } from '../../../formats/index.ts';
+import { DockerfileError, ImageError } from '../../../formats/index.ts';
 import { FileError } from '../../../linux/kernel/index.ts';
 import { CommandFailed, DockerError, refuse } from '../docker-error.ts';
 import type { Engine } from '../engine.ts';
@@ -50,7 +50,9 @@ export async function answerCall(open: () => Promise<Engine>, call: ApiCall): Pr
     const body = await handle(await open(), call, name, part);
     if (call.writer === undefined && !response.headersSent) call.send(body === undefined ? 204 : 200, body);
   } catch (error) {
-    const isInvalid = [ImageError, FileError, RegexError, URIError].some((kind) => error instanceof kind);
+    const isInvalid = [DockerfileError, ImageError, FileError, RegexError, URIError].some(
+      (kind) => error instanceof kind,
+    );
     const status = error instanceof DockerError ? error.status : isInvalid ? 400 : 500;
     const message = messageOf(error).replace(/^couldn't parse image name .*?": (?=invalid)/, '');
     const code = error instanceof CommandFailed ? error.exitCode : undefined;

@@ -1,8 +1,8 @@
 import { messageOf } from '../../../base/index.ts';
-import { type BuildEnd, dockerNameOf, familiarName, type LabBuilds } from '../../../formats/index.ts';
+import { type BuildEnd, DockerfileError, dockerNameOf, familiarName, type LabBuilds } from '../../../formats/index.ts';
 import { Builder } from '../build/builder.ts';
 import { buildAndRecord } from '../build/last-failure.ts';
-import { ParseError, refuse } from '../docker-error.ts';
+import { refuse } from '../docker-error.ts';
 import type { Routes } from './api-call.ts';
 import { contextFolderOf, readBuildRequest } from './build-routes.ts';
 
@@ -34,7 +34,8 @@ export const runBuildRoutes: Routes = {
       (): BuildEnd => ({ builtImage }),
       async (error: unknown): Promise<BuildEnd> => {
         await engine.runBuilds.recordFailure(wanted, builder.stageIds);
-        return { error: messageOf(error), line: error instanceof ParseError ? error.line : builder.instruction?.line };
+        const line = error instanceof DockerfileError ? error.line : undefined;
+        return { error: messageOf(error), line: line ?? builder.instruction?.line };
       },
     );
     await call.progress(end);

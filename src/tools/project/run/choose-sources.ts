@@ -1,20 +1,10 @@
 import { jsonEqual, type Message, message, MessageError } from '../../../base/index.ts';
-import type {
-  ChartSource,
-  GivenSources,
-  ProjectSource,
-  RunEvent,
-  RunQuestion,
-  RunRequest,
-} from '../../../formats/messages/index.ts';
-import type { Client } from '../../../kubernetes/client/index.ts';
-import type { Files } from '../../shared/index.ts';
+import type { ChartSource, GivenSources, ProjectSource, RunRequest } from '../../../formats/messages/index.ts';
 import { chartAround, chartSources } from '../find-sources.ts';
 import { kustomizationsOf } from '../kustomization-users.ts';
-import { commonFolder, isInFolder, isSamePath, nameOfPath, relativePath } from '../paths.ts';
-import { listProjectFiles, type ProjectFiles } from '../project-files.ts';
+import { isInFolder, isSamePath, nameOfPath, relativePath } from '../paths.ts';
+import { listProjectFiles, type ProjectFile, type ProjectFiles } from '../project-files.ts';
 import { renderSource } from '../render-source.ts';
-import type { RunMemory } from './run-memory.ts';
 import {
   type Candidates,
   candidatesAround,
@@ -23,37 +13,21 @@ import {
   purposeOfSource,
   sourcesUsing,
 } from './sources/candidates.ts';
+import type { Choosing, SourcesDialog, SourcesHost } from './sources/choosing.ts';
 import { withGivenFlags } from './sources/command-line.ts';
 import { manifestSetsIn } from './sources/manifest-sets.ts';
 import { offerSources } from './sources/offer-sources.ts';
-import { appFolderOf, buildFolderOf } from './sources/project-folders.ts';
 import { recallSources, refreshSource, rememberSources } from './sources/remembered-sources.ts';
 import { appNamespaceOf, findLiveSources, readSourceFacts } from './sources/source-facts.ts';
-
-/** What choosing needs of the computer and the lab. */
-export interface SourcesHost {
-  readonly files: Files;
-  readonly client: Client;
-  readonly memory: RunMemory;
-}
-
-/** How choosing talks to the user. `ask` resolves with undefined for cancel. */
-export interface SourcesDialog {
-  ask(question: RunQuestion): Promise<unknown>;
-  onEvent(event: RunEvent): void;
-}
+import { dockerfilesAt, unusedAmong } from './sources/unused-dockerfiles.ts';
+import { writeManifests } from './sources/write-manifests.ts';
 
 /** What a run applies. */
 export interface ChosenSources {
-  /** The app's folder, with its files. In a workspace with several apps it lies below the request's root. */
+  /** The files below the request's root. Give `planImages` the sources' folders as `near`, since it may have several apps. */
   readonly project: ProjectFiles;
-  /** In the order in which they are applied. Never empty. */
+  /** In the order in which they are applied. */
   readonly sources: readonly ProjectSource[];
-}
-
-interface Choosing extends SourcesHost, SourcesDialog {
-  readonly request: RunRequest;
-  readonly listed: ProjectFiles;
 }
 
 /**
@@ -65,22 +39,16 @@ export async function chooseSources(
   request: RunRequest,
   { ask, onEvent }: SourcesDialog,
 ): Promise<ChosenSources | undefined> {
-  const { files, client, memory } = host;
+  const { machine, client, memory } = host;
+  const { files } = machine;
   const { root, given } = request;
   const start = request.start ?? given?.paths[0]?.path ?? request.sources?.[0]?.folder ?? root;
   const listed = await listProjectFiles(files, root, { wanted: start });
-  const choosing = { files, client, memory, ask, onEvent, request, listed };
+  const choosing = { machine, files, client, memory, ask, onEvent, request, listed };
   const chosen =
     request.sources ?? (await (given?.paths.length ? chooseByPaths(choosing, given) : chooseAround(choosing, start)));
-  const [first, ...others] = chosen ?? [];
-  if (chosen === undefined || first === undefined) return undefined;
-
-  const apps = others.map(({ folder }) => appFolderOf(listed, folder));
-  const folder = buildFolderOf(listed, commonFolder(files, appFolderOf(listed, first.folder), ...apps));
-  return {
-    project: { ...listed, root: folder, files: listed.files.filter(({ file }) => isInFolder(files, folder, file)) },
-    sources: given === undefined ? chosen : withGivenFlags(files, chosen, given),
-  };
+  if (chosen === undefined) return undefined;
+  return { project: listed, sources: given === undefined ? chosen : withGivenFlags(files, chosen, given) };
 }
 
 type Choice = Promise<readonly ProjectSource[] | undefined>;
@@ -121,6 +89,8 @@ function sourceAt(listed: ProjectFiles, path: string): ProjectSource | undefined
 /** A path stands only for what is below it. One without sources, such as a Dockerfile, stands for its app. */
 function chooseBelow(choosing: Choosing, path: string): Choice {
   const { listed } = choosing;
+  if (choosing.request.given?.writesManifests && dockerfilesAt(listed, path).length > 0)
+    return chooseAround(choosing, path);
   const users = sourcesUsing(listed, path);
   const all = users.length > 0 ? users : manifestSetsIn(listed, path, true);
   if (all.length === 0) return chooseAround(choosing, path);
@@ -130,9 +100,29 @@ function chooseBelow(choosing: Choosing, path: string): Choice {
 }
 
 async function chooseAround(choosing: Choosing, start: string): Choice {
-  const candidates = candidatesAround(choosing.listed, start);
+  const { listed, request } = choosing;
+  const candidates = candidatesAround(listed, start);
+  const dockerfiles = dockerfilesAt(listed, start);
+  const isAtDockerfile = candidates.started.length === 0 || request.given?.writesManifests === true;
+  const unused =
+    candidates.all.length === 0
+      ? dockerfiles
+      : isAtDockerfile
+        ? await unusedAmong(choosing, candidates, dockerfiles)
+        : [];
+  if (unused.length > 0) return startProject(choosing, unused);
   if (candidates.all.length === 0) throw new MessageError(nothingToRun(choosing, start));
   return chooseAmong(choosing, candidates);
+}
+
+/** Writes manifests, and remembers them with their neighbours as the answer. */
+async function startProject(choosing: Choosing, dockerfiles: readonly ProjectFile[]): Choice {
+  const written = await writeManifests(choosing, dockerfiles);
+  if (written === undefined) return undefined;
+  const { listed } = choosing;
+  const { folder, started } = candidatesAround({ ...listed, files: [...listed.files, written] }, written.file);
+  await rememberSources(choosing, folder, started);
+  return started;
 }
 
 async function chooseAmong(choosing: Choosing, candidates: Candidates): Choice {
@@ -246,6 +236,17 @@ const isSameRelease = (one: ChartSource, other: ChartSource): boolean =>
   isSamePath(one.folder, other.folder) && one.release === other.release && one.namespace === other.namespace;
 
 function nothingToRun(choosing: Choosing, start: string): Message {
+  const { paths, files } = choosing.listed;
+  const compose = files.find(
+    ({ type, file, folder }) =>
+      type === 'compose' && (isInFolder(paths, start, file) || isInFolder(paths, folder, start)),
+  );
+  if (compose !== undefined)
+    return message(
+      '{0} is for Docker Compose. Start it with “{1}” in the lab’s terminal. To run the app in the cluster, write manifests for it.',
+      shown(choosing, compose.file),
+      `docker compose -f ${shown(choosing, compose.file)} up`,
+    );
   return message('Found no manifests, kustomization, chart or Dockerfile for {0}.', shown(choosing, start));
 }
 

@@ -58,17 +58,22 @@ export async function createWorkspace(texts: Readonly<Record<string, string>>) {
     const lines: string[] = [];
     const ask = async (question: RunQuestion) => {
       if (question.type !== 'sources') {
-        lines.push(`? ${say(question.text, inEnglish)}`);
+        const flags = question.type === 'port' ? [question.flag] : question.choices.map(({ flag }) => flag);
+        lines.push(`${say(question.text, inEnglish)} (${flags.join(' | ')})`);
         return user.replies.shift();
       }
       const { found, chosen } = question;
       lines.push(...found.map((each, index) => `[${chosen.includes(index) ? 'x' : ' '}] ${nameOf(each)}`));
       return user.pick(found, chosen);
     };
-    const result = await chooseSources({ files, client, memory }, request, {
-      ask,
-      onEvent: (event) => event.type === 'note' && lines.push(say(event.text, inEnglish)),
-    });
+    const result = await chooseSources(
+      { machine: { files, environment: {}, homeFolder: home, workingFolder: root }, client, memory },
+      request,
+      {
+        ask,
+        onEvent: (event) => event.type === 'note' && lines.push(say(event.text, inEnglish)),
+      },
+    );
     return [...lines, result ? `${short(result.project.root)}: ${result.sources.map(nameOf).join(', ')}` : 'cancelled'];
   }
 

@@ -99,11 +99,11 @@ describe('the first run', () => {
   it('keeps the apps of a workspace apart', async () => {
     const blog = { Dockerfile: 'FROM nginx\n', 'deploy/blog.yaml': deployment('blog') };
     const { click } = await createWorkspace({ ...below('notes', notes), ...below('blog', blog) });
-    expect(await click('blog/Dockerfile')).toEqual(['[x] blog/deploy/blog.yaml', 'blog: blog/deploy/blog.yaml']);
+    expect(await click('blog/Dockerfile')).toEqual(['[x] blog/deploy/blog.yaml', '.: blog/deploy/blog.yaml']);
     expect((await click('notes/api/Dockerfile')).at(-1)).toBe(
-      'notes: notes/k8s/overlays/dev, redis=notes/charts/redis -n dev',
+      '.: notes/k8s/overlays/dev, redis=notes/charts/redis -n dev',
     );
-    expect(await click('blog/deploy/blog.yaml')).toEqual(['blog: blog/deploy/blog.yaml']);
+    expect(await click('blog/deploy/blog.yaml')).toEqual(['.: blog/deploy/blog.yaml']);
   });
 
   it('sorts out the alternatives, tests, examples and other YAML of a repository', async () => {
@@ -143,6 +143,13 @@ describe('the command line', () => {
     ['charts/redis --values charts/redis/values-prod.yaml', '.', '.: redis=charts/redis charts/redis/values-prod.yaml'],
   ])('needs no question for %s in %s', async (line, folder, result) => {
     expect(await (await createWorkspace(notes)).type(line, folder)).toEqual([result]);
+  });
+
+  it('takes the repository as the root, and outside of one the folder around k8s', async () => {
+    const { type, write } = await createWorkspace(below('apps/notes', notes));
+    expect(await type('apps/notes/k8s/base')).toEqual(['apps/notes: apps/notes/k8s/base']);
+    write({ '.git/HEAD': '' });
+    expect(await type('base', 'apps/notes/k8s')).toEqual(['.: apps/notes/k8s/base']);
   });
 
   it('asks among the candidates below a path, whatever ran before', async () => {

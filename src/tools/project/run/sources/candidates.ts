@@ -22,7 +22,7 @@ export interface Candidates {
  * The sources below a folder, without those of tests. Examples come last. A chart is there with its own values, and
  * then with each other values file.
  */
-export function candidatesIn(listed: ProjectFiles, folder: string): readonly ProjectSource[] {
+function candidatesIn(listed: ProjectFiles, folder: string): readonly ProjectSource[] {
   const isInside = ({ file }: ProjectFile): boolean => isInFolder(listed.paths, folder, file);
   const rendered = [
     ...kustomizationsOf(listed)

@@ -1,14 +1,15 @@
 import { message, MessageError } from '../../../../base/index.ts';
+import { foldersUpToRoot } from '../../find-sources.ts';
+import { isPort } from './exposed-ports.ts';
 import type { GivenSources, ProjectSource, RunRequest } from '../../../../formats/messages/index.ts';
 import { dns1123LabelErrors } from '../../../../kubernetes/api/index.ts';
 import { releaseNameProblem } from '../../../helm/index.ts';
 import { type Files, flag, type FlagValues, type Machine } from '../../../shared/index.ts';
 import { choicesOfFlags, imageFlags } from '../../images/image-choices.ts';
 import { rootAround } from '../../nearby-files.ts';
-import { commonFolder, isInFolder, isSamePath, relativePath } from '../../paths.ts';
+import { commonFolder, isInFolder, isSamePath } from '../../paths.ts';
 import { listProjectFiles } from '../../project-files.ts';
-import { candidatesIn } from './candidates.ts';
-import { hasDockerfile, isDeploymentFolder } from './project-folders.ts';
+import { isDeploymentFolder } from './project-folders.ts';
 
 /** The flags with which a command names a project's sources. */
 export const sourceFlags = {
@@ -19,6 +20,8 @@ export const sourceFlags = {
   values: flag.list('A values file for the charts. Can be repeated.', { short: 'f', completes: 'file' }),
   ...imageFlags,
   choose: flag.boolean('Ask for the sources and images again, although an answer is remembered.'),
+  'write-manifests': flag.boolean('Write a Deployment and a Service for a Dockerfile that no manifest runs.'),
+  port: flag.text('The port for --write-manifests. Default: that of EXPOSE.'),
 };
 
 type Place = Pick<Machine, 'files' | 'workingFolder' | 'homeFolder'>;
@@ -27,11 +30,13 @@ type Place = Pick<Machine, 'files' | 'workingFolder' | 'homeFolder'>;
 export async function requestOfArguments(
   place: Place,
   positional: readonly string[],
-  { namespace, values, choose, build, pull }: FlagValues<typeof sourceFlags>,
+  { namespace, values, choose, build, pull, port, 'write-manifests': writesManifests }: FlagValues<typeof sourceFlags>,
 ): Promise<RunRequest> {
   const { files } = place;
   const [problem] = namespace === '' ? [] : dns1123LabelErrors(namespace);
   if (problem !== undefined) throw new MessageError(message('“{0}” is no valid namespace: {1}', namespace, problem));
+  if (port !== '' && !writesManifests) throw new MessageError(message('{0} needs {1}', '--port', '--write-manifests'));
+  if (port !== '' && !isPort(Number(port))) throw new MessageError(message('A port is a number from 1 to 65535.'));
   const paths = await Promise.all(positional.map((word) => parsePath(files, word)));
   const valuesFiles = await Promise.all(values.map((file) => existingPath(files, file)));
 
@@ -44,7 +49,7 @@ export async function requestOfArguments(
     start: paths.length === 0 ? first : undefined,
     choosesAgain: choose,
     images: await choicesOfFlags(files, { build, pull }),
-    given: { paths, namespace: namespace || undefined, valuesFiles },
+    given: { paths, namespace: namespace || undefined, valuesFiles, writesManifests, port: Number(port) || undefined },
   };
 }
 
@@ -83,38 +88,31 @@ async function existingPath(files: Files, path: string): Promise<string> {
   return files.resolve(path);
 }
 
-/** The nearest folder that has both sources and Dockerfiles, or else the last one that is clearly of this project. */
+/** The repository, since a build's context may lie anywhere in it. Of one that is too large, a part around the start. */
 async function findRoot(place: Place, start: string): Promise<string> {
-  const { files } = place;
-  const top = await findTop(place, start);
-  let root = start;
-  for (let folder = start; ; folder = files.resolve(folder, '..')) {
-    // Such a folder is too large to be one project.
-    const listed = await listProjectFiles(files, folder, { wanted: start }).catch(() => undefined);
-    if (listed === undefined) return root;
-    root = folder;
-    const isWhole = hasDockerfile(listed, folder) && candidatesIn(listed, folder).length > 0;
-    if (isSamePath(folder, top) || (isWhole && !isDeploymentFolder(folder))) return root;
-  }
-}
-
-/** So many levels are searched above a folder that is in no repository. `k8s/overlays/dev/patches` needs four. */
-const levelsMax = 4;
-
-/** The repository, or else the working folder, or a folder that has a Dockerfile or one like `k8s` in it. */
-async function findTop({ files, workingFolder, homeFolder }: Place, start: string): Promise<string> {
+  const { files, homeFolder } = place;
   const limit = await rootAround(files, start, homeFolder);
-  if ((await files.stat(files.join(limit, '.git'))) !== undefined) return limit;
-
-  let top = start;
-  const levels = relativePath(files, limit, start)
-    .split('/')
-    .filter((name) => name !== '.').length;
-  for (let up = 1; up <= levels; up++) {
-    const folder = files.resolve(start, ...Array<string>(up).fill('..'));
-    const names = up > levelsMax ? [] : await files.list(folder).catch((): readonly string[] => []);
-    const isProject = names.some((name) => isDeploymentFolder(name) || /^dockerfile$/i.test(name));
-    if (isProject || isSamePath(folder, files.resolve(workingFolder))) top = folder;
+  const upFromStart = (root: string): readonly string[] => foldersUpToRoot({ paths: files, root, files: [] }, start);
+  const isRepository = (await files.stat(files.join(limit, '.git'))) !== undefined;
+  const top = isRepository ? limit : await guessTop(place, upFromStart(limit));
+  for (const folder of upFromStart(top).slice(1).toReversed()) {
+    const listed = await listProjectFiles(files, folder, { skipsManifests: true }).catch(() => undefined);
+    if (listed !== undefined) return folder;
   }
-  return top;
+  return start;
 }
+
+/** The nearest folder that has one like `k8s`, or else the working folder, or else the nearest with a Dockerfile. */
+async function guessTop({ files, workingFolder }: Place, folders: readonly string[]): Promise<string> {
+  const names = await Promise.all(folders.map((folder) => files.list(folder).catch((): readonly string[] => [])));
+  const [start = '', ...above] = folders;
+  return (
+    folders.find((folder, at) => !isDeploymentFolder(folder) && names[at]?.some(isDeploymentName)) ??
+    above.find((folder) => isSamePath(folder, files.resolve(workingFolder))) ??
+    folders.find((_, at) => names[at]?.includes('Dockerfile')) ??
+    start
+  );
+}
+
+/** A file such as deploy.sh says nothing about its folder. */
+const isDeploymentName = (name: string): boolean => isDeploymentFolder(name) && name.lastIndexOf('.') <= 0;

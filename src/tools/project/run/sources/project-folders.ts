@@ -12,7 +12,7 @@ export const isDeploymentFolder = (folder: string): boolean =>
   [manifestFolderName, toolFolderName].some((pattern) => pattern.test(nameOfPath(folder)));
 
 /** True if a Dockerfile lies in a folder or below it. */
-export const hasDockerfile = ({ paths, files }: ProjectFiles, folder: string): boolean =>
+const hasDockerfile = ({ paths, files }: ProjectFiles, folder: string): boolean =>
   files.some(({ type, file }) => type === 'dockerfile' && isInFolder(paths, folder, file));
 
 /** The outermost such folder around a source within its app: `shop/k8s` for `shop/k8s/overlays/dev`. */

@@ -13,6 +13,8 @@ export interface SourceFacts {
   readonly workloads: readonly ObjectRef[];
   /** Of each workload's first container. */
   readonly images: readonly string[];
+  readonly allImages: readonly string[];
+  readonly hasFailed: boolean;
   readonly inputs: readonly string[];
 }
 
@@ -36,7 +38,14 @@ export async function readSourceFacts(files: Files, source: ProjectSource): Prom
   const images = objects.map((each) =>
     textOf(objectsOf(fieldsOf(podTemplateOf(each), 'spec')['containers'])[0]?.['image']),
   );
-  return { source, workloads, images, inputs: rendering.inputs };
+  return {
+    source,
+    workloads,
+    images,
+    allImages: objects.flatMap(containerImagesOf),
+    hasFailed: 'failure' in rendering,
+    inputs: rendering.inputs,
+  };
 }
 
 /** The candidates that run in the lab. A chart is there once for each release, with its name, namespace and files. */

@@ -1,6 +1,5 @@
-import { closest, serverText } from '../../../base/index.ts';
-import { DamagedTextError, lineComments, refuseDamagedScript, refuseDamagedText } from '../../../formats/index.ts';
-import { ParseError, refuse } from '../docker-error.ts';
+import { closest, serverText } from '../base/index.ts';
+import { DamagedTextError, lineComments, refuseDamagedScript, refuseDamagedText } from './damaged-text.ts';
 
 /** The length of a Dockerfile, and of a line after its variables were replaced. */
 export const dockerfileBytesMax = 64 * 1024;
@@ -18,6 +17,16 @@ const known = new Map<string, readonly string[]>([
     .split(' ')
     .map((name) => [name, []] as const),
 ]);
+
+/** A Dockerfile can't be read. The message has Docker's own words. */
+export class DockerfileError extends Error {
+  /** Set for a mistake of the syntax. */
+  readonly line: number | undefined;
+  constructor(problem: string, line?: number) {
+    super(line === undefined ? problem : `dockerfile parse error on line ${line}: ${problem}`);
+    this.line = line;
+  }
+}
 
 /** The lines after `<<NAME`, up to the line NAME. */
 export interface HereDocument {
@@ -44,7 +53,7 @@ export interface Instruction {
   readonly line: number;
 }
 
-/** Reads a Dockerfile whose lines end with \n. Throws DockerError with the number of the line. */
+/** Reads a Dockerfile whose lines end with \n. Throws DockerfileError with the number of the line. */
 export function parseDockerfile(source: string): readonly Instruction[] {
   const instructions: Instruction[] = [];
   let [text, firstLine] = ['', 0];
@@ -64,7 +73,9 @@ export function parseDockerfile(source: string): readonly Instruction[] {
     text += goesOn ? line.slice(0, -1) : line;
     if (goesOn) continue;
     if (instructions.push(finish(index + 1)) > instructionsMax)
-      refuse(400, serverText('a Dockerfile may have at most {0} instructions in the lab', instructionsMax));
+      throw new DockerfileError(
+        serverText('a Dockerfile may have at most {0} instructions in the lab', instructionsMax),
+      );
     text = '';
   }
   return text === '' ? instructions : [...instructions, finish(written.length)];
@@ -83,7 +94,7 @@ function asParseError(check: () => void): void {
     check();
   } catch (error) {
     if (!(error instanceof DamagedTextError)) throw error;
-    throw new ParseError(error.mark.line + 1, error.problem);
+    throw new DockerfileError(error.problem, error.mark.line + 1);
   }
 }
 
@@ -92,7 +103,7 @@ type Lines = Iterator<[number, string], undefined>;
 /** Takes the lines of its here-documents from `following`. */
 function parseInstruction(text: string, line: number, following: Lines): Instruction {
   const wrong = (words: string): never => {
-    throw new ParseError(line, words);
+    throw new DockerfileError(words, line);
   };
   let [word, rest] = firstWord(text);
   const name = word.toUpperCase();
@@ -185,12 +196,12 @@ export function wordsOf(
       value = usesOther ? wordsOf(other, variables).join(' ') : (variables.get(name) ?? '');
     } else if (quote === '' ? /^\\./.test(piece) : quote === '"' && /^\\["$\\]/.test(piece)) value = piece.slice(1);
     length += value.length;
-    if (length > dockerfileBytesMax) refuse(400, `a line has grown beyond ${dockerfileBytesMax / 1024} KiB`);
+    if (length > dockerfileBytesMax)
+      throw new DockerfileError(`a line has grown beyond ${dockerfileBytesMax / 1024} KiB`);
     word = (word ?? '') + value;
   }
   if (quote !== '')
-    refuse(
-      400,
+    throw new DockerfileError(
       `failed to process ${JSON.stringify(text)}: unexpected end of statement while looking for matching ${quote === '"' ? 'double' : 'single'}-quote`,
     );
   return word === undefined ? words : [...words, word];

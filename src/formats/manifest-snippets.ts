@@ -62,3 +62,11 @@ export const snippets: readonly Snippet[] = [
     text: 'apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata:\n  name: ${1:web}\nspec:\n  scaleTargetRef:\n    apiVersion: apps/v1\n    kind: Deployment\n    name: ${2:web}\n  minReplicas: ${3:1}\n  maxReplicas: ${4:5}\n  metrics:\n    - type: Resource\n      resource:\n        name: cpu\n        target:\n          type: Utilization\n          averageUtilization: ${5:50}\n',
   },
 ];
+
+/** A kind's snippet with a value for each tab stop, in their order. The values must need no quotes. */
+export function fillSnippet(kind: string, values: readonly (string | number)[]): string {
+  const text = snippets.find((snippet) => snippet.kind === kind)?.text ?? '';
+  return text.replace(/\$\{(\d):([^}]*)\}/g, (_, stop: string, usual: string) =>
+    String(values[Number(stop) - 1] ?? usual),
+  );
+}

@@ -1,0 +1,26 @@
+import type { RunEvent, RunQuestion, RunRequest } from '../../../../formats/messages/index.ts';
+import type { Client } from '../../../../kubernetes/client/index.ts';
+import type { Files, Machine } from '../../../shared/index.ts';
+import type { ProjectFiles } from '../../project-files.ts';
+import type { RunMemory } from '../run-memory.ts';
+
+/** What choosing needs of the computer and the lab. */
+export interface SourcesHost {
+  readonly machine: Pick<Machine, 'files' | 'environment' | 'homeFolder' | 'workingFolder'>;
+  readonly client: Client;
+  readonly memory: RunMemory;
+}
+
+/** How choosing talks to the user. `ask` resolves with undefined for cancel. */
+export interface SourcesDialog {
+  ask(question: RunQuestion): Promise<unknown>;
+  onEvent(event: RunEvent): void;
+}
+
+/** All that the steps of one choice share. */
+export interface Choosing extends SourcesHost, SourcesDialog {
+  readonly files: Files;
+  readonly request: RunRequest;
+  /** The files below the request's root. */
+  readonly listed: ProjectFiles;
+}
