@@ -27,6 +27,8 @@ export interface PairRequest {
   readonly choices?: readonly ImageChoice[] | undefined;
   /** Also asks about a lone image whose name fits no Dockerfile. */
   readonly choosesAgain?: boolean | undefined;
+  /** Such a cluster pulls the real images for which the lab has placeholders. */
+  readonly isForRealCluster?: boolean | undefined;
   /** Those images that the user has built in the lab. */
   readonly userImages?: readonly string[] | undefined;
   /** Those images whose repository is in the lab's catalog. */
@@ -100,7 +102,12 @@ export async function pairImages(
     const unused = guess.type === 'pulled' && guess.namesakes?.find((recipe) => !recipesInUse().includes(recipe));
     return unused ? namesakeNote(project, image, unused) : [];
   });
-  return { pairs, answers, notes: [...found.notes, ...namesakeNotes] };
+  const fieldNotes = pairs.flatMap(({ image, recipe: { unusedFields } }) =>
+    unusedFields.length === 0
+      ? []
+      : message('{0} is built without these fields of the Compose file: {1}', image, unusedFields.join(', ')),
+  );
+  return { pairs, answers, notes: [...found.notes, ...fieldNotes, ...namesakeNotes] };
 }
 
 /** The question for an unclear image. Its last choice is the pull. */
@@ -184,9 +191,13 @@ function guessByName(request: PairRequest, all: readonly Recipe[], near: readonl
 
   if (repository.startsWith(placeholderPrefix)) return unclear;
   if (!isOfUser && !named.some((recipe) => isDeclaredFor(recipe, image))) {
-    if (placeholderNamed(repository) !== undefined) return named.length > 0 ? unclear : { type: 'pulled' };
+    const isPlaceholder = placeholderNamed(repository) !== undefined;
+    if (isPlaceholder && nearNamed.length > 0 && !request.isForRealCluster) return unclear;
     const isWellKnown =
-      commonImage.test(repository) || isAbsentImage(repository) || otherLanguage('image', repository) !== undefined;
+      isPlaceholder ||
+      commonImage.test(repository) ||
+      isAbsentImage(repository) ||
+      otherLanguage('image', repository) !== undefined;
     if (isWellKnown || all.some((recipe) => startsFrom(recipe, image) && named.includes(recipe)))
       return { type: 'pulled', namesakes: nearNamed };
     // The catalog has the images of courses, whose repositories have their Dockerfiles too.

@@ -4,6 +4,7 @@ import type { ImageChoice, RunOutcome, RunQuestion } from '../../../formats/mess
 import { listContext, type ListedContext } from '../../docker/index.ts';
 import { UserFiles } from '../../shared/index.ts';
 import { relativePath } from '../paths.ts';
+import type { ProjectFiles } from '../project-files.ts';
 import { startOf } from '../rendering.ts';
 import type { RunMemory } from '../run/run-memory.ts';
 import type { Recipe } from './find-recipes.ts';
@@ -90,7 +91,7 @@ export async function planImages(
       const contextDigest = await digestOfContext(host.digests, context.entries);
       const fingerprint = fingerprintOf(contextDigest, context.dockerfile, settings);
       images.push({ image, recipe, settings, ...findBuild(lab, image, fingerprint) });
-      notes.push(...notesOf(request, { image, recipe }, context));
+      notes.push(...packagesNote(project, recipe, context));
     } catch (error) {
       return { ...buildFailure(image, recipe, error), inputs };
     }
@@ -154,19 +155,16 @@ function findBuild(lab: LabBuilds, image: string, fingerprint: string): Pick<Pla
   return { builtImage: build.name, place: build.isOnNodes ? 'nodes' : 'docker' };
 }
 
-function notesOf({ project }: ImageRequest, { image, recipe }: PairedImage, { entries }: ListedContext): Message[] {
-  const notes: Message[] = [];
-  const fields = recipe.unusedFields.join(', ');
-  if (fields !== '') notes.push(message('{0} is built without these fields of the Compose file: {1}', image, fields));
+/** A note if a context has a folder of packages, which a Dockerfile usually installs by itself. */
+function packagesNote({ paths, root }: ProjectFiles, { context }: Recipe, { entries }: ListedContext): Message[] {
   const packages = entries.find(({ name }) => /(^|\/)(node_modules|\.venv)$/.test(name))?.name;
-  const ignoreFile = relativePath(project.paths, project.root, project.paths.join(recipe.context, '.dockerignore'));
-  if (packages !== undefined)
-    notes.push(
-      message(
-        'Each build sends {0}, which is slow. If the image does not need it, add that line to {1}.',
-        packages,
-        ignoreFile,
-      ),
-    );
-  return notes;
+  if (packages === undefined) return [];
+  const ignoreFile = relativePath(paths, root, paths.join(context, '.dockerignore'));
+  return [
+    message(
+      'Each build sends {0}, which is slow. If the image does not need it, add that line to {1}.',
+      packages,
+      ignoreFile,
+    ),
+  ];
 }

@@ -14,6 +14,8 @@ import type { Contents } from './read-project.ts';
 /** What a run on a real cluster will build and apply. The apply makes its own plan of the manifests. */
 export interface RunPlan extends Contents {
   readonly builds: readonly ImageBuild[];
+  /** For the user: what is not built, or not as the Compose file says. */
+  readonly buildNotes: readonly string[];
   /** With the built images. What pods need comes first. */
   readonly manifests: readonly ManifestInFile[];
   /** Jobs that the cluster has with an older build. A Job's image can't be changed. */
@@ -65,7 +67,7 @@ export async function planRun(
   const imagesOf = ({ manifest }: ManifestInFile) => containerImagesOf(manifest.body);
   const images = [...new Set(manifests.flatMap(imagesOf))];
   const labImages = lab === undefined ? [] : await imagesBuiltIn(lab, images);
-  const builds = await planBuilds(source, images, labImages, target.clock.nowMs());
+  const { builds, notes: buildNotes } = await planBuilds(source, images, labImages, target.clock.nowMs());
   const built = new Map(builds.map(({ image, builtImage }) => [image, builtImage]));
   const repeatedJobs: ObjectRef[] = [];
   for (const job of present) {
@@ -75,6 +77,7 @@ export async function planRun(
   }
   return {
     builds,
+    buildNotes,
     manifests: manifests.map((file) => ({
       ...file,
       manifest: { ...file.manifest, body: withBuiltImages(file.manifest.body ?? {}, built) },

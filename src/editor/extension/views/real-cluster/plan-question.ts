@@ -10,7 +10,9 @@ import type { Action } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import type { RunPlan } from './apply-plan.ts';
 import type { Source } from './find-source.ts';
+import type { ImageBuild } from './image-builds.ts';
 import type { LocalCluster } from './local-clusters.ts';
+import { pathArgument } from './project-files.ts';
 import { dockerEngineChoices, loadCommand, realEnvironment } from './real-programs.ts';
 import { commandText } from '../terminal/run-terminal.ts';
 
@@ -70,27 +72,27 @@ export function dockerHostNote(): string | undefined {
   return dockerEngineChoices(realEnvironment(process.env, platform)).join(', ') || undefined;
 }
 
-function buildLines({ builds }: RunPlan, cluster: LocalCluster): readonly (string | undefined)[] {
-  if (builds.length === 0) return [];
+function buildLines({ builds, buildNotes }: RunPlan, cluster: LocalCluster): readonly (string | undefined)[] {
+  if (builds.length === 0) return buildNotes;
   const load = loadCommand(cluster, 'IMAGE');
   return [
     t('Your real Docker builds:'),
-    ...builds.map(({ image, dockerfile, context }) =>
-      path.posix.dirname(dockerfile) === context
-        ? `• ${image} ← ${dockerfile}`
-        : `• ${image} ← ${t('{0}, with the build context {1}', dockerfile, `${context}/`)}`,
-    ),
-    ...builds
-      .filter(({ unusedFields }) => unusedFields.length > 0)
-      .map(({ image, unusedFields }) =>
-        t('{0} is built without these fields of the Compose file: {1}', image, unusedFields.join(', ')),
-      ),
+    ...builds.map(buildLine),
+    ...buildNotes,
     dockerHostNote(),
     ...(load === undefined
       ? [t('{0} uses the images of its own Docker, so nothing is loaded.', cluster.tool)]
       : [t('They reach the cluster with:'), `• ${commandText(load)}`]),
     t('The pods get a new tag and {0}. Your files stay as they are.', 'imagePullPolicy: IfNotPresent'),
   ];
+}
+
+function buildLine({ image, root, recipe }: ImageBuild): string {
+  const dockerfile = pathArgument(root, recipe.dockerfile);
+  const context = pathArgument(root, recipe.context);
+  return path.posix.dirname(dockerfile) === context
+    ? `• ${image} ← ${dockerfile}`
+    : `• ${image} ← ${t('{0}, with the build context {1}', dockerfile, `${context}/`)}`;
 }
 
 function objectLines(refs: readonly ObjectRef[]): readonly string[] {

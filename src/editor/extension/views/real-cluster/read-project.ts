@@ -1,15 +1,13 @@
 import { execFile } from 'node:child_process';
 import path from 'node:path';
 import * as vscode from 'vscode';
-import type { ChartSource, ManifestsSource } from '../../../../formats/messages/index.ts';
+import type { ManifestsSource } from '../../../../formats/messages/index.ts';
 import { refKey } from '../../../../kubernetes/api/index.ts';
-import { labelsAt } from '../../../graph/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { childEnvironment } from '../../runtime/cluster-process.ts';
 import { refOfFile } from '../../editing/documents/manifest-ref.ts';
 import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
 import { readManifests } from '../../editing/manifests/read-manifests.ts';
-import { spareRelease } from '../../editing/manifests/spare-releases.ts';
 import { readNetworkVariables } from '../../settings.ts';
 import { t } from '../../ui/l10n.ts';
 import { withCancellableProgress } from '../../ui/short-notices.ts';
@@ -25,33 +23,26 @@ export interface Contents {
   readonly leftOut: readonly string[];
 }
 
-/** The cluster for which a chart is rendered. */
-export interface RenderTarget {
-  readonly session: ClusterSession;
-  readonly context: string;
-  readonly kubeconfigs: readonly string[];
-}
-
-type Tools = Pick<RealClusterTools, 'context' | 'language' | 'texts'>;
+type Tools = Pick<RealClusterTools, 'context' | 'charts' | 'language' | 'texts'>;
 
 const renderedBytesMax = 50 * 1024 * 1024;
 
 /** Reads a project's manifests, or renders them with the built-in kustomize or Helm. Changes nothing. */
-export async function readProject(tools: Tools, source: Source, target: RenderTarget): Promise<Contents> {
+export async function readProject(tools: Tools, source: Source, session: ClusterSession): Promise<Contents> {
   const { project } = source;
   if (project === undefined) return { manifests: source.manifests, leftOut: [] };
-  if (project.type === 'manifests') return readFolder(tools, source, project, target.session);
+  if (project.type === 'manifests') return readFolder(tools, source, project, session);
 
-  const isChart = project.type === 'chart';
-  if (isChart) await spareRelease(target.session, { ...project, namespace: source.namespace }, 'upgrade');
-  const file = mainFileOf(source.workspace, project);
-  const text = isChart
-    ? await render(tools, 'helm', helmArguments(source, project, target), file, target)
-    : await render(tools, 'kubectl', ['kustomize', '.'], file, target);
+  if (project.type === 'chart') {
+    const manifests = await tools.charts.renderSavedChart(session, { ...project, namespace: source.namespace });
+    if (manifests === undefined) throw new vscode.CancellationError();
+    return { manifests, leftOut: [] };
+  }
+
+  const text = await buildKustomization(tools, mainFileOf(source.workspace, project));
   const uri = tools.texts.show(`${path.basename(project.folder)}.rendered.yaml`, text);
   const { manifests } = await tools.language.manifests(text, uri);
-  const installed = manifests.filter(({ body }) => !isChart || isPartOfInstall(body));
-  return { manifests: installed.map((manifest) => ({ uri, text, manifest })), leftOut: [] };
+  return { manifests: manifests.map((manifest) => ({ uri, text, manifest })), leftOut: [] };
 }
 
 /** Of two manifests of one object, that nearer to the user's file counts, and then that with the shorter path. */
@@ -86,51 +77,23 @@ async function readFolder(
   return { manifests: manifests.sort((a, b) => a.uri.path.localeCompare(b.uri.path, 'en')), leftOut: [...leftOut] };
 }
 
-/** With the server, `lookup` finds the password that a chart has generated in an earlier run. */
-function helmArguments(source: Source, chart: ChartSource, { session, context }: RenderTarget): readonly string[] {
-  return [
-    'template',
-    '--include-crds',
-    '--dry-run=server',
-    `--kube-context=${context}`,
-    `--namespace=${source.namespace ?? session.credentials.namespace}`,
-    ...chart.valuesFiles.map((file) => `--values=${file}`),
-    '--',
-    chart.release,
-    '.',
-  ];
-}
-
-/** False for a chart's tests, and for its hooks of other events, such as a deletion. */
-function isPartOfInstall(body: unknown): boolean {
-  return labelsAt(body, 'metadata.annotations')['helm.sh/hook']?.includes('-install') ?? true;
-}
-
-/** Rejects if the user cancels, since a remote base or a `lookup` may take long. */
-function render(
-  { context }: Tools,
-  tool: 'helm' | 'kubectl',
-  args: readonly string[],
-  mainFile: string,
-  { kubeconfigs }: RenderTarget,
-): Promise<string> {
-  // The tool's own bundle, because the launcher would give it the lab's kubeconfig.
-  const program = path.join(context.extensionPath, 'dist', `${tool}.js`);
+/**
+ * Rejects if the user cancels, since a remote base may take long. A project for a real cluster may be larger and slower
+ * than the language server allows, so this is a process of its own.
+ */
+function buildKustomization({ context }: Tools, mainFile: string): Promise<string> {
+  const args = ['--', path.join(context.extensionPath, 'dist', 'kubectl.js'), 'kustomize', '.'];
   const inherited = Object.entries(childEnvironment()).filter(
-    ([name]) => !/^(DRYDOCK_(?!DOWNLOADS|GIT_HOSTS)|HELM_KUBE)/.test(name),
+    ([name]) => !/^DRYDOCK_(?!DOWNLOADS|GIT_HOSTS)/.test(name),
   );
-  const env = {
-    ...Object.fromEntries(inherited),
-    ...readNetworkVariables(),
-    KUBECONFIG: kubeconfigs.join(path.delimiter),
-  };
+  const env = { ...Object.fromEntries(inherited), ...readNetworkVariables() };
   const options = { cwd: path.dirname(mainFile), env, maxBuffer: renderedBytesMax, windowsHide: true };
   const name = vscode.workspace.asRelativePath(fileUri(mainFile));
   return withCancellableProgress(
     t('Rendering {0}', name),
     (_, token) =>
       new Promise((resolve, reject) => {
-        const child = execFile(process.execPath, ['--', program, ...args], options, (error, output, errors) =>
+        const child = execFile(process.execPath, args, options, (error, output, errors) =>
           error === null ? resolve(output) : reject(new Error(`${name}: ${errors.trim() || error.message}`)),
         );
         token.onCancellationRequested(() => {

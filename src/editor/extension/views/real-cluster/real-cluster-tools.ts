@@ -4,6 +4,7 @@ import type { WindowLabs } from '../../cluster/lab/window-labs.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import type { LanguageService } from '../../editing/language/language-service.ts';
 import type { ManifestActions } from '../../editing/manifests/manifest-actions.ts';
+import type { ChartActions } from '../../editing/releases/charts.ts';
 import type { Texts } from '../../ui/read-only-texts.ts';
 import type { Reporter } from '../../ui/report-errors.ts';
 import type { GraphPanel } from '../graph/graph-panel.ts';
@@ -17,6 +18,7 @@ export interface RealClusterTools extends Pick<Reporter, 'report'> {
   readonly chosen: ChosenCluster;
   readonly language: LanguageService;
   readonly manifests: ManifestActions;
+  readonly charts: ChartActions;
   readonly objects: ObjectActions;
   readonly forwards: Forwards;
   readonly graph: GraphPanel;

@@ -3,6 +3,7 @@ import { homedir } from 'node:os';
 import path from 'node:path';
 import { fieldsOf, textOf } from '../../../../base/index.ts';
 import { findOnPath } from '../../../../platform/real/systems/index.ts';
+import { buildArguments } from '../../../../tools/project/images/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { ImageBuild } from './image-builds.ts';
 import type { LocalCluster } from './local-clusters.ts';
@@ -10,13 +11,11 @@ import type { LocalCluster } from './local-clusters.ts';
 /** A program's name and its arguments. No shell reads them. */
 export type Command = readonly [string, ...string[]];
 
-/** Each value is joined to its flag, so that none can be read as another flag. */
-export const buildCommand = ({ builtImage, dockerfile, context }: ImageBuild): Command => [
+/** Builds an image in the open folder. */
+export const buildCommand = ({ root, recipe, builtImage }: ImageBuild): Command => [
   'docker',
   'build',
-  `--tag=${builtImage}`,
-  `--file=${dockerfile}`,
-  context,
+  ...buildArguments(path, root, recipe, builtImage),
 ];
 
 /** Copies an image from Docker to the nodes. Undefined if the cluster sees Docker's images by itself. */

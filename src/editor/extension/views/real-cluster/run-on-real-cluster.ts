@@ -12,7 +12,7 @@ import { planRun } from './apply-plan.ts';
 import { findSource, type Source, type Subject } from './find-source.ts';
 import { findLocalClusters, type LocalCluster } from './local-clusters.ts';
 import { goesBeyondFile, planQuestion } from './plan-question.ts';
-import { readProject, type RenderTarget } from './read-project.ts';
+import { readProject } from './read-project.ts';
 import { nameInTool } from './real-programs.ts';
 import { runCompose } from './run-compose.ts';
 import { offerBrowser, provideImages, writeInTerminal } from './run-plan.ts';
@@ -35,7 +35,7 @@ export async function runOnRealCluster(tools: RealClusterTools, argument: unknow
   if (search.clusters.length === 0) return showSetupPage(search, subject);
   const cluster = await pickCluster(search.clusters);
   if (cluster === undefined) return;
-  const failure = await connectAndApply(tools, source, cluster, search.files);
+  const failure = await connectAndApply(tools, source, cluster);
   // Starts over, because a cluster that was started meanwhile may have another port.
   if (failure !== undefined && (await wantsRetry(cluster, failure))) await runOnRealCluster(tools, subject);
 }
@@ -64,7 +64,6 @@ async function connectAndApply(
   tools: RealClusterTools,
   source: Source,
   cluster: LocalCluster,
-  kubeconfigs: readonly string[],
 ): Promise<string | undefined> {
   const candidate = tools.chosen.connect({ context: cluster.name });
   try {
@@ -74,7 +73,7 @@ async function connectAndApply(
     } catch (error) {
       return messageOf(error);
     }
-    await previewAndRun(tools, source, cluster, candidate, { session: target, context: cluster.name, kubeconfigs });
+    await previewAndRun(tools, source, cluster, candidate, target);
     return undefined;
   } finally {
     candidate.dispose();
@@ -86,10 +85,9 @@ async function previewAndRun(
   source: Source,
   cluster: LocalCluster,
   candidate: Candidate,
-  target: RenderTarget,
+  session: ClusterSession,
 ): Promise<void> {
-  const { session } = target;
-  const contents = await withProgress(t('Reading the project'), () => readProject(tools, source, target));
+  const contents = await withProgress(t('Reading the project'), () => readProject(tools, source, session));
   if (contents.manifests.length === 0)
     throw new Error(contents.leftOut[0] ?? t('There are no Kubernetes manifests here.'));
   const plan = await planRun(source, contents, session, tools.cluster.session);
@@ -119,7 +117,7 @@ async function previewAndRun(
     if (outcomes.some(({ result }) => result === 'failed')) throw new vscode.CancellationError(); // they are reported
   } catch (error) {
     if (!wantsOnlyFile) throw error;
-    return previewAndRun(tools, { ...source, project: undefined, workspace: undefined }, cluster, candidate, target);
+    return previewAndRun(tools, { ...source, project: undefined, workspace: undefined }, cluster, candidate, session);
   }
   void tools.report(() => offerBrowser(tools, plan, session, cluster.name));
 }

@@ -6,6 +6,7 @@ import { Emitter, inEnglish } from '../../../../../src/base/index.ts';
 import { connectSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
 import { setFolderNamespace } from '../../../../../src/editor/extension/editing/documents/file-namespace.ts';
 import { createManifestActions } from '../../../../../src/editor/extension/editing/manifests/manifest-actions.ts';
+import { createChartActions } from '../../../../../src/editor/extension/editing/releases/charts.ts';
 import { createChosenCluster } from '../../../../../src/editor/extension/cluster/other-cluster/chosen-cluster.ts';
 import { runOnRealCluster } from '../../../../../src/editor/extension/views/real-cluster/run-on-real-cluster.ts';
 import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
@@ -89,6 +90,7 @@ export async function openWindow({ home, host }: Lab, admin: Entry) {
     cluster,
     language,
     manifests,
+    charts: createChartActions({ language, manifests, texts }, path.join(home.folder, 'dist')),
     texts,
     context: { extensionPath: home.folder },
     report: (work: () => Promise<void>) => work(),

@@ -359,11 +359,11 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
         ...shop,
         'k8s/db.yaml': deployment('db', { image: 'mcr.microsoft.com/mssql/server' }),
         'server/Dockerfile': 'FROM node',
-        'compose.yaml': 'services: { shop: { build: { context: ., target: dev, args: [A=1] } } }',
+        'compose.yaml': 'services: { shop: { build: { context: ., target: dev, args: [A=1], ssh: [default] } } }',
       });
       await runAt('k8s');
-      expect(calls().slice(0, -1)).toEqual([buildShop]);
-      expect(asked[0]).toMatch('me/shop is built without these fields of the Compose file: build.target, build.args\n');
+      expect(calls().slice(0, -1)).toEqual([buildShop.replace(/\|\.$/, '|--target=dev|--build-arg=A=1|.')]);
+      expect(asked[0]).toMatch('me/shop is built without these fields of the Compose file: build.ssh\n');
     });
 
     it('names Docker’s context, without control characters', async () => {
@@ -441,7 +441,7 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
     });
 
     it('renders a chart without its tests, and keeps a generated password', async () => {
-      await buildParts(['helm'], path.join(home.folder, 'dist'));
+      await buildParts(['release-worker'], path.join(home.folder, 'dist'));
       const { runAt, asked, calls, get } = await openProject({
         Dockerfile: 'FROM tomcat',
         'chart/Chart.yaml': 'apiVersion: v2\nname: store\nversion: 1.0.0',
