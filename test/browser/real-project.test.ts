@@ -102,7 +102,6 @@ async function walkThrough(
   const runProject = async () => {
     await start('app.yaml');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'kind-study' }).click();
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: './Dockerfile' }).click();
     await agree('Build and Apply', 'real-project-1-preview');
   };
   const openSite = async (button: Locator) => {

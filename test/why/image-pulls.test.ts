@@ -57,6 +57,16 @@ it('a build of Run on a Real Cluster that the node lacks', () =>
     'Drydock built shop:1 on your computer, but this node does not have that build. No registry has its tag.',
   ));
 
+it('a build of Run in the Lab that the user has removed, while the lab has another', () =>
+  expect(
+    explain(
+      'image-build-missing',
+      'me/cart:1-drydock-0123456789ab',
+      undefined,
+      '; your image me/cart:1 is only in Docker',
+    ),
+  ).toContain('No registry has its tag. Choose “Run in the Lab” again, or type: drydock run'));
+
 it('a mistyped pull secret', () => {
   expect(explain('image-unreachable', 'shop:2', 'logni')).toMatchInlineSnapshot(`
     "error Pod web (image pull failed)

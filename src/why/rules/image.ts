@@ -64,9 +64,9 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       short: message('waits to pull again'),
       fixes: [],
     };
+  if (hasBuildSuffix(image) && !isOnNode(image, pod, view)) return { ...about, ...missingBuild(image, view) };
   const own = view.isOtherCluster ? undefined : explainOwnImage(container, source, ownImageNow(said, pod, view));
   if (own !== undefined) return { ...about, ...own };
-  if (hasBuildSuffix(image) && !isOnNode(image, pod, view)) return { ...about, ...missingBuild(image) };
   if (reason === 'ErrImageNeverPull')
     return {
       ...about,
@@ -129,17 +129,19 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
   return { ...about, ...missingImage(pod, container, source, said) };
 });
 
-/** A build of Run on a Real Cluster. No registry has its tag, so the node's error about a pull misleads. */
-function missingBuild(image: string): Explanation {
+/** A build of Run. No registry has its tag, so the node's error about a pull misleads. */
+function missingBuild(image: string, view: HealthView): Explanation {
   return {
     id: 'image-build-missing',
     sentence: message(
       'Drydock built {0} on your computer, but this node does not have that build.',
       withoutBuildSuffix(image),
     ),
-    more: message(
-      'No registry has its tag. Check that your docker uses the same engine as this cluster, and choose “Run on a Real Cluster” again.',
-    ),
+    more: view.isOtherCluster
+      ? message(
+          'No registry has its tag. Check that your docker uses the same engine as this cluster, and choose “Run on a Real Cluster” again.',
+        )
+      : message('No registry has its tag. Choose “Run in the Lab” again, or type: {0}', 'drydock run'),
     short: message('image not on node'),
     fixes: [],
   };

@@ -1,5 +1,5 @@
 // @module-tag isolated
-import { utimesSync, writeFileSync } from 'node:fs';
+import { truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, assert, expect, it, onTestFinished, vi } from 'vitest';
 import { inEnglish, say } from '../../../../src/base/index.ts';
@@ -154,4 +154,121 @@ it('removes only its own builds that nothing needs', async () => {
   expect(await run('docker run --rm d-mine:1 cat /page')).toBe('d5');
   expect((await run('docker images d-shop')).match(/^d-shop/gm)).toHaveLength(6);
   expect((await onNodes()).match(/d-shop/g)).toHaveLength(5);
+});
+
+it('loads or builds again what the user has removed', async () => {
+  const { build, run, host, onNodes } = createProject(['e-shop'], { Dockerfile: dockerfile, page: 'e' });
+  const { names } = await build();
+  const removeFromNodes = () => host.engine.delete(`/drydock/node-images/${names[0]}`);
+  await removeFromNodes();
+  expect(await build()).toMatchObject({ names, steps: ['$ minikube image load e-shop:latest-ID'] });
+  await run(`docker rmi ${names[0]}`);
+  expect(await build()).toMatchObject({ names, steps: [] });
+  await removeFromNodes();
+  expect(await build()).toMatchObject({ names, steps: [expect.stringContaining('docker build'), expect.anything()] });
+  expect(await onNodes()).toContain(names[0]);
+});
+
+it('reads a settled file once, and sees an edit that keeps its size and its times', async () => {
+  const { machine, write, build, plan } = createProject(['f-shop'], { Dockerfile: dockerfile, page: 'one' });
+  const { stat } = machine.files;
+  let changedMs = machine.clock.nowMs() + 60_000; // still in its tick, however slow this test is
+  vi.spyOn(machine.files, 'stat').mockImplementation(async (file) => {
+    const facts = await stat(file);
+    return facts && { ...facts, modifiedMs: 0, changedMs };
+  });
+  const { names } = await build();
+  write('page', 'two');
+  expect((await build()).names).not.toEqual(names);
+
+  changedMs = 1;
+  await plan();
+  const read = vi.spyOn(machine.files, 'read');
+  await plan();
+  expect(read.mock.calls.filter(([file]) => file.endsWith('page'))).toEqual([]);
+  write('page', 'six');
+  changedMs = 2;
+  expect((await build()).steps).toHaveLength(2);
+});
+
+it('names a build after the bytes that it has sent, if a file changes after the plan', async () => {
+  const { write, host, plan, build, run } = createProject(['g-shop'], { Dockerfile: dockerfile, page: 'planned' });
+  const planned = await plan();
+  assert(planned.type === 'planned');
+  write('page', 'sent');
+  await buildImages(host, planned, { onEvent: () => undefined });
+  write('page', 'planned');
+  expect(await run(`docker run --rm ${(await build()).names[0]} cat /page`)).toBe('planned');
+});
+
+it('builds again on a changed base image of the user, and hides a secret argument', async () => {
+  const { write, build, run } = createProject(['h-shop'], {
+    'base/Dockerfile': dockerfile,
+    'base/page': 'old',
+    'shop/Dockerfile': 'FROM h-base\nARG NPM_TOKEN\nRUN echo $NPM_TOKEN >>/page',
+    'compose.yaml': 'services: { shop: { build: { context: shop, args: [NPM_TOKEN=er] } } }',
+  });
+  await run('docker build -t h-base base');
+  expect((await build()).steps[0]).toContain(' --build-arg=NPM_TOKEN=*** ');
+  write('base/page', 'new');
+  await run('docker build -t h-base base');
+  expect(await run(`docker run --rm ${(await build()).names[0]} cat /page`)).toBe('newer\n');
+});
+
+it('stops a build that is cancelled, or whose neighbour fails', async () => {
+  const slow = 'FROM busybox\nRUN echo sleeps $((6 * 7)) && sleep 600';
+  const { write, build, host, onNodes } = createProject(['i-api', 'i-web'], {
+    'api/Dockerfile': slow,
+    'web/Dockerfile': slow,
+  });
+  const stepsThatRun = async () => (await host.engine.containers({})).length;
+  const cancel = new AbortController();
+  const cancelled = await build(
+    (event) => event.type === 'output' && event.text.includes('42') && cancel.abort(),
+    cancel.signal,
+  );
+  expect(cancelled.end).toEqual({ type: 'cancelled' });
+  await expect.poll(stepsThatRun, { timeout: 20_000 }).toBe(0);
+
+  write('web/Dockerfile', 'FROM busybox\nRUN echo broken $((6 * 7)) && false');
+  const failed = await build();
+  expect([failed.failure, failed.output]).toEqual([expect.arrayContaining([2]), expect.stringMatching(/broken 42\n$/)]);
+  await expect.poll(stepsThatRun, { timeout: 20_000 }).toBe(0);
+  expect(await onNodes()).not.toContain('i-');
+});
+
+it('refuses a huge context before it reads it, and says what to ignore', async () => {
+  const files = { Dockerfile: dockerfile, page: 'j', 'web/node_modules/a/big': '' };
+  const { root, write, machine, build } = createProject(['j-shop'], files);
+  expect((await build()).steps[0]).toBe(
+    'Each build sends web/node_modules, which is slow. If the image does not need it, add that line to .dockerignore.',
+  );
+  expect((await build()).steps).toEqual([]);
+
+  truncateSync(path.join(root, 'web/node_modules/a/big'), 300 * 2 ** 20);
+  const read = vi.spyOn(machine.files, 'read');
+  expect((await build()).failure).toEqual([
+    `The image j-shop cannot be built: ${root} has more than 256 MiB, the most that Drydock's docker sends. Is it the right folder? If the image does not need web/node_modules, add that line to a file .dockerignore there.`,
+    'Dockerfile',
+    1,
+  ]);
+  expect(read.mock.calls.filter(([file]) => /(page|big)$/.test(file))).toEqual([]);
+  write('.dockerignore', 'web/node_modules');
+  expect((await build()).end.type).toBe('built');
+});
+
+it('keeps the number of steps level over good and failed builds, and keeps the cache of an earlier stage', async () => {
+  const stages =
+    'FROM busybox AS tools\nRUN echo slow >/tool\nCOPY page /\nRUN grep good /page\nFROM busybox\nCOPY --from=tools /page /';
+  const { write, build, save, removeOld, stepCount } = createProject(['k-shop'], { Dockerfile: stages });
+  const counts: number[] = [];
+  for (const round of [1, 2, 3]) {
+    await save(`bad ${round}`);
+    await save(`worse ${round}`);
+    counts.push(await stepCount());
+    write('page', `good ${round}`);
+    expect((await build()).output).toMatch(/RUN echo slow >\/tool\n ---> Using cache/);
+    await removeOld();
+  }
+  expect(counts[2]).toBe(counts[1]);
 });
