@@ -146,10 +146,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     reconnect() {
       for (const { running } of machines.values()) if (running?.service.isActive) running.service.kubelet?.reconnect();
     },
-    removeImage(name) {
-      for (const { images, running } of machines.values())
-        if (images.delete(name)) running?.service.kubelet?.reportStatus();
-    },
+    removeImage: (name) => removeImageFrom(machines, name),
     running: () => withActiveKubelet(machines),
     podInputs: () => podInputsOf(machines),
     privateFiles,
@@ -266,4 +263,9 @@ const namesOf = (pods: readonly StaticPod[]) => pods.map(({ name }) => name).joi
 
 function* podInputsOf(machines: ReadonlyMap<string, Machine>): Iterable<PodInputs> {
   for (const { running } of machines.values()) yield* running?.service.kubelet?.podInputs() ?? [];
+}
+
+function removeImageFrom(machines: ReadonlyMap<string, Machine>, name: string): void {
+  for (const { images, running } of machines.values())
+    if (images.delete(name)) running?.service.kubelet?.reportStatus();
 }
