@@ -90,8 +90,8 @@ async function apply(runJob: RunReleaseJob, lab: ClusterSession, source: ChartSo
   const place = { files: createNodeFiles(source.folder), transport: lab.transport, namespace: 'default' };
   const prepared = await runJob(place, 'prepareRelease', source, []);
   if ('failure' in prepared) throw new Error(prepared.failure.message);
-  const items = prepared.objects.map(({ body }) => ({ body: { ...body } }));
-  const { steps } = await planApply(lab, items, { serverSideManager: 'helm' });
+  const items = prepared.objects.map(({ body }) => ({ body: { ...body }, serverSideManager: 'helm' }));
+  const { steps } = await planApply(lab, items);
   if (steps.some(({ type }) => type !== 'accepted')) throw new Error('the plan has refused an object');
   await runJob({ ...place, command: 'helm install' }, 'writeRelease', prepared.draft, false);
 }

@@ -1,7 +1,7 @@
 // Reasons leave through find-reasons.ts and questions.ts only, which pass them through the last step.
 export { accessKinds } from './access-objects.ts';
 export type { CauseClass } from './causes/cause.ts';
-export { isPlaceholderNote, lessonOf, mayComeFrom } from './causes/properties.ts';
+export { isPermanent, isPlaceholderNote, lessonOf, mayComeFrom } from './causes/properties.ts';
 export { type CauseId, causeOf } from './causes/table.ts';
 export { withExplainingNotes } from './explaining-notes.ts';
 export * from './find-reasons.ts';
@@ -28,11 +28,11 @@ export * from './with-changes.ts';
 export { usualPortOf } from './listening-port.ts';
 export { awaitsInit, brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { repairTitle } from './node-repairs.ts';
-export { outsideAddresses, servicesAtExternalIp } from './outside-address.ts';
+export { mayServePages, outsideAddresses, servicesAtExternalIp } from './outside-address.ts';
 export * from './new-object.ts';
 export { findLabelMisses } from './near-miss/labels.ts';
 export { misspellsGroup, misspellsResource } from './near-miss/policy-rules.ts';
-export { describeNearReference, kindsLike, meantName, nearReference } from './near-miss/references.ts';
+export { describeNearReference, hashSuffix, kindsLike, meantName, nearReference } from './near-miss/references.ts';
 export { failedBuildMsMax } from './docker/failed-build.ts';
 export * from './etcd-members.ts';
 export {

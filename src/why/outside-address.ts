@@ -51,3 +51,9 @@ export function servicesAtExternalIp(host: string, view: HealthView): readonly S
     status?.loadBalancer?.ingress?.some(({ ip }) => ip === host),
   );
 }
+
+/** DNS, SQL Server, Oracle, ZooKeeper, MySQL, PostgreSQL, AMQP, Redis, Kafka, Memcached and MongoDB. */
+const portsWithoutPages = [53, 1433, 1521, 2181, 3306, 5432, 5672, 6379, 9092, 11_211, 27_017];
+
+/** False for the usual ports of databases and queues. */
+export const mayServePages = (port: number): boolean => !portsWithoutPages.includes(port);

@@ -29,6 +29,7 @@ export const programParts: readonly string[] = [
   'etcdctl',
   'shell',
   'why',
+  'run',
   'korean',
   'yaml',
   're2js',

@@ -141,6 +141,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
     'tools/helm',
     'tools/etcdctl',
     'tools/minikube',
+    'tools/project',
     'tools/why',
     'formats/messages',
     'platform',
@@ -176,6 +177,8 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/minikube': ['tools/shared', 'tools/kubectl', 'tools/docker', 'formats/messages', 'kubernetes/api', 'platform'],
   'tools/project': [
+    'tools/project/logs',
+    'tools/why',
     'tools/project/apply',
     'why',
     'why/keeper',

@@ -7,6 +7,10 @@ import type { ProjectSource } from './project-source.ts';
 export interface RunRequest {
   /** The project's folder. Dockerfiles are searched below it, and printed commands are relative to it. */
   readonly root: string;
+  /** Printed commands are relative to this folder instead, if it is set. */
+  readonly workingFolder?: string | undefined;
+  /** How long to wait for the app. 0: no limit. Default: five minutes. */
+  readonly timeoutMs?: number | undefined;
   /** In the order in which they are applied. Undefined: those that are remembered for the folder, or else a question. */
   readonly sources?: readonly ProjectSource[] | undefined;
   /** The file or folder at which the user has started the run. */
@@ -74,7 +78,13 @@ export interface RunChoice {
 export type RunOutcome =
   | { readonly type: 'ready'; readonly hasChanged: boolean; readonly addresses: readonly AppAddress[] }
   /** A build, a rendering or the plan has failed, and the cluster is as it was. */
-  | { readonly type: 'failed'; readonly reason: Message; readonly place?: SourcePlace | undefined }
+  | {
+      readonly type: 'failed';
+      readonly reason: Message;
+      readonly place?: SourcePlace | undefined;
+      /** The project is not to blame, as when the lab has stopped. That may happen after the first write too. */
+      readonly isUntried?: true;
+    }
   /** `object` has not become ready, and `cause` is what Why? says about it. */
   | {
       readonly type: 'not-ready';

@@ -23,7 +23,7 @@ process.on('uncaughtExceptionMonitor', (error: NodeJS.ErrnoException | undefined
   process.exit(1);
 });
 
-if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why'].includes(verb ?? '')) {
+if (['kubectl', 'helm', 'docker', 'etcdctl', 'workflow', 'shell', 'why', 'run'].includes(verb ?? '')) {
   process.argv.splice(2, 1);
   // Uses the lab's cluster, not the shell's KUBECONFIG. Only --kubeconfig names another one. A VS Code terminal sets
   // DRYDOCK_KUBECONFIG to its own.

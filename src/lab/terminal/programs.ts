@@ -81,9 +81,9 @@ export function terminalPrograms(
     [
       'drydock',
       (process) =>
-        ([...toolNames, 'repair-nodes', 'restore', 'ssh', 'why'].includes(process.args[1] ?? '') ? tool() : drydock)(
-          process,
-        ),
+        ([...toolNames, 'repair-nodes', 'restore', 'run', 'ssh', 'why'].includes(process.args[1] ?? '')
+          ? tool()
+          : drydock)(process),
     ],
     ['ssh', onNodes(tool('ssh'))],
     ['scp', onNodes(lazyProgram(async () => (await import('./scp.ts')).createScp(context, tool('ssh'))))],

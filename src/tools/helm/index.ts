@@ -73,4 +73,5 @@ export { pendingRevision } from './release/revision.ts';
 export { historyOf, releaseInSecret, saveRevision } from './release/secret-storage.ts';
 export { uninstall } from './release/uninstall.ts';
 export { baseOfUpgrade, upgrade } from './release/upgrade-and-rollback.ts';
+export { readiness } from './release/readiness.ts';
 export { readValuesFiles } from './release/values-files.ts';

@@ -21,7 +21,7 @@ export {
 } from './kustomize/kustomization-type.ts';
 export { isInSolutions } from './manifests/applied-file-recorder.ts';
 export { findUnmatchedPatch, traceKustomization } from './kustomize/trace/trace-kustomization.ts';
-export { openRemoteFiles } from './kustomize/with-downloads.ts';
+export { openRemoteFiles, withDownloads } from './kustomize/with-downloads.ts';
 export { objectHeadType } from './manifests/object-head.ts';
 export { asAppliedChange, threeWayPatch, wasApplied, withoutNulls } from './resources/apply-patch.ts';
 export { lastAppliedOf, withLastApplied } from './resources/last-applied.ts';
@@ -47,4 +47,4 @@ export { patchSchemaOf } from './resources/patch-schema.ts';
 export { noServerError } from './server/connect.ts';
 export { callPrivateList, readAppliedSources } from './server/private-lists.ts';
 export * from './server/write-objects.ts';
-export { type Mapping, mappingOfKind, pathOf } from './server/mapping.ts';
+export { type Mapping, mappingOfKind, pathOf, preferredVersions } from './server/mapping.ts';

@@ -1,6 +1,7 @@
 import { valueAtField } from '../../base/index.ts';
 import type { Span } from '../../base/index.ts';
 import type { Origin, OriginGap, OriginPart, SourcePlace, Trace, TracedObject } from '../../formats/index.ts';
+import { dockerNameOf, hasBuildSuffix, withoutBuildSuffix } from '../../formats/index.ts';
 import { canonicalQuantity, isJsonObject, isQuantity, type KubernetesObject } from '../../kubernetes/api/index.ts';
 import { type FieldPath, type LiveField, pathInManifest } from '../../why/index.ts';
 import { isSamePath } from './paths.ts';
@@ -68,6 +69,7 @@ export function isRenderedAs(rendered: unknown, live: unknown): boolean {
   if (isJsonObject(rendered))
     return isJsonObject(live) && Object.entries(rendered).every(([key, value]) => isRenderedAs(value, live[key]));
   const text = String(rendered);
+  if (typeof live === 'string' && hasBuildSuffix(live) && withoutBuildSuffix(live) === dockerNameOf(text)) return true;
   return text === String(live) || (isQuantity(text) && canonicalQuantity(text) === live);
 }
 

@@ -99,15 +99,13 @@ function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say:
   const { health, object, alike = [], writtenAs, cause, sentence, more, proof, next, fixes, facts = [] } = reason;
   const level = health === 'error' ? message('Error') : health === 'warning' ? message('Warning') : message('Note');
   const others = alike.length === 0 ? '' : ` +${alike.length}`;
-  const proofText = ({ label, parts, but }: Proof): string =>
-    `${say(label)}: ${parts.map(({ text }) => text).join('')}${but === undefined ? '' : `, ${proofText(but)}`}`;
   // Only the desktop's editor offers a real cluster, so that has lines of its own.
   const offers = fixes.filter(({ kind }) => kind !== 'realCluster');
   const titles = [...new Set(offers.map(({ title }) => say(title)))].join(' | ');
   const body = [
     say(sentence),
     more && say(more),
-    proof && proofText(proof),
+    proof && say(describeProof(proof)),
     ...facts.map(say),
     next && say(next),
     cause && say(message('This follows from {0}.', nameOf(cause))),
@@ -117,6 +115,12 @@ function reasonLines(reason: Reason, nameOf: (object: ObjectRef) => string, say:
     `${say(level)}: ${nameOf(object)}${others}${writtenAs === undefined ? '' : ` (${nameOf(writtenAs)})`}`,
     ...body.flatMap((line) => (line === undefined ? [] : [`  ${line}`])),
   ];
+}
+
+/** A proof as one line. */
+export function describeProof({ label, parts, but }: Proof): Message {
+  const own = message('{0}: {1}', label, parts.map(({ text }) => text).join(''));
+  return but === undefined ? own : message('{0}, {1}', own, describeProof(but));
 }
 
 /** What the editor's button does, for someone who has only a terminal. */

@@ -3,7 +3,10 @@ export { followUrl, isEntrance, type LabAccess, RequestRefusal, withScheme } fro
 export * from './hidden-paths.ts';
 export { blamedObjectOf, type InputSources, withInputNotes } from './input-notes.ts';
 export * from './known-requests.ts';
-export { requestSummary } from './findings.ts';
+export { describeProof, requestSummary } from './findings.ts';
+export { findReasonsAbout } from './object-reasons.ts';
+export { findOrigin, showPath } from './origins.ts';
+export { createSnapshot } from './snapshot.ts';
 export { runWhy } from './run-why.ts';
 export type { Report } from './report/part.ts';
 

@@ -1,6 +1,8 @@
 import type { Message } from '../../base/index.ts';
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
 import { blamedFieldOf, blamesNoField, describeOrigin, liveFieldOf, type Reason } from '../../why/index.ts';
 import { type Kubectl, pathOf } from '../kubectl/index.ts';
+import type { LiveOrigin, Rendering } from '../project/index.ts';
 import type { Machine } from '../shared/index.ts';
 import type { AppliedRenderings } from './applied-renderings.ts';
 
@@ -28,21 +30,29 @@ async function originFact(
   renderings: AppliedRenderings,
   reason: Reason,
 ): Promise<Message | undefined> {
-  const blamed = blamesNoField(reason) ? undefined : blamedFieldOf(reason);
-  const rendering = blamed && (await renderings.of(blamed.object))?.rendering;
-  if (blamed === undefined || rendering === undefined || 'failure' in rendering) return undefined;
-
-  const { api, mapper, machine } = kubectl;
-  const { apiVersion, kind, namespace = '', name } = blamed.object;
-  const live = await api.get(pathOf(await mapper.ofKind(apiVersion, kind), namespace, name));
-  const { originOfLiveField } = await import('../project/index.ts');
-  const origin = originOfLiveField(await rendering.trace(), liveFieldOf(reason, blamed, live));
+  const origin = await findOrigin(kubectl, reason, async (object) => (await renderings.of(object))?.rendering);
   if (origin === undefined) return undefined;
 
   const shown = await Promise.all(
-    origin.places.map(async ({ file, line }) => `${await showPath(machine, file)}:${line}`),
+    origin.places.map(async ({ file, line }) => `${await showPath(kubectl.machine, file)}:${line}`),
   );
   return describeOrigin(reason, shown, origin.isMissing);
+}
+
+/** Where the field that a reason blames is written. `renderingOf` gives the source of an object. */
+export async function findOrigin(
+  { api, mapper }: Kubectl,
+  reason: Reason,
+  renderingOf: (object: ObjectRef) => Promise<Rendering | undefined>,
+): Promise<LiveOrigin | undefined> {
+  const blamed = blamesNoField(reason) ? undefined : blamedFieldOf(reason);
+  const rendering = blamed && (await renderingOf(blamed.object));
+  if (blamed === undefined || rendering === undefined || 'failure' in rendering) return undefined;
+
+  const { apiVersion, kind, namespace = '', name } = blamed.object;
+  const live = await api.get(pathOf(await mapper.ofKind(apiVersion, kind), namespace, name));
+  const { originOfLiveField } = await import('../project/index.ts');
+  return originOfLiveField(await rendering.trace(), liveFieldOf(reason, blamed, live));
 }
 
 /** A path from the working folder, if it is below that. kustomize resolves links, such as /tmp on macOS. */

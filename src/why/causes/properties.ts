@@ -20,3 +20,13 @@ export const explainsEffect = (reason: Pick<Reason, 'id'>, effect: Effect): bool
 /** True for the note about a placeholder that harms nobody. */
 export const isPlaceholderNote = (reason: Reason): boolean =>
   causeOf(reason).class === 'placeholder' && reason.health === 'none';
+
+/** True if waiting does not end a problem. A server that rejects its probe with a 4xx has finished its start. */
+export function isPermanent(reason: Reason): boolean {
+  const { health, advice, proof } = reason;
+  if (health === 'none' || advice !== undefined) return false;
+  return (
+    !mayComeFrom(reason, 'slow-start') ||
+    /statuscode: 40[0-5]/.test(proof?.parts.map(({ text }) => text).join('') ?? '')
+  );
+}

@@ -24,7 +24,7 @@ const confusedKinds: readonly (readonly string[])[] = [
   ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'],
 ];
 /** kustomize writes ten hexadecimal digits, with consonants in place of 0, 1, 3, a and e. */
-const hashSuffix = /-[24-9bcdfghkmt]{10}$/;
+export const hashSuffix: RegExp = /-[24-9bcdfghkmt]{10}$/;
 
 /** A kind, and those that people mistake for it. */
 export const kindsLike = (kind: string): readonly string[] =>

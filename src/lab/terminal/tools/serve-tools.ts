@@ -26,6 +26,7 @@ interface ToolPort {
 type Tool = (machine: DockerMachine, args: readonly string[]) => Promise<number>;
 
 const loadMinikube = () => import('../../../tools/minikube/index.ts');
+const loadRun = () => import('../../../tools/project/run/index.ts');
 
 const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonly<Record<string, Tool>> => ({
   kubectl: runKubectl,
@@ -35,6 +36,7 @@ const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonl
   etcdctl: runEtcdctl,
   'repair-nodes': runRepairNodes,
   restore: runRestore,
+  run: async (machine, args) => (await loadRun()).runCommand(machine, args),
   ssh: runSsh,
   why: runWhy,
   minikube: async (machine, args) => (await loadMinikube()).runMinikube(machine, args, askWindow),

@@ -251,7 +251,7 @@ function show(
   call: SharedCall,
   release: Release,
 ): Promise<void> {
-  const { labels: _, values_files: __, ...data } = release;
+  const { labels: _, values_files: __, as_rendered: ___, ...data } = release;
   const parts = { showsValues: debug, hidesNotes: hideNotes };
   return printAs(call, data, () => statusText(release, parts));
 }

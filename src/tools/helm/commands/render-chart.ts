@@ -89,12 +89,15 @@ export async function renderWith<T>(
   }
 }
 
-async function lookUp({ api, mapper }: Cluster, apiVersion: string, kind: string, namespace: string, name: string) {
+async function lookUp(cluster: Cluster, apiVersion: string, kind: string, namespace: string, name: string) {
+  const { api, mapper } = cluster;
   const mapping = await mapper.ofKind(apiVersion, kind).catch(async (error: unknown) => {
     if (!(await mapper.all()).some((one) => apiVersionOf(one) === apiVersion)) throw error;
   });
   // Helm finds nothing if the group lacks the kind, or spells it differently.
   if (mapping?.kind !== kind) return undefined;
+  const coming = cluster.lookUp?.(mapping, namespace, name);
+  if (coming !== undefined) return coming;
   const answer = await unlessGone(api.get<{ readonly items?: readonly object[] }>(pathOf(mapping, namespace, name)));
   if (name !== '' || answer === undefined) return answer;
   return { ...answer, items: (answer.items ?? []).map((item) => ({ apiVersion, kind, ...item })) };

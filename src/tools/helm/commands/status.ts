@@ -25,7 +25,7 @@ export const status = command({
     const cluster = await call.cluster();
     const release = await revisionOf(cluster, call.args[0] ?? '', revision);
     const groups = await resourcesOf(cluster, release, output === 'table');
-    const { chart: _, labels: __, values_files: ___, ...data } = release;
+    const { chart: _, labels: __, values_files: ___, as_rendered: ____, ...data } = release;
     await printAs(call, { ...data, info: { ...release.info, resources: Object.fromEntries(groups) } }, () =>
       statusText(release, { resources: [...groups].map(([kind, tables]) => groupText(kind, tables)).join('') }),
     );

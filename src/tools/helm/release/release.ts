@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../kubernetes/api/index.ts';
-import type { Kubectl } from '../../kubectl/index.ts';
+import type { Kubectl, Mapping } from '../../kubectl/index.ts';
 
 export type Status =
   | 'deployed'
@@ -36,6 +36,11 @@ export interface Release {
    * a value of `--set`. The real Helm ignores it, and ours never prints it.
    */
   readonly values_files?: readonly StoredValuesFile[] | undefined;
+  /**
+   * Only in a lab, and only if a run has edited objects, as for a built image: the manifest and the hooks' manifests as
+   * the chart has rendered them. The real Helm ignores it, and ours never prints it.
+   */
+  readonly as_rendered?: { readonly manifest: string; readonly hooks: readonly string[] } | undefined;
   /** The labels of its Secret. They are not part of the JSON. */
   readonly labels: Readonly<Record<string, string>>;
 }
@@ -81,6 +86,8 @@ export interface StoredHook {
 export interface Cluster extends Kubectl {
   /** So many objects of one kind are read or written at a time. More than 1 pays only on a multiplexed connection. */
   readonly requestsMax: number;
+  /** An object that will exist by the time of the write. `lookup` takes it in place of the live one. */
+  readonly lookUp?: (mapping: Mapping, namespace: string, name: string) => JsonObject | undefined;
   /** The machine's time, in RFC 3339 with the offset of its zone. */
   now(): string;
   /** Rejects if the user has pressed Ctrl-C, but only once: what follows may clean up. */

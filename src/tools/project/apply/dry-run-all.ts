@@ -103,7 +103,7 @@ function isDefinedClusterWide({ apiVersion, kind }: ObjectRef, items: readonly P
 async function dryRunOne(
   cluster: ApplyCluster,
   target: Target,
-  { deletesFirst }: PlanItem,
+  { deletesFirst, keepsReplicas = false, serverSideManager }: PlanItem,
   absent: ReadonlySet<string | undefined>,
   options: PlanOptions,
 ): Promise<Verdict> {
@@ -117,9 +117,14 @@ async function dryRunOne(
       await validateElsewhere(cluster, target, options);
       return { type: 'dependent', lacks: 'room' };
     }
-    if (options.serverSideManager !== undefined) return await dryRunOnServer(cluster, target, options);
+    if (serverSideManager !== undefined) return await dryRunOnServer(cluster, target, serverSideManager, options);
     const { command, replacesBuilds = false } = options;
-    const sent = await sendManifest(cluster, target, { dryRun: 'All', force: true, replacesBuilds }, command);
+    const sent = await sendManifest(
+      cluster,
+      target,
+      { dryRun: 'All', force: true, replacesBuilds, keepsReplicas },
+      command,
+    );
     const conflict = sent.before && (await findOverriddenFields(sent.before, async () => sent.object));
     return { type: 'accepted', target, sent, conflict };
   } catch (error) {
@@ -130,7 +135,8 @@ async function dryRunOne(
 async function dryRunOnServer(
   cluster: ApplyCluster,
   target: Target,
-  { serverSideManager: fieldManager = '', command }: PlanOptions,
+  fieldManager: string,
+  { command }: PlanOptions,
 ): Promise<Verdict> {
   const { namespace, body } = target;
   const { group, version, resource } = target.resource;

@@ -1,5 +1,6 @@
+export { addOnOfKind, installAddOn } from './add-ons.ts';
 export { dryRunAll } from './dry-run-all.ts';
-export { findDeleteLosses } from './delete-losses.ts';
+export { describeDeleteLosses } from './delete-losses.ts';
 export {
   type AddOn,
   type ApplyPlan,
@@ -7,9 +8,11 @@ export {
   isChange,
   type Outage,
   type PlanItem,
+  refOfItem,
   type RefusedStep,
   type Step,
   type TemplateChange,
 } from './plan.ts';
 export { planApply } from './plan-apply.ts';
-export { provideMissing, type WriteOptions, writePlan, type Written } from './write-plan.ts';
+export * from './plan-wording.ts';
+export { awaitKind, provideMissing, type WriteOptions, writePlan, type Written } from './write-plan.ts';

@@ -14,11 +14,13 @@ export async function planApply<Item extends PlanItem>(
 ): Promise<ApplyPlan<Item>> {
   const { steps: tried, newNamespaces, addOns } = await dryRunAll(cluster, items, options);
 
-  const wantsRemedies = options.keepsRefusals !== true && options.serverSideManager === undefined;
+  const wantsRemedy = ({ item }: Step): boolean => !options.keepsRefusals && item.serverSideManager === undefined;
   const steps: Step<Item>[] = [];
   for (const step of tried)
     steps.push(
-      step.type === 'refused' && wantsRemedies ? { ...step, remedy: await findRemedy(cluster, step, options) } : step,
+      step.type === 'refused' && wantsRemedy(step)
+        ? { ...step, remedy: await findRemedy(cluster, step, options) }
+        : step,
     );
 
   const refused = steps.filter((step) => step.type === 'refused');

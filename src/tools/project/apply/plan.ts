@@ -12,6 +12,10 @@ export interface PlanItem {
   readonly namespace?: string | undefined;
   /** Deletes the live object first, as for a Job that is to run again. */
   readonly deletesFirst?: boolean;
+  /** An autoscaler sets `spec.replicas`, so a live object keeps its own. */
+  readonly keepsReplicas?: boolean;
+  /** The caller will write the object itself, with a server-side apply of this field manager. */
+  readonly serverSideManager?: string | undefined;
 }
 
 /** All that is known about an apply before its first write. */
@@ -95,8 +99,6 @@ export interface PlanOptions {
   /** A missing namespace or add-on is a refusal, and no refusal gets a remedy. */
   readonly keepsRefusals?: boolean;
   readonly replacesBuilds?: boolean;
-  /** The caller will write the objects itself, with a server-side apply of this field manager. */
-  readonly serverSideManager?: string | undefined;
   addOnOf?(kind: ObjectRef): AddOn | undefined;
 }
 

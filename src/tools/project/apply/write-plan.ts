@@ -36,9 +36,15 @@ export interface WriteOptions<Item extends PlanItem> {
 
 /** What has become of one step. */
 export type Written<Item extends PlanItem = PlanItem> = { readonly step: Step<Item> } & (
-  | (Pick<SentManifest, 'result' | 'warning'> & { readonly serverWarnings: readonly string[] })
+  | Success
   | { readonly result: 'failed'; readonly error: unknown }
 );
+
+interface Success extends Pick<SentManifest, 'result' | 'warning'> {
+  readonly serverWarnings: readonly string[];
+  /** As the server has stored it. A recreation does not tell. */
+  readonly object?: KubernetesObject;
+}
 
 /** How long a write waits for the kind that an earlier one has defined. */
 const newKindMsMax = 5000;
@@ -134,7 +140,7 @@ async function writeStep<Item extends PlanItem>(
   resource: ResourceRef<KubernetesObject>,
   isRepeated: boolean,
   options: WriteOptions<Item>,
-): Promise<Pick<SentManifest, 'result' | 'warning'> & { readonly serverWarnings: readonly string[] }> {
+): Promise<Success> {
   const { item, ref } = step;
   const remedy = step.type === 'refused' && options.refused === 'remedy' ? step.remedy : undefined;
   if (remedy?.type === 'recreate') {
@@ -147,22 +153,24 @@ async function writeStep<Item extends PlanItem>(
   const serverWarnings = new Set<string>();
   const isAbsent =
     step.type === 'accepted' ? step.sent.before === undefined : step.type === 'dependent' && step.lacks === 'namespace';
-  const { result, warning } = await sendManifest(
+  const { result, warning, object } = await sendManifest(
     cluster,
     targetIn(cluster, resource, item.body as unknown as KubernetesObject, item.namespace),
     {
       force: step.type === 'accepted' && step.conflict !== undefined,
       isNew: isAbsent && !isRepeated,
       replacesBuilds: options.replacesBuilds ?? false,
+      keepsReplicas: item.keepsReplicas ?? false,
       removes: remedy?.type === 'remove' ? remedy.items : [],
       onWarning: (text) => serverWarnings.add(text),
     },
     options.commandOf(item),
   );
-  return { result, warning, serverWarnings: [...serverWarnings] };
+  return { result, warning, object, serverWarnings: [...serverWarnings] };
 }
 
-async function awaitKind(cluster: ApplyCluster, kind: ObjectRef): Promise<ResourceRef<KubernetesObject>> {
+/** Finds the resource of a kind that a write has just defined. */
+export async function awaitKind(cluster: ApplyCluster, kind: ObjectRef): Promise<ResourceRef<KubernetesObject>> {
   for (let waitedMs = 0; ; waitedMs += newKindPeriodMs)
     try {
       return await cluster.resourceOf(kind);

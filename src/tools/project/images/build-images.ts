@@ -19,6 +19,8 @@ export interface BuiltImages {
 }
 
 interface Progress {
+  /** Printed commands are relative to it. Default: the project's folder. */
+  readonly commandFolder?: string | undefined;
   readonly onEvent: (event: RunEvent) => void;
   readonly signal?: AbortSignal | undefined;
 }
@@ -36,7 +38,7 @@ interface ProgressLine {
 export async function buildImages(
   host: ImageHost,
   plan: ImagePlan,
-  { onEvent, signal }: Progress,
+  { onEvent, signal, commandFolder }: Progress,
 ): Promise<BuiltImages | ImageFailure> {
   const notes = new Map(plan.notes.map((note) => [JSON.stringify(note), note]));
   for (const [key, text] of notes) if (!host.lastNotes.has(key)) onEvent({ type: 'note', text });
@@ -45,7 +47,7 @@ export async function buildImages(
   // `api` and `api:latest` are one image.
   const images = [...new Map(plan.images.map((each) => [dockerNameOf(each.image), each])).values()];
   const missing = images.filter(({ place }) => place === 'nowhere');
-  const built = await buildAll(host, plan, missing, { onEvent, signal });
+  const built = await buildAll(host, plan, missing, { onEvent, signal, commandFolder });
   if (signal?.aborted) return { type: 'cancelled' };
   if (!(built instanceof Map)) return built;
 
@@ -64,7 +66,7 @@ async function buildAll(
   host: ImageHost,
   plan: ImagePlan,
   images: readonly PlannedImage[],
-  { onEvent, signal }: Progress,
+  { onEvent, signal, commandFolder }: Progress,
 ): Promise<Map<string, string> | ImageFailure> {
   const stop = new AbortController();
   const stopped = AbortSignal.any([stop.signal, ...(signal ? [signal] : [])]);
@@ -77,7 +79,7 @@ async function buildAll(
       if (stopped.aborted) return;
       const { image, recipe } = planned;
       const channel = events.open();
-      const end = await sendBuild(host, plan, planned, { onEvent: channel.tell, signal: stopped }).catch(
+      const end = await sendBuild(host, plan, planned, { onEvent: channel.tell, signal: stopped, commandFolder }).catch(
         (error: unknown) => ({ error, line: undefined }),
       );
       if (stopped.aborted) return;
@@ -97,7 +99,7 @@ async function sendBuild(
   host: ImageHost,
   { request: { project } }: ImagePlan,
   { image, recipe, settings }: PlannedImage,
-  { onEvent, signal }: Progress,
+  { onEvent, signal, commandFolder }: Progress,
 ): Promise<BuildEnd> {
   const warnings: string[] = [];
   const {
@@ -111,7 +113,11 @@ async function sendBuild(
   const name = builtImageName(image, { fingerprint });
   const shown = Object.entries(recipe.args).map(([arg, value]) => [arg, isSecretName(arg) ? '***' : value] as const);
   const shownRecipe = { ...recipe, args: Object.fromEntries(shown) };
-  const command = ['docker', 'build', ...buildArguments(project.paths, project.root, shownRecipe, name)];
+  const command = [
+    'docker',
+    'build',
+    ...buildArguments(project.paths, commandFolder ?? project.root, shownRecipe, name),
+  ];
   onEvent({ type: 'step', title: message('Building {0}', image), command });
   for (const text of warnings) onEvent({ type: 'output', text });
 

@@ -33,6 +33,7 @@ import {
 import { type Mapping, mappingOfKind } from '../../kubectl/index.ts';
 import { failureOf } from '../render-chart.ts';
 import type { RenderFailure } from '../rendering.ts';
+import { asRendered, keepBuildsOf } from './edit-objects.ts';
 import { differsOnlyByChance } from './same-rendering.ts';
 import {
   applyValuesFiles,
@@ -93,7 +94,7 @@ export async function draftRelease(
           resolveDependencies(chart, values, () => undefined),
           chart.metadata.name,
         );
-    const cluster = withKindsOf(definitions, served);
+    const cluster = withKindsOf(objectsOfDefinitions(definitions), served);
     const capabilities = await capabilitiesOf(cluster);
     const render = (release: ReleaseInfo, host = nodeChartHost): Promise<Rendered> =>
       renderWith({ tell: async () => undefined }, { release, values, capabilities }, cluster, (options) =>
@@ -108,13 +109,31 @@ export async function draftRelease(
       base !== undefined &&
       base === last &&
       base.info.status === 'deployed' &&
-      (await differsOnlyByChance(base, fresh, render));
-    const hooks = base?.hooks?.map((hook) => ({ ...hook, last_run: { phase: '' } }));
-    const release = isSame ? { ...fresh, manifest: base.manifest, hooks } : fresh;
+      (await differsOnlyByChance(asRendered(base), fresh, render));
+    const release = keepBuildsOf(base, isSame ? { ...fresh, ...textsToRepeat(base) } : fresh);
     return { release, base, last, definitions, chart, listed, cluster };
   } catch (error) {
     return { failure: failureOf({ files }, source, error) };
   }
+}
+
+/** The draft that follows a written one, if neither the chart nor its values have changed. It renders nothing. */
+export function draftAfter(drafted: Drafted, deployed: Release): Drafted {
+  const { info, version } = deployed;
+  const pending = { status: 'pending-upgrade', description: 'Preparing upgrade' } as const;
+  const release = {
+    ...asRendered(deployed),
+    ...textsToRepeat(deployed),
+    version: version + 1,
+    info: { ...info, ...pending },
+  };
+  return { ...drafted, release, base: deployed, last: deployed, definitions: [] };
+}
+
+/** The manifest and the hooks of a stored revision, for a new one. */
+function textsToRepeat(stored: Release): Pick<Release, 'manifest' | 'hooks'> {
+  const { manifest, hooks } = asRendered(stored);
+  return { manifest, hooks: hooks?.map((hook) => ({ ...hook, last_run: { phase: '' } })) };
 }
 
 async function loadInstallableChart({ machine }: Cluster, folder: string): Promise<Chart> {
@@ -133,14 +152,18 @@ function suppliedAfter(source: ChartSource, listed: readonly StoredValuesFile[],
 }
 
 /** Helm creates the definitions before it renders. A draft may write nothing, so it only assumes their kinds. */
-function withKindsOf(definitions: Rendered['crds'], cluster: Cluster): Cluster {
-  const added = definitions.flatMap(({ text }) => [...readManifestDocuments(text)]).flatMap(mappingsOf);
+export function withKindsOf(objects: readonly unknown[], cluster: Cluster): Cluster {
+  const added = objects.flatMap(mappingsOf);
   const { mapper } = cluster;
   const ofKind: Cluster['mapper']['ofKind'] = async (apiVersion, kind) =>
     added.find((each) => `${each.group}/${each.version}` === apiVersion && each.kind === kind) ??
     mapper.ofKind(apiVersion, kind);
   return { ...cluster, mapper: { ...mapper, ofKind, all: async () => [...(await mapper.all()), ...added] } };
 }
+
+/** The objects in the files of `crds/`. */
+export const objectsOfDefinitions = (definitions: Draft['definitions']): readonly unknown[] =>
+  definitions.flatMap(({ text }) => [...readManifestDocuments(text)]);
 
 function mappingsOf(document: unknown): readonly Mapping[] {
   const { kind, spec } = (document ?? {}) as Partial<CustomResourceDefinition>;

@@ -15,7 +15,7 @@ import {
   valuesBeyond,
 } from '../../helm/index.ts';
 import type { RenderFailure } from '../rendering.ts';
-import { type Draft, draftRelease } from './draft-release.ts';
+import { type Draft, type Drafted, draftRelease } from './draft-release.ts';
 import { type ReleaseName, releaseOwning } from './ownership.ts';
 import { objectsOfDraft, type ReleaseObject, refOf } from './release-objects.ts';
 import { textOfRelease } from './same-rendering.ts';
@@ -46,14 +46,18 @@ export async function prepareRelease(
   forgotten: readonly ValuePath[],
 ): Promise<PreparedRelease | { readonly failure: RenderFailure }> {
   const drafted = await draftRelease(served, source, forgotten);
-  if ('failure' in drafted) return drafted;
-  const { cluster, chart: _, listed, ...draft } = drafted;
+  return 'failure' in drafted ? drafted : prepareDraft(drafted, source);
+}
+
+/** The second half of `prepareRelease`, for a caller that edits the draft's objects. */
+export async function prepareDraft(drafted: Drafted, source: ChartSource): Promise<PreparedRelease> {
+  const { cluster, chart: _, listed: __, ...draft } = drafted;
   const { release, base, last } = draft;
   const before = base === undefined ? [] : await plainItems(cluster, base, 'current release');
   const after = await newItems(cluster, release, 'new release');
 
   const deleted = (await liveOnly(cluster, before, after)).filter(({ live }) => !isKept(live));
-  const { name, namespace, config = {} } = release;
+  const { name, namespace } = release;
   const existing = (await liveOnly(cluster, after, before)).map(({ ref, live }) => ({
     ref,
     owner: releaseOwning(live),
@@ -70,8 +74,16 @@ export async function prepareRelease(
     deleted: deleted.map(({ ref }) => ref),
     foreign: existing.filter(({ owner }) => !jsonEqual(owner, { name, namespace })),
     isNamespaceMissing: last === undefined && (await unlessGone(cluster.api.get(namespacePath))) === undefined,
-    source: { ...source, namespace, values: valuesBeyond(toJson(config), toJson(mergedValues(listed)), {}) },
+    source: sourceOfDraft(drafted, source),
   };
+}
+
+/** The source with all supplied values, so that it renders what the draft has. */
+export function sourceOfDraft(
+  { release: { namespace, config = {} }, listed }: Drafted,
+  source: ChartSource,
+): ChartSource {
+  return { ...source, namespace, values: valuesBeyond(toJson(config), toJson(mergedValues(listed)), {}) };
 }
 
 /** The live objects of those items that are not among the others. */

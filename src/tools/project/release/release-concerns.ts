@@ -1,7 +1,7 @@
 /** Judges a prepared release together with the plan of its objects. It needs no code of Helm, so the editor can run it. */
 import { jsonEqual, type Message, message, shortText } from '../../../base/index.ts';
 import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.ts';
-import type { Step } from '../apply/index.ts';
+import { concernOfNamespaces, type Step } from '../apply/index.ts';
 import type { PreparedRelease } from './prepare-release.ts';
 
 /** One kind of thing that the user has to agree to. */
@@ -52,12 +52,8 @@ export function concernsOfRelease(prepared: PreparedRelease, provided: readonly 
     );
   add('values', message('Upgrade {0} with other values?', name), ...values.changes);
   add('hidden', message('An edit of values.yaml has no effect on {0}.', name), ...values.hidden);
-  if (isNamespaceMissing && !provided.includes(namespace))
-    add(
-      'namespace',
-      message('There is no namespace {0}.', namespace),
-      message('Missing namespaces will be created: {0}', namespace),
-    );
+  const missing = concernOfNamespaces(isNamespaceMissing && !provided.includes(namespace) ? [namespace] : []);
+  if (missing !== undefined) add('namespace', missing.headline, ...missing.lines);
   return concerns;
 }
 

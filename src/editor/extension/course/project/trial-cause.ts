@@ -1,6 +1,6 @@
 // Asks the rules of *Why?* about a trial's failure.
 import type { ObjectRef, Pod } from '../../../../kubernetes/api/index.ts';
-import { causeChain, causeOf, isProblem, mayComeFrom, type Reason } from '../../../../why/index.ts';
+import { causeChain, causeOf, isPermanent, isProblem, type Reason } from '../../../../why/index.ts';
 import { findReasons } from '../../../../why/keeper/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { healthSourcesOf } from '../../views/why/health-sources.ts';
@@ -27,16 +27,6 @@ export function chooseCause(reasons: readonly Reason[], suspects: Suspects): Rea
   const isRelevant = ({ advice, object }: Reason): boolean =>
     advice === 'observation' || suspects.includes(object.kind);
   return causes.find(isProblem) ?? causes.find(isRelevant);
-}
-
-/** True if waiting does not end a problem. A server that rejects its probe with a 4xx has finished its start. */
-export function isPermanent(reason: Reason): boolean {
-  const { health, advice, proof } = reason;
-  if (health === 'none' || advice !== undefined) return false;
-  return (
-    !mayComeFrom(reason, 'slow-start') ||
-    /statuscode: 40[0-5]/.test(proof?.parts.map(({ text }) => text).join('') ?? '')
-  );
 }
 
 /** True if a pod can't become ready until the learner changes something. */

@@ -1,12 +1,12 @@
 import { type Message, message } from '../../../../base/index.ts';
 import { isPodReady, type Pod, podStatusText, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import type { Client } from '../../../../kubernetes/client/index.ts';
-import type { Reason } from '../../../../why/index.ts';
+import { isPermanent, type Reason } from '../../../../why/index.ts';
 import { type Clock, pollUntil } from '../../../../platform/index.ts';
 import { byLesson, type TrialReport } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand } from '../scene/lesson-scene.ts';
-import { chooseCause, isPermanent, isStuck, readReasons, type Suspects } from './trial-cause.ts';
+import { chooseCause, isStuck, readReasons, type Suspects } from './trial-cause.ts';
 import { trialLabel } from '../../cluster/lab/trial-leftovers.ts';
 import { createPodRunner } from '../../cluster/connection/run-command.ts';
 

@@ -1,8 +1,9 @@
 import { type Message, message, messageOf } from '../../../../base/index.ts';
 import { type Container, type Deployment, type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { isPermanent } from '../../../../why/index.ts';
 import type { TrialName, TrialReport } from '../../../lessons/index.ts';
 import { drainNodes } from './drain-nodes.ts';
-import { chooseCause, isPermanent } from './trial-cause.ts';
+import { chooseCause } from './trial-cause.ts';
 import { type Advice, isServing, TrialFailure, type TrialOptions, TrialRun, TrialTimeout } from './trial-run.ts';
 import { type Reply, Visitor } from './visitor.ts';
 

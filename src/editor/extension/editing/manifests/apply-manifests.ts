@@ -41,13 +41,16 @@ export async function applyManifests(
 ): Promise<readonly ApplyOutcome[]> {
   const { skipped = [], writer, awaitsRefusal = false, replacesBuilds = false } = options;
   await spareReleaseObjects(session, files);
-  const items = files.map((file) => ({ ...itemOfFile(file), deletesFirst: options.replaced?.includes(file) ?? false }));
+  const items = files.map((file) => ({
+    ...itemOfFile(file),
+    deletesFirst: options.replaced?.includes(file) ?? false,
+    serverSideManager: writer?.fieldManager,
+  }));
   const plan = await planApply(session, items, {
     // Another cluster takes no dry run without a command.
     command: session.other && 'kubectl apply --dry-run=server',
     keepsRefusals: awaitsRefusal,
     replacesBuilds,
-    serverSideManager: writer?.fieldManager,
     addOnOf: (kind) => missingAddOn(session, kind),
   });
 

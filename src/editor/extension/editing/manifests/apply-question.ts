@@ -1,20 +1,30 @@
 import * as vscode from 'vscode';
-import { messageOf, say, shortText } from '../../../../base/index.ts';
+import { type Message, messageOf, message as toMessage, say, shortText } from '../../../../base/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
 import {
   type ApplyPlan,
+  concernLinesMax,
+  concernOfAddOn,
+  concernOfConflicts,
+  concernOfDuplicates,
+  concernOfNamespaces,
+  concernOfOutages,
+  describeOutages,
+  describeRecreation,
+  describeRemedies,
+  type Duplicate,
   isChange,
-  type Outage,
+  namesCharactersMax,
+  type PlanConcern,
+  reasonCharactersMax,
+  refusalHeadline,
   type RefusedStep,
   type Step,
-  type TemplateChange,
 } from '../../../../tools/project/apply/index.ts';
-import { listItems } from '../../../../tools/project/apply/send/index.ts';
 import type { ExplainedProblem } from '../../../language/index.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import type { LanguageService } from '../language/language-service.ts';
 import { placeOfField } from '../targets/place-of-field.ts';
-import { hashSuffix } from '../targets/rendered-objects.ts';
 import { explainRefusal, type PlacedProblem } from './explain-refusal.ts';
 import { type ManifestInFile, titleOf } from './manifest-in-file.ts';
 import type { FileItem } from './plan-items.ts';
@@ -46,12 +56,6 @@ interface Concern {
   readonly isHarmless?: true;
 }
 
-/** A dialog on a laptop has room for so many lines of one concern, and so many characters of each. */
-const linesMax = 3;
-const reasonCharactersMax = 300;
-const namesCharactersMax = 200;
-const valueCharactersMax = 60;
-
 /** Undefined if the plan can be written without a question. isWhole: the objects can't be applied in part. */
 export async function questionOfPlan(
   language: LanguageService,
@@ -68,13 +72,16 @@ export async function questionOfPlan(
     await duplicatesOf(language, plan),
     // With a refusal, they depend on the button.
     refusal === undefined ? await outagesOf(language, plan) : undefined,
-    conflictsOf(plan),
-    ...missingOf(plan),
+    translated(concernOfConflicts(plan, nameOf)),
+    ...[...plan.addOns.map(concernOfAddOn), concernOfNamespaces(plan.newNamespaces)].map((each) =>
+      translated(each, { isHarmless: true }),
+    ),
   ].filter((concern) => concern !== undefined);
   const [first] = concerns;
   if (first === undefined) return undefined;
 
-  const cure = cureOf(plan);
+  const remedies = describeRemedies(plan, nameOf);
+  const cure = remedies && { button: say(remedies.button, t), loss: sayLines(remedies.lines).join('\n') };
   const paragraphs = concerns.map(({ lines }) => lines.join('\n'));
   if (refusal?.button !== undefined) paragraphs.splice(1, 0, `${refusal.button}: ${partialText(plan)}`);
   return {
@@ -96,13 +103,10 @@ async function refusalsOf(
   const [first] = refused;
   if (first === undefined) return undefined;
   const { uri, range } = await explain(language, first.item.file, first.error);
-  const reasons = await Promise.all(refused.slice(0, linesMax).map((step) => describeRefusal(language, step)));
+  const reasons = await Promise.all(refused.slice(0, concernLinesMax).map((step) => describeRefusal(language, step)));
   return {
-    headline:
-      refused.length === 1
-        ? t('{0} can’t be applied.', nameOf(first))
-        : t('{0} of {1} objects can’t be applied.', refused.length, steps.length),
-    lines: refused.length > linesMax ? [...reasons, '…'] : reasons,
+    headline: say(refusalHeadline(nameOf(first), refused.length, steps.length), t),
+    lines: refused.length > concernLinesMax ? [...reasons, '…'] : reasons,
     button: isWhole || refused.length === steps.length ? undefined : t('Apply the Rest'),
     place: { uri, start: range.start },
   };
@@ -117,25 +121,11 @@ async function describeRefusal(language: LanguageService, step: RefusedStep<File
     const where = uri === item.file.uri ? nameOf(step) : `${nameOf(step)} · ${vscode.workspace.asRelativePath(uri)}`;
     return `${t('{0}, line {1}', where, range.start.line + 1)}: ${sentence}`;
   };
-  if (remedy?.type === 'recreate' && remedy.templateChanges) return describeJob(nameOf(step), remedy.templateChanges);
-  if (remedy?.type === 'recreate') return t('{0}: the selector of an existing object can’t be changed.', nameOf(step));
+  const recreation = describeRecreation(step, nameOf(step));
+  if (recreation !== undefined) return sayLines(recreation).join('\n');
   const own = await sentenceOf(error);
   const ofNewObject = remedy?.type === 'blocked' ? await sentenceOf(remedy.error) : own;
   return ofNewObject === own ? own : `${own}\n${t('A new object would be refused too.')} ${ofNewObject}`;
-}
-
-function describeJob(name: string, changes: readonly TemplateChange[]): string {
-  const show = (value: unknown): string =>
-    shortText(typeof value === 'string' ? value : (JSON.stringify(value) ?? '–'), valueCharactersMax);
-  const isRenamed = ({ before, after }: TemplateChange): boolean =>
-    [before, after].every((value) => typeof value === 'string' && hashSuffix.test(value));
-  return [
-    t('{0}: the pod template of an existing Job can’t be changed.', name),
-    ...firstOf(changes.map(({ field, before, after }) => `${field}: ${show(before)} → ${show(after)}`)),
-    ...(changes.some(isRenamed)
-      ? [t('A generated ConfigMap or Secret gets a new name when its content changes.')]
-      : []),
-  ].join('\n');
 }
 
 async function explain(language: LanguageService, file: ManifestInFile, error: unknown): Promise<PlacedProblem> {
@@ -149,7 +139,7 @@ function partialText({ steps, outages }: ApplyPlan<FileItem>): string {
     'Only this is applied: {0}. An app can stop working when a part of it is applied.',
     shortText(rest.join(', '), namesCharactersMax),
   );
-  return [text, ...firstOf(outages.map(describeOutage))].join('\n');
+  return [text, ...sayLines(describeOutages(outages))].join('\n');
 }
 
 function skippedOf({ steps }: ApplyPlan<FileItem>, skipped: readonly Skipped[]): Concern | undefined {
@@ -192,17 +182,12 @@ async function duplicatesOf(
 ): Promise<Concern | undefined> {
   const [first] = duplicates;
   if (first === undefined) return undefined;
-  const describe = async (step: Step<FileItem>): Promise<string> => {
+  const describe = async (step: Step<FileItem>): Promise<Duplicate> => {
     const { uri, start } = await placeOf(language, step);
-    const place = t('{0}, line {1}', uri.path.split('/').at(-1) ?? '', start.line + 1);
-    return t('{0} is defined again in {1}. Only the last definition stays.', nameOf(step), place);
+    return { name: nameOf(step), place: toMessage('{0}, line {1}', uri.path.split('/').at(-1) ?? '', start.line + 1) };
   };
-  return {
-    headline: t('{0} is defined more than once.', nameOf(first)),
-    lines: firstOf(await Promise.all(duplicates.map((step, at) => (at < linesMax ? describe(step) : '')))),
-    button: t('Apply Anyway'),
-    place: await placeOf(language, first),
-  };
+  const concern = concernOfDuplicates(await Promise.all(duplicates.map(describe)));
+  return translated(concern, { place: await placeOf(language, first) });
 }
 
 async function outagesOf(
@@ -217,94 +202,21 @@ async function outagesOf(
     own !== undefined && changed.includes(own)
       ? own
       : changed.find(({ ref }) => ref.kind !== 'Service' && ref.apiVersion === 'apps/v1');
+  const place = await placeOf(language, blamed ?? changed[0] ?? (steps[0] as Step<FileItem>));
+  return translated(concernOfOutages(outages), { place });
+}
+
+function translated(concern: PlanConcern | undefined, more: Partial<Concern> = {}): Concern | undefined {
+  if (concern === undefined) return undefined;
   return {
-    headline: t('The Service {0} will stop serving.', first.service.name),
-    lines: firstOf(outages.map(describeOutage)),
-    button: t('Apply Anyway'),
-    place: await placeOf(language, blamed ?? changed[0] ?? (steps[0] as Step<FileItem>)),
+    headline: say(concern.headline, t),
+    lines: sayLines(concern.lines),
+    button: say(concern.button, t),
+    ...more,
   };
 }
 
-function describeOutage({ service, portName }: Outage): string {
-  return portName === undefined
-    ? t('The Service {0} has ready pods now, and will select none.', service.name)
-    : t('The Service {0} has ready pods now, but none will have a port named {1}.', service.name, portName);
-}
-
-function conflictsOf({ steps }: ApplyPlan<FileItem>): Concern | undefined {
-  const owned = steps.flatMap((step) =>
-    step.type === 'accepted' && step.conflict ? [{ ...step, error: step.conflict }] : [],
-  );
-  const [first] = owned;
-  if (first === undefined) return undefined;
-  return {
-    headline: t('Other managers own fields that {0} sets.', nameOf(first)),
-    lines: [
-      ...firstOf(owned.map((step) => `${nameOf(step)} · ${shortText(ownersOf(step.error), reasonCharactersMax)}`)),
-      t('These fields will get the values of the manifest.'),
-    ],
-    button: t('Force'),
-  };
-}
-
-/** For example: spec.replicas: last set by kubectl */
-function ownersOf({ status }: StatusError): string {
-  const fields = (status.details?.causes ?? []).map(({ field = '', message = '' }) =>
-    t('{0}: last set by {1}', field.replace(/^\./, ''), /"([^"]*)"/.exec(message)?.[1] ?? message),
-  );
-  return fields.join(', ');
-}
-
-function missingOf({ addOns, newNamespaces }: ApplyPlan<FileItem>): readonly Concern[] {
-  const concerns = addOns.map(
-    ({ name, kind }): Concern => ({
-      headline: t('The kind {0} comes with {1}, which this lab has not installed yet.', kind.kind, name),
-      lines: [t('{0} will be installed.', name)],
-      button: t('Install {0} and apply', name),
-      isHarmless: true,
-    }),
-  );
-  if (newNamespaces.length === 0) return concerns;
-  const names = shortText(newNamespaces.join(', '), namesCharactersMax);
-  return concerns.concat({
-    headline: t('There is no namespace {0}.', names),
-    lines: [t('Missing namespaces will be created: {0}', names)],
-    button: t('Create the namespace and apply'),
-    isHarmless: true,
-  });
-}
-
-function cureOf({ steps, afterRemedies }: ApplyPlan<FileItem>) {
-  if (afterRemedies === undefined) return undefined;
-  const refused = steps.filter((step) => step.type === 'refused');
-  const recreated = refused.filter(({ remedy }) => remedy?.type === 'recreate');
-  const jobs = recreated.filter(({ ref }) => ref.kind === 'Job').map(nameOf);
-  const apps = recreated.filter(({ ref }) => ref.kind !== 'Job').map(nameOf);
-  const removals = refused.flatMap((step) =>
-    step.remedy?.type === 'remove'
-      ? t(
-          'This removes {0} from {1} in the cluster. Fields that the file sets get its values, whoever has changed them.',
-          listItems(step.remedy.items),
-          nameOf(step),
-        )
-      : [],
-  );
-  const recreation = t(
-    'This deletes {0} with all its pods, so the app is down until the new pods are ready. The files in the pods, the rollout history and changes such as kubectl scale are lost. Data on claims stays, except on ephemeral volumes.',
-    apps.join(', '),
-  );
-  const rerun = t('This deletes {0} with its pods and their logs. The new Job runs from the start.', jobs.join(', '));
-  const outages = afterRemedies.outages.map(describeOutage);
-  return {
-    button: recreated.length > 0 ? t('Delete and Recreate') : t('Remove and Apply'),
-    loss: [
-      ...(apps.length > 0 ? [recreation] : []),
-      ...(jobs.length > 0 ? [rerun] : []),
-      ...removals,
-      ...firstOf(outages),
-    ].join('\n'),
-  };
-}
+const sayLines = (lines: readonly Message[]): readonly string[] => lines.map((line) => say(line, t));
 
 const nameOf = ({ item }: Step<FileItem>): string => titleOf(item.file);
 
@@ -318,4 +230,4 @@ async function placeOf(language: LanguageService, { item }: Step<FileItem>): Pro
 }
 
 const firstOf = (lines: readonly string[]): readonly string[] =>
-  lines.length > linesMax ? [...lines.slice(0, linesMax), `… +${lines.length - linesMax}`] : lines;
+  lines.length > concernLinesMax ? [...lines.slice(0, concernLinesMax), `… +${lines.length - concernLinesMax}`] : lines;

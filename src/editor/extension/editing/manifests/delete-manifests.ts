@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { mapConcurrently, messageOf, shortText } from '../../../../base/index.ts';
+import { mapConcurrently, messageOf, say } from '../../../../base/index.ts';
 import { isSameObject, type ProjectSource } from '../../../../formats/messages/index.ts';
 import {
   annotationLastApplied,
@@ -8,7 +8,7 @@ import {
   type ObjectRef,
 } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import { findDeleteLosses, inWriteOrder } from '../../../../tools/project/apply/index.ts';
+import { describeDeleteLosses, inWriteOrder } from '../../../../tools/project/apply/index.ts';
 import { readUnseen } from '../../../../tools/project/apply/send/index.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
 import { afterAsking } from '../../cluster/other-cluster/confirm.ts';
@@ -20,7 +20,6 @@ import { listTitles, type ManifestInFile, titleOf } from './manifest-in-file.ts'
 import { itemOfFile, kubectlNameOf } from './plan-items.ts';
 import { readAppliedSources } from './record-applied-files.ts';
 
-const namesCharactersMax = 300;
 /** Beside the losses, a dialog has room for so many objects. */
 const listedBesideLossesMax = 10;
 const readsMax = 16;
@@ -56,7 +55,7 @@ export async function deleteManifests(
   if (first === undefined) return void showInformation(t('Nothing to delete: these objects are not in the cluster.'));
 
   const message = doomed.length === 1 ? t('Delete {0}?', first.title) : t('Delete {0} objects?', doomed.length);
-  const losses = await describeDeleteLosses(
+  const losses = await sayDeleteLosses(
     asking,
     doomed.map(({ ref }) => ref),
   );
@@ -124,16 +123,6 @@ async function appliedEarlier(
 }
 
 /** The lines of a question that name the Namespaces and claims that go with these objects. */
-export async function describeDeleteLosses(
-  session: ClusterSession,
-  refs: readonly ObjectRef[],
-): Promise<readonly string[]> {
-  const { namespaces, claims } = await findDeleteLosses(session, refs);
-  const namesOf = (names: readonly string[]): string => shortText(names.join(', '), namesCharactersMax);
-  return [
-    ...(namespaces.length > 0
-      ? [t('Namespaces that are deleted, with all that is in them: {0}', namesOf(namespaces))]
-      : []),
-    ...(claims.length > 0 ? [t('Claims that are deleted, and whose data may be lost: {0}', namesOf(claims))] : []),
-  ];
+export async function sayDeleteLosses(session: ClusterSession, refs: readonly ObjectRef[]): Promise<readonly string[]> {
+  return (await describeDeleteLosses(session, refs)).map((line) => say(line, t));
 }

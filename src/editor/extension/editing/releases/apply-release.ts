@@ -16,7 +16,7 @@ import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { showWarning } from '../../ui/notifications.ts';
 import { tell } from '../../ui/short-notices.ts';
-import { describeDeleteLosses } from '../manifests/delete-manifests.ts';
+import { sayDeleteLosses } from '../manifests/delete-manifests.ts';
 import type { FileItem } from '../manifests/plan-items.ts';
 import { isInSolutions } from '../manifests/record-applied-files.ts';
 import {
@@ -54,7 +54,7 @@ export async function applyRelease(
 
   const files = manifestsOfRelease(tools.texts, prepared.source, prepared.objects);
   const hooks = files.filter((_, index) => prepared.objects[index]?.role === 'hook');
-  const losses = await describeDeleteLosses(lab, prepared.deleted);
+  const losses = await sayDeleteLosses(lab, prepared.deleted);
   let isSame = false;
   let dropsHiding = false;
   await tools.manifests.apply(lab, files, {

@@ -14,7 +14,7 @@ import { t } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { requireTrust } from '../../ui/require-trust.ts';
 import { tell } from '../../ui/short-notices.ts';
-import { describeDeleteLosses } from '../manifests/delete-manifests.ts';
+import { sayDeleteLosses } from '../manifests/delete-manifests.ts';
 import { keepLessonsInLab } from '../manifests/manifest-actions.ts';
 import { refOfFile } from '../documents/manifest-ref.ts';
 import { listManifests, type ManifestInFile } from '../manifests/manifest-in-file.ts';
@@ -116,7 +116,7 @@ export async function deleteChart(tools: ChartTools, session: ClusterSession, ch
   const { last, deleted, kept } = removal;
   const { name: chartName, version: chartVersion } = last.chart.metadata;
   const lines = [
-    ...(await describeDeleteLosses(session, deleted)),
+    ...(await sayDeleteLosses(session, deleted)),
     deleted.length > 0 && t('Deleted: {0}', listObjects(deleted)),
     kept.length > 0 && t('Kept by their resource policy: {0}', listObjects(kept)),
     t('Its history and its supplied values are deleted too, so no rollback is possible.'),

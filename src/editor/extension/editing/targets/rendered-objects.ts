@@ -2,6 +2,7 @@ import path from 'node:path';
 import type * as vscode from 'vscode';
 import type { ProjectSource } from '../../../../formats/messages/index.ts';
 import { isJsonObject } from '../../../../kubernetes/api/index.ts';
+import { hashSuffix } from '../../../../why/index.ts';
 import type { PlacedManifest, RenderedManifest, RenderedSource } from '../../../language/index.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { readUserText } from '../../ui/user-text.ts';
@@ -62,9 +63,6 @@ export function withGeneratedObjects(
     wanted.some((user) => user.header.namespace === header.namespace && refersTo(user.body, header, ''));
   return manifests.filter((object) => wanted.includes(object) || isNeeded(object));
 }
-
-/** The end of a generated name, such as `-7b5f8g2t4m`. */
-export const hashSuffix: RegExp = /-[2456789bcdfghkmt]{10}$/;
 
 /** Without a hash, the name may be a container's or a label's too. Then only fields such as `secretName` count. */
 function refersTo(value: unknown, header: PlacedManifest['header'], keys: string): boolean {

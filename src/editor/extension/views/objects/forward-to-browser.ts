@@ -7,7 +7,7 @@ import {
   type Service,
 } from '../../../../kubernetes/api/index.ts';
 import { pollUntil } from '../../../../platform/index.ts';
-import { specPath, stateOf } from '../../../../why/index.ts';
+import { mayServePages, specPath, stateOf } from '../../../../why/index.ts';
 import { findAll, valueAt } from '../../../graph/index.ts';
 import { type ClusterSession, listSome } from '../../cluster/connection/session.ts';
 import { t } from '../../ui/l10n.ts';
@@ -25,11 +25,6 @@ interface Backend {
 
 const pollMs = 1000;
 const httpsPorts = [443, 8443];
-/** DNS, SQL Server, Oracle, ZooKeeper, MySQL, PostgreSQL, AMQP, Redis, Kafka, Memcached and MongoDB. */
-const portsWithoutPages = [53, 1433, 1521, 2181, 3306, 5432, 5672, 6379, 9092, 11_211, 27_017];
-
-/** False for the usual ports of databases and queues. */
-export const mayServePages = (port: number): boolean => !portsWithoutPages.includes(port);
 
 /** Open in Browser without an address on this computer: waits for a ready pod, forwards a free port, and opens that. */
 export async function forwardToBrowser(forwards: Forwards, session: ClusterSession, object: ObjectRef): Promise<void> {

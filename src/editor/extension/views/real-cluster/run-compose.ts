@@ -3,7 +3,7 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { fieldsOf, messageOf, withoutControls } from '../../../../base/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
-import { mayServePages } from '../objects/forward-to-browser.ts';
+import { mayServePages } from '../../../../why/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';

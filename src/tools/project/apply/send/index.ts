@@ -4,5 +4,12 @@ export { listItems } from './clashing-items.ts';
 export { createNamespace } from './create-namespace.ts';
 export { finishRecreation, recreate, type Recreation, StillDeleting } from './recreate.ts';
 export { problemsIn, refusalsOf } from './refused-fields.ts';
-export { sendManifest, type SentManifest, type Target, targetIn, wasAppliedFrom } from './send-manifest.ts';
+export {
+  sendManifest,
+  type SentManifest,
+  type Target,
+  targetIn,
+  wasAppliedFrom,
+  withReplicas,
+} from './send-manifest.ts';
 export { readUnseen } from './apply-cluster.ts';

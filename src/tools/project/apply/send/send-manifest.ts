@@ -1,4 +1,4 @@
-import { ownersCheck } from '../../../../base/index.ts';
+import { fieldsOf, ownersCheck } from '../../../../base/index.ts';
 import {
   annotationBytesMax,
   annotationLastApplied,
@@ -48,6 +48,8 @@ export interface SendOptions {
   readonly force?: boolean;
   /** Sends the images as they are, also if the object runs builds of them from Run on a Real Cluster. */
   readonly replacesBuilds?: boolean;
+  /** Leaves `spec.replicas` of a live object as it is. The last applied manifest is still recorded whole. */
+  readonly keepsReplicas?: boolean;
   /** Removes these items from the live object, whoever owns them. They come from a ClashingItems error. */
   readonly removes?: readonly ForeignItem[];
   readonly dryRun?: 'All';
@@ -91,7 +93,7 @@ export async function sendManifest(
   const place = namespace === undefined ? {} : { namespace };
   const { namespace: _, ...metadata } = { ...body.metadata };
   const manifest = { ...body, metadata: { ...metadata, ...place } };
-  const { force: __, removes: ___, replacesBuilds, isNew, onWarning, ...dryRun } = options;
+  const { force: __, removes: ___, keepsReplicas: ____, replacesBuilds, isNew, onWarning, ...dryRun } = options;
   const where = { group: resource.group, version: resource.version, resource: resource.resource, ...place };
   const write: Write = (request) =>
     transport.request({
@@ -147,7 +149,8 @@ async function applyTo(
         .flat()
         .join(''),
     ) > annotationBytesMax;
-  const wanted = isTooLarge ? droppingLastApplied(manifest, before) : annotated;
+  const whole = isTooLarge ? droppingLastApplied(manifest, before) : annotated;
+  const wanted = options.keepsReplicas && before ? withReplicas(whole, fieldsOf(before, 'spec')['replicas']) : whole;
   const object =
     before === undefined
       ? await create(write, wanted)
@@ -168,6 +171,12 @@ async function applyTo(
     result: before === undefined ? 'created' : isSame ? 'unchanged' : 'configured',
     warning: warningOf(before, isTooLarge),
   };
+}
+
+/** The same workload with another `spec.replicas`. Undefined removes that field. */
+export function withReplicas<T extends object>(workload: T, replicas: unknown): T {
+  const { replicas: _, ...spec } = fieldsOf(workload, 'spec');
+  return { ...workload, spec: replicas === undefined ? spec : { replicas, ...spec } };
 }
 
 function warningOf(before: KubernetesObject | undefined, isTooLarge: boolean): SentManifest['warning'] {

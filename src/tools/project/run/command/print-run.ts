@@ -1,0 +1,78 @@
+import { type Message, message, say, withoutControls } from '../../../../base/index.ts';
+import type { SourcePlace } from '../../../../formats/index.ts';
+import type { AppAddress, RunEvent, RunOutcome } from '../../../../formats/messages/index.ts';
+import type { Machine, Output } from '../../../shared/index.ts';
+import { showPath } from '../../../why/index.ts';
+import { titleOfRef } from '../../apply/index.ts';
+import { namespaceFlag } from '../write/commands.ts';
+
+/** Prints a run in the order of the calls. Progress and success go to the output, and all else to the errors. */
+export interface RunPrinter {
+  event(event: RunEvent): void;
+  outcome(outcome: RunOutcome): Promise<void>;
+  /** Prints lines to the errors. */
+  tell(lines: readonly Message[]): Promise<void>;
+}
+
+/** Ports below this need rights on most computers. */
+const userPortMin = 1024;
+
+/** Names and logs may have control characters, so no text reaches the terminal with them. */
+export function createPrinter(machine: Machine): RunPrinter {
+  const { output, errors } = machine;
+  let queue = Promise.resolve();
+  const write = (stream: Output, text: string): Promise<void> => (queue = queue.then(() => stream.write(text)));
+  const linesOf = (text: string): string => text.split(/\r?\n/).map(withoutControls).join('\n');
+  const print = (stream: Output, lines: readonly Message[]): Promise<void> =>
+    write(stream, lines.map((line) => `${linesOf(say(line, stream.t))}\n`).join(''));
+  const placeLines = async (place: SourcePlace | undefined): Promise<readonly Message[]> =>
+    place === undefined ? [] : [message('See {0}', `${await showPath(machine, place.file)}:${place.line}`)];
+
+  return {
+    event(event) {
+      if (event.type === 'note') void print(output, [event.text]);
+      else if (event.type === 'output') void write(output, linesOf(event.text));
+      else if (event.type === 'step') {
+        const line = linesOf(
+          event.command === undefined ? say(event.title, output.t) : `$ ${commandLine(event.command)}`,
+        );
+        void write(output, output.isTerminal ? `\u001b[1m${line}\u001b[0m\n` : `${line}\n`);
+      }
+    },
+    async outcome(outcome) {
+      if (outcome.type === 'ready')
+        return print(output, [message('The app is ready.'), ...outcome.addresses.map(describeAddress)]);
+      if (outcome.type === 'cancelled') return print(errors, [message('The run has stopped.')]);
+      const lines =
+        outcome.type === 'failed'
+          ? [message('{0} {1}', 'error:', outcome.reason)]
+          : [
+              message('{0} {1}', 'error:', message('{0} has not become ready.', titleOfRef(outcome.object))),
+              outcome.cause,
+            ];
+      return print(errors, [...lines, ...(await placeLines(outcome.place))]);
+    },
+    tell: (lines) => print(errors, lines),
+  };
+}
+
+/** Words as one types them in sh or PowerShell. */
+export const commandLine = (words: readonly string[]): string =>
+  words.map((word) => (/^[\p{L}\p{N}_./:=@,-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');
+
+function describeAddress({ object, url, port = 80 }: AppAddress): Message {
+  if (url !== undefined) return message('{0}', `  ${url}`);
+  const localPort = port < userPortMin ? port + 8000 : port;
+  const command = [
+    'kubectl',
+    'port-forward',
+    `service/${object.name}`,
+    `${localPort}:${port}`,
+    ...namespaceFlag(object.namespace),
+  ];
+  return message(
+    '{0} {1}',
+    ' ',
+    message('To reach {0} at {1}: {2}', object.name, `localhost:${localPort}`, commandLine(command)),
+  );
+}

@@ -1,0 +1,96 @@
+import { DisposableStore, sayError, withoutControls } from '../../../../base/index.ts';
+import type { RunOutcome, RunRequest } from '../../../../formats/messages/index.ts';
+import { flag, type FlagValues, type Machine, parseFlags, type ParsedArguments } from '../../../shared/index.ts';
+import { createRunHost } from '../run-host.ts';
+import { runProject } from '../run-project.ts';
+import { requestOfArguments, sourceFlags } from '../sources/command-line.ts';
+import { usualTimeoutMs } from '../wait/await-app.ts';
+import { answerFlags, createAnswerer } from './answer-questions.ts';
+import { createPrinter } from './print-run.ts';
+
+/** The flags of `drydock run`. */
+export const flags = {
+  ...sourceFlags,
+  ...answerFlags,
+  timeout: flag.duration('How long to wait for the app. 0: no limit.', { default: usualTimeoutMs }),
+  help: flag.boolean('Show this help.', { short: 'h' }),
+};
+
+const usage = `drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…
+
+Builds a project's images, applies its sources to the lab, and waits until the app is ready.
+A PATH is a manifest, a folder of manifests, a kustomization or a chart. They are applied in this order.
+
+  RELEASE=PATH          the name of a chart's release (default: the chart's name)
+  -n, --namespace NAME  for charts, and for objects that name none
+  -f, --values FILE     a values file for the charts
+  --build IMAGE=PATH    builds this image from that Dockerfile or folder
+  --pull IMAGE          pulls this image, and does not build it
+  --choose              asks for the sources and images again, although an answer is remembered
+  --timeout TIME        how long to wait for the app, or 0 for no limit (default: 5m)
+
+At a terminal it asks before a risky step. Elsewhere it creates missing namespaces, and needs these answers as flags:
+
+  --prune               deletes objects that have left the sources. --prune=false keeps them
+  --force               deletes and recreates an object that can't be changed
+  --force-conflicts     overwrites fields that somebody else has set
+  --reset-values        drops the supplied values that hide an edit of values.yaml
+  --write-manifests     writes a Deployment and a Service for a lone Dockerfile, with --port NUMBER or its EXPOSE
+  --create-namespace    creates missing namespaces, also at a terminal
+  -y, --yes             goes on after any other warning, and installs add-ons
+
+The exit code is 0 if the app is ready, 1 if the project or the app has a problem, and 2 if it could not be tried.
+`;
+
+/** As a shell reports a command that Ctrl-C has ended. */
+const interruptedExitCode = 130;
+/** One Ctrl-C may arrive twice. A later one ends the process at once. */
+const sameInterruptMs = 1000;
+
+/** Runs `drydock run`. Resolves with the exit code. Never rejects. */
+export async function runCommand(machine: Machine, args: readonly string[]): Promise<number> {
+  try {
+    const parsed = parseFlags(flags, args);
+    const values = parsed.values as FlagValues<typeof flags>;
+    if (values.help) return await machine.output.write(usage).then(() => 0);
+    const request = await requestOfArguments(machine, parsed.positional, values);
+    return await runOnce(
+      machine,
+      { ...request, workingFolder: machine.files.resolve('.'), timeoutMs: values.timeout },
+      parsed,
+    );
+  } catch (error) {
+    await machine.errors.write(`error: ${withoutControls(sayError(error, machine.errors.t))}\n`);
+    return 2;
+  }
+}
+
+async function runOnce(machine: Machine, request: RunRequest, parsed: ParsedArguments): Promise<number> {
+  const disposables = new DisposableStore();
+  const interrupt = new AbortController();
+  const listener = disposables.add(
+    machine.onInterrupt(() => {
+      interrupt.abort();
+      disposables.add(machine.clock.schedule(sameInterruptMs, () => listener.dispose()));
+    }),
+  );
+  const { signal } = interrupt;
+  const printer = createPrinter(machine);
+  const ask = disposables.add(createAnswerer(machine, parsed, printer, signal)).ask;
+  try {
+    const { outcome } = await runProject(disposables.add(createRunHost(machine)), request, {
+      onEvent: printer.event,
+      ask,
+      signal,
+    });
+    await printer.outcome(outcome);
+    return signal.aborted ? interruptedExitCode : exitCodeOf(outcome);
+  } finally {
+    disposables.dispose();
+  }
+}
+
+function exitCodeOf(outcome: RunOutcome): number {
+  if (outcome.type === 'ready') return 0;
+  return outcome.type === 'cancelled' || (outcome.type === 'failed' && outcome.isUntried) ? 2 : 1;
+}

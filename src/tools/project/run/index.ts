@@ -1,0 +1,5 @@
+export { runCommand } from './command/run-command.ts';
+export { type RepeatedRuns, repeatRuns } from './repeat-runs.ts';
+export type { RunOptions } from './run.ts';
+export { createRunHost, type RunHost } from './run-host.ts';
+export { runProject } from './run-project.ts';

@@ -1,0 +1,151 @@
+/** Finds the objects that an earlier apply of the same source has brought, and that no source of this run has. */
+import {
+  type AppliedObject,
+  appliedSourcesPath,
+  isSameObject,
+  parseAppliedSources,
+  type ProjectSource,
+} from '../../../../formats/messages/index.ts';
+import {
+  apiVersionOf,
+  controllerOf,
+  type KubernetesList,
+  type KubernetesObject,
+  type ObjectRef,
+} from '../../../../kubernetes/api/index.ts';
+import { unlessGone } from '../../../../kubernetes/client/index.ts';
+import { hashSuffix } from '../../../../why/index.ts';
+import { type Mapping, preferredVersions, wasApplied } from '../../../kubectl/index.ts';
+import { mountedSource } from '../../../shared/index.ts';
+import { readUnseen } from '../../apply/send/index.ts';
+import { isSamePath } from '../../paths.ts';
+import { releaseOwning } from '../../release/ownership.ts';
+import type { Run } from '../run.ts';
+import type { Part } from './part.ts';
+import type { RunItem } from './run-items.ts';
+
+/** What has left the sources. Helm looks after the objects of a release. */
+export interface Leftovers {
+  /** Live objects whose deletion is offered. Each reference has its uid. */
+  readonly offered: readonly ObjectRef[];
+  /** Namespaces and definitions that would take other objects with them. */
+  readonly inUse: readonly ObjectRef[];
+  /** Generated ConfigMaps and Secrets that have a successor. They are not looked up. */
+  readonly superseded: readonly AppliedObject[];
+  /** The lab remembers a source for these, but they are deleted, or are somebody else's by now. */
+  readonly stale: readonly AppliedObject[];
+  /** The sources that the lab remembers for all objects. */
+  readonly records: ReturnType<typeof parseAppliedSources>;
+}
+
+/** Every namespace has these. */
+const defaultObjects = ['ServiceAccount default', 'ConfigMap kube-root-ca.crt'];
+/** These follow from other objects. The question names the claims. */
+const derivedKinds = ['Event', 'Endpoints', 'Lease', 'PersistentVolumeClaim'];
+const permanentNamespaces = /^(default|kube-(system|public|node-lease))$/;
+
+/** Only reads. */
+export async function findLeftovers(run: Run, parts: readonly Part[], items: readonly RunItem[]): Promise<Leftovers> {
+  const records = parseAppliedSources(await run.lab.kubectl.api.get(appliedSourcesPath));
+  const left: AppliedObject[] = [];
+  for (const { source, objects } of records) {
+    const missing = objects.filter((object) => !items.some(({ ref }) => isSameObject(ref, object)));
+    if (missing.length > 0 && (await isEarlierForm(run, source, parts))) left.push(...missing);
+  }
+
+  const superseded = left.filter((object) => items.some(({ ref }) => isSuccessor(ref, object)));
+  const found = await Promise.all(
+    left
+      .filter((object) => !superseded.includes(object))
+      .map(async (object) => ({ object, ref: await findApplied(run, object) })),
+  );
+  const refs = found.flatMap(({ ref }) => ref ?? []);
+  const inUse: ObjectRef[] = [];
+  for (const ref of refs)
+    if (!run.host.kept.has(ref.uid ?? '') && (await holdsOthers(run, ref, [...refs, ...superseded], items)))
+      inUse.push(ref);
+  return {
+    offered: refs.filter((ref) => !inUse.includes(ref) && !run.host.kept.has(ref.uid ?? '')),
+    inUse,
+    superseded,
+    stale: found.flatMap(({ object, ref }) => (ref === undefined ? object : [])),
+    records,
+  };
+}
+
+/** The live object of a record, with its uid. Undefined if it is gone, or if no apply has made it. */
+export async function findApplied(
+  { lab }: Run,
+  { kind, name, namespace }: AppliedObject,
+): Promise<ObjectRef | undefined> {
+  const mapping = await lab.kubectl.mapper.ofArgument(kind).catch(() => undefined);
+  const place = { name, ...(namespace !== '' && { namespace }) };
+  const live = mapping && (await unlessGone(readUnseen<KubernetesObject>(lab, mapping, place)));
+  if (mapping === undefined || live === undefined) return undefined;
+  const isOwn = wasApplied(live) && controllerOf(live) === undefined && releaseOwning(live) === undefined;
+  return isOwn && !live.metadata.deletionTimestamp
+    ? { apiVersion: apiVersionOf(mapping), kind, ...place, uid: live.metadata.uid }
+    : undefined;
+}
+
+/** True if a recorded source is one of this run. Another overlay, namespace or file is another project. */
+async function isEarlierForm({ host }: Run, recorded: ProjectSource, parts: readonly Part[]): Promise<boolean> {
+  const { files } = host.machine;
+  const old = recorded.type === 'chart' ? undefined : await mountedSource(files, recorded);
+  if (old === undefined) return false;
+  const realPath = (path: string): Promise<string> => files.realPath(path).catch(() => path);
+  const isAt = async (one: string, other: string): Promise<boolean> =>
+    isSamePath(await realPath(one), await realPath(other));
+
+  for (const { source } of parts) {
+    if (source.type !== old.type || source.namespace !== (old.namespace ?? 'default')) continue;
+    if (source.type !== 'manifests' || old.type !== 'manifests') {
+      if (await isAt(source.folder, old.folder)) return true;
+      continue;
+    }
+    const others = old.files.filter((file) => !source.files.some((own) => isSamePath(own, file)));
+    const areDeleted = (await Promise.all(others.map((file) => files.stat(file)))).every(
+      (facts) => facts === undefined,
+    );
+    if (areDeleted && (others.length < old.files.length || (await isAt(source.folder, old.folder)))) return true;
+  }
+  return false;
+}
+
+function isSuccessor({ kind, name, namespace }: ObjectRef, old: AppliedObject): boolean {
+  const isGenerated = (kind === 'ConfigMap' || kind === 'Secret') && hashSuffix.test(name) && hashSuffix.test(old.name);
+  return (
+    isGenerated &&
+    isSameObject(
+      { kind, namespace, name: name.replace(hashSuffix, '') },
+      { ...old, name: old.name.replace(hashSuffix, '') },
+    )
+  );
+}
+
+/** True if the deletion of a Namespace or a definition would take objects that have not left the sources. */
+async function holdsOthers(
+  { lab }: Run,
+  { kind, name }: ObjectRef,
+  leaving: readonly Parameters<typeof isSameObject>[0][],
+  items: readonly RunItem[],
+): Promise<boolean> {
+  const isNamespace = kind === 'Namespace';
+  if (!isNamespace && kind !== 'CustomResourceDefinition') return false;
+  if (isNamespace && (permanentNamespaces.test(name) || items.some(({ ref }) => ref.namespace === name))) return true;
+
+  const isHeld = ({ namespaced, verbs, resource, group, kind: own }: Mapping): boolean =>
+    isNamespace
+      ? namespaced && verbs.includes('delete') && group !== 'lab.drydock.dev' && !derivedKinds.includes(own)
+      : `${resource}.${group}` === name;
+  for (const mapping of preferredVersions(await lab.kubectl.mapper.all()).filter(isHeld)) {
+    if (!isNamespace && items.some(({ ref }) => ref.kind === mapping.kind)) return true;
+    const listed = await readUnseen<KubernetesList>(lab, mapping, { namespace: isNamespace ? name : undefined });
+    const isOther = ({ metadata }: KubernetesObject): boolean =>
+      !metadata.ownerReferences?.length &&
+      !defaultObjects.includes(`${mapping.kind} ${metadata.name}`) &&
+      !leaving.some((each) => isSameObject(each, { ...metadata, kind: mapping.kind }));
+    if (listed.items.some(isOther)) return true;
+  }
+  return false;
+}

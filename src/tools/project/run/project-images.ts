@@ -1,0 +1,51 @@
+import { containerImagesOf } from '../apply/send/index.ts';
+import { buildImages, type BuiltImages, planImages, removeOldBuilds } from '../images/index.ts';
+import type { ChosenSources } from './choose-sources.ts';
+import type { Part } from './plan/part.ts';
+import { type Run, RunEnd } from './run.ts';
+import type { RunMemory } from './run-memory.ts';
+
+/** The project's own images. Names lead from an image as the manifests have it to its build. */
+export interface ProjectImages {
+  /** As they are planned. */
+  readonly names: ReadonlyMap<string, string>;
+  /** Builds what the nodes lack, and resolves with the final names. */
+  build(): Promise<ReadonlyMap<string, string>>;
+  /** Call it after the writes. */
+  removeOld(): Promise<unknown>;
+}
+
+/** Finds out what has to be built. It may ask where an image comes from, and changes nothing. */
+export async function planProjectImages(
+  run: Run,
+  { project, sources }: ChosenSources,
+  parts: readonly Part[],
+  memory: RunMemory,
+): Promise<ProjectImages> {
+  const { host, request } = run;
+  const images = [...new Set(parts.flatMap(({ workloads }) => workloads.flatMap(containerImagesOf)))];
+  const near = sources.map(({ folder }) => folder);
+  const plan = await planImages(
+    host.images,
+    { project, images, near, memory, given: request.images, choosesAgain: request.choosesAgain },
+    run.ask,
+  );
+  for (const input of plan.inputs) run.inputs.add(input);
+  if (plan.type !== 'planned') {
+    const { inputs: _, ...outcome } = plan;
+    throw new RunEnd(outcome);
+  }
+
+  let built: BuiltImages | undefined;
+  return {
+    names: new Map(plan.images.map(({ image, builtImage }) => [image, builtImage])),
+    async build() {
+      const commandFolder = request.workingFolder ?? request.root;
+      const result = await buildImages(host.images, plan, { ...run, commandFolder });
+      if (result.type !== 'built') throw new RunEnd(result);
+      built = result;
+      return built.names;
+    },
+    removeOld: async () => built && removeOldBuilds(host.images, plan, built),
+  };
+}

@@ -1,0 +1,60 @@
+import { type Disposable, jsonEqual } from '../../../base/index.ts';
+import type { JsonObject } from '../../../kubernetes/api/index.ts';
+import { findLabAccess, type LabAccess } from '../../docker/index.ts';
+import { loadKubeconfig, type Machine, noLabError } from '../../shared/index.ts';
+import { createImageHost, type ImageHost } from '../images/index.ts';
+import { connectLab, type LabConnection } from './lab-connection.ts';
+import type { KnownRendering } from './plan/part.ts';
+
+/** What lasts from one run to the next. It serves one run at a time, and holds only what the last one has used. */
+export interface RunHost extends Disposable {
+  /** Its kubeconfig is the lab's. */
+  readonly machine: Machine;
+  readonly images: ImageHost;
+  /** By the source as JSON. */
+  renderings: ReadonlyMap<string, KnownRendering>;
+  /** By `refKey`: the objects that a run has written, or has found as their manifests want them. */
+  readonly settled: Map<string, SettledObject>;
+  /** By uid: the objects that have left the sources, and that the user wants to keep. */
+  readonly kept: Set<string>;
+  /** The lab as its administrator. Rejects with LabUnreachable if there is no lab. A stopped one fails at a request. */
+  connect(): Promise<LabConnection>;
+}
+
+/** A manifest, and the live object as it was when a write of that manifest would have changed nothing. */
+interface SettledObject {
+  readonly body: JsonObject;
+  readonly live: JsonObject;
+}
+
+/** Connects at the first run. With `labAccess`, the machine needs no kubeconfig. */
+export function createRunHost(given: Machine & { readonly labAccess?: LabAccess }): RunHost {
+  const { environment } = given;
+  const machine = {
+    ...given,
+    environment: { ...environment, KUBECONFIG: environment['DRYDOCK_KUBECONFIG'] || environment['KUBECONFIG'] },
+  };
+  const images = createImageHost(machine);
+  let connection: LabConnection | undefined;
+  return {
+    machine,
+    images,
+    renderings: new Map(),
+    settled: new Map(),
+    kept: new Set(),
+    async connect() {
+      // A lab that has started again may have another port, and a new one has other certificates.
+      const { apiServer } = await findLabAccess(machine).catch(async () => {
+        throw noLabError(await loadKubeconfig(machine, ''), machine.errors.t);
+      });
+      if (connection !== undefined && jsonEqual(connection.server, apiServer)) return connection;
+      connection?.dispose();
+      connection = connectLab(machine, apiServer);
+      return connection;
+    },
+    dispose() {
+      connection?.dispose();
+      images.dispose();
+    },
+  };
+}

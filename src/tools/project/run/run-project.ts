@@ -1,0 +1,88 @@
+import { jsonEqual, message, MessageError } from '../../../base/index.ts';
+import type { AppliedObject, RunOutcome, RunRequest, RunResult } from '../../../formats/messages/index.ts';
+import { describeError as describeCommandError } from '../../kubectl/index.ts';
+import { isWorkloadKind } from '../logs/index.ts';
+import { chooseSources } from './choose-sources.ts';
+import { openSession } from './lab-session.ts';
+import { createQuestioner } from './plan/ask-about-plan.ts';
+import { planRun, type RunPlan } from './plan/plan-run.ts';
+import { renderParts } from './plan/render-parts.ts';
+import { planProjectImages } from './project-images.ts';
+import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions } from './run.ts';
+import type { RunHost } from './run-host.ts';
+import { createRunMemory } from './run-memory.ts';
+import { findAddresses } from './wait/addresses.ts';
+import { awaitApp } from './wait/await-app.ts';
+import { removeSuperseded } from './write/prune.ts';
+import { writeRun } from './write/write-run.ts';
+
+/**
+ * Builds a project's images, applies its sources to the lab, and waits until the app is ready. It writes nothing
+ * before all renderings, plans, questions and builds have succeeded. Never rejects.
+ */
+export async function runProject(host: RunHost, request: RunRequest, options: RunOptions): Promise<RunResult> {
+  const { signal = new AbortController().signal, onEvent } = options;
+  const inputs = new Set<string>();
+  let workloads: readonly AppliedObject[] = [];
+  let outcome: RunOutcome;
+  try {
+    const lab = openSession(await host.connect(), (text) => onEvent({ type: 'output', text }));
+    // Later steps would take a stopped lab for a mistake in the project.
+    await lab.kubectl.api.get('/version');
+    outcome = await runSteps({ ...options, host, request, lab, signal, inputs }, (plan) => {
+      const running = plan.items.filter(
+        ({ ref, role }) => role !== 'hook' && (ref.kind === 'Pod' || isWorkloadKind(ref.kind)),
+      );
+      workloads = running.filter(({ ref }) => ref.name !== '').map(({ ref }) => appliedObjectOf(ref));
+    });
+  } catch (error) {
+    outcome = signal.aborted ? { type: 'cancelled' } : outcomeOfError(error);
+  }
+  return { outcome, workloads, inputs: [...inputs] };
+}
+
+async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunOutcome> {
+  const { host, lab, signal } = run;
+  const { machine } = host;
+  const { api } = lab.kubectl;
+  const memory = createRunMemory(machine.files, (path, body) => api.request(body ? 'POST' : 'GET', path, { body }));
+  const chosen = (await chooseSources({ machine, client: lab.client, memory }, run.request, run)) ?? cancelRun();
+
+  const parts = await renderParts(run, chosen.sources);
+  const images = await planProjectImages(run, chosen, parts, memory);
+  const askAbout = createQuestioner(run);
+  const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>
+    askAbout(async (current) => {
+      const plan = await planRun(run, current, names);
+      onPlan(plan);
+      return plan;
+    }, parts);
+  let plan = await decide(images.names);
+
+  const built = await images.build();
+  // A build that gives an earlier image keeps that name.
+  if (!jsonEqual([...built], [...images.names])) plan = await decide(built);
+  signal.throwIfAborted();
+
+  const written = await writeRun(run, plan);
+  if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
+  try {
+    await awaitApp(run, plan, written);
+    return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan) };
+  } finally {
+    if (written.hasChanged && !signal.aborted) {
+      // A later run tries again.
+      await removeSuperseded(run, plan).catch(() => undefined);
+      await images.removeOld().catch(() => undefined);
+    }
+  }
+}
+
+function outcomeOfError(error: unknown): RunOutcome {
+  if (error instanceof RunEnd) return error.outcome;
+  const reason =
+    error instanceof MessageError
+      ? error.reason
+      : message('{0}', describeCommandError(error).text.replace(/^error: /, ''));
+  return { type: 'failed', reason, isUntried: true };
+}

@@ -1,0 +1,66 @@
+import { type Message, message, MessageError, messageOf } from '../../../base/index.ts';
+import type { SourcePlace } from '../../../formats/index.ts';
+import type { AppliedObject, RunEvent, RunOutcome, RunQuestion, RunRequest } from '../../../formats/messages/index.ts';
+import type { ObjectRef } from '../../../kubernetes/api/index.ts';
+import { hintOf } from '../../helm/index.ts';
+import type { LabSession } from './lab-session.ts';
+import type { RunHost } from './run-host.ts';
+
+/** How a run talks to its caller. */
+export interface RunOptions {
+  onEvent(event: RunEvent): void;
+  /** Resolves with the answer, or with undefined for cancel. */
+  ask(question: RunQuestion): Promise<unknown>;
+  /** Cancels the run. A write that has begun is completed, and a release that has begun is marked as failed. */
+  readonly signal?: AbortSignal | undefined;
+  /** Ends only the wait for the app, because another run follows. The outcome is then `cancelled`. */
+  readonly outdated?: AbortSignal | undefined;
+}
+
+/** What all steps of one run share. */
+export interface Run extends RunOptions {
+  readonly host: RunHost;
+  readonly request: RunRequest;
+  readonly lab: LabSession;
+  readonly signal: AbortSignal;
+  /** The result's `inputs`. Each step adds what it has read, also if it fails. */
+  readonly inputs: Set<string>;
+}
+
+/** Thrown by a step to end the run. */
+export class RunEnd extends Error {
+  readonly outcome: RunOutcome;
+
+  constructor(outcome: RunOutcome) {
+    super(outcome.type);
+    this.outcome = outcome;
+  }
+}
+
+/** Ends a run before its first write. */
+export function failRun(reason: Message, place?: SourcePlace): never {
+  throw new RunEnd({ type: 'failed', reason, place });
+}
+
+/** Ends a run that the user has cancelled. */
+export function cancelRun(): never {
+  throw new RunEnd({ type: 'cancelled' });
+}
+
+/** The words of any error, with Helm's hint. */
+export function describeError(error: unknown): Message {
+  if (error instanceof MessageError) return error.reason;
+  const hint = hintOf(error);
+  return hint === undefined ? message('{0}', messageOf(error)) : message('{0}\n{1}', messageOf(error), hint);
+}
+
+/** One message with a line for each. */
+export const joinLines = (first: Message, ...others: readonly (Message | undefined)[]): Message =>
+  others.reduce<Message>((all, line) => (line === undefined ? all : message('{0}\n{1}', all, line)), first);
+
+/** An object as results and the lab's records name it. */
+export const appliedObjectOf = ({ kind, name, namespace = '' }: ObjectRef): AppliedObject => ({
+  kind,
+  name,
+  namespace,
+});
