@@ -8,6 +8,7 @@ export { createSteadyClock } from './steady-clock.ts';
 export { subDisk } from './sub-disk.ts';
 export * from './proxy.ts';
 export * from './tls.ts';
+export type * from './tree-listener.ts';
 export * from './world.ts';
 export type * from './packages.ts';
 export type * from './repo-server.ts';

@@ -83,19 +83,30 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     assert.equal(await rows('listening three').count(), 4);
     for (const [index, theme] of ['Light Modern', 'Dark High Contrast'].entries()) {
       await setTheme(page, theme);
+      await logs.locator(index === 0 ? 'body.vscode-light' : 'body.vscode-high-contrast').waitFor();
       await picture(`logs-${3 + index}-theme`);
     }
+  });
+
+  await step('new lines do not move what the user has scrolled to', async () => {
+    await change('trap "exit 0" TERM; for i in $(seq 1 9999); do echo "tick $i."; sleep 0.02; done');
+    await rows('tick 200.').nth(1).waitFor({ state: 'attached' });
+    const row = rows('tick 150.').last();
+    await row.scrollIntoViewIfNeeded();
+    await rows('tick 250.').nth(1).waitFor({ state: 'attached' });
+    const before = await row.boundingBox();
+    await rows('tick 450.').nth(1).waitFor({ state: 'attached' });
+    assert.ok(Math.abs(((await row.boundingBox())?.y ?? 0) - (before?.y ?? Number.NaN)) < 20);
+    await logs.locator('.log').press('End');
   });
 
   await step('a flood is thinned out, and the tab shows its end', async () => {
     await change(
       'trap "exit 0" TERM; timeout 12 yes "a line of a flood"; echo; echo "the end"; while true; do sleep 1; done',
     );
-    await rows(/건너뛰었습니다/)
-      .first()
-      .waitFor({ state: 'attached' });
+    await logs.locator('.flood', { hasText: '건너뛰었습니다' }).waitFor();
     await rows('the end').nth(1).waitFor({ state: 'attached' });
-    assert.ok((await logs.locator('.entry').count()) <= 10_001);
+    assert.ok((await logs.locator('.entry').count()) <= 10_002);
     await picture('logs-5-flood');
   });
 

@@ -1,5 +1,5 @@
 import { withoutColours } from '../../src/base/index.ts';
-import type { LogEntry, LogScope, LogSource } from '../../src/editor/protocol/index.ts';
+import { labelOfLog, type LogEntry, type LogScope, type LogSource } from '../../src/editor/protocol/index.ts';
 
 /** An entry that the page keeps. */
 export interface Row {
@@ -20,6 +20,8 @@ const sizeMax = 10_000;
 /** Rows are removed in steps, because each removal goes through all of them. */
 const sizeAfterTrim = 9000;
 
+const problemMarks: ReadonlySet<LogEntry['type']> = new Set(['failed', 'skipped', 'note']);
+
 const sizeOf = ({ entry }: Row): number => 1 + (entry.type === 'line' ? Math.floor(entry.text.length / 200) : 0);
 
 /** The rows of a tab, within a limit. It uses no DOM. */
@@ -28,7 +30,7 @@ export class LogStore {
   hasRemovedRows = false;
   /** By their labels: those that have rows, and the pods that exist. */
   readonly sources = new Map<string, LogSource>();
-  private readonly livePods = new Set<string>();
+  readonly livePods = new Set<string>();
   private size = 0;
   private nextId = 0;
 
@@ -42,14 +44,14 @@ export class LogStore {
       this.rows.push(row);
       this.size += sizeOf(row);
       if (entry.source === undefined) continue;
-      this.sources.set(labelOf(entry.source), entry.source);
+      this.sources.set(labelOfLog(entry.source), entry.source);
       if (entry.type === 'added') this.livePods.add(entry.source.pod);
       if (entry.type === 'removed') this.livePods.delete(entry.source.pod);
     }
     if (this.size > sizeMax) this.trim();
   }
 
-  /** The rows to show. A text selects only among lines, because the marks explain their gaps. */
+  /** The rows to show. A text also hides the marks, except those that tell of a problem. */
   select({ text, pod, container }: LogFilter): readonly Row[] {
     const wanted = text.toLowerCase();
     const isInScope = (source: LogSource): boolean =>
@@ -57,7 +59,7 @@ export class LogStore {
     return this.rows.filter(
       ({ entry: { type, source }, searched }) =>
         (pod === undefined || source === undefined || isInScope(source)) &&
-        (type !== 'line' || searched.includes(wanted)),
+        (searched.includes(wanted) || problemMarks.has(type)),
     );
   }
 
@@ -88,7 +90,3 @@ export class LogStore {
     });
   }
 }
-
-/** A pod's name, or `pod/container`. Empty for all pods. */
-export const labelOf = ({ pod = '', container }: LogScope): string =>
-  container === undefined ? pod : `${pod}/${container}`;

@@ -1,10 +1,10 @@
 import type { ComponentChild } from 'preact';
 import { addTo } from '../../src/base/index.ts';
-import type { LogEntry, LogMark } from '../../src/editor/protocol/index.ts';
+import { labelOfLog, type LogEntry, logSigns } from '../../src/editor/protocol/index.ts';
 import { Memo } from '../shared/memo.tsx';
 import { pageLanguage, say, translate } from '../shared/translate.ts';
 import { splitColours } from './coloured-text.ts';
-import { labelOf, type LogFilter, type LogStore, type Row } from './log-store.ts';
+import type { LogFilter, LogStore, Row } from './log-store.ts';
 
 interface LogsProps {
   readonly store: LogStore;
@@ -15,19 +15,21 @@ interface LogsProps {
 /** The browser lays out only the blocks in sight, and Preact compares only those that have changed. */
 const blockRows = 100;
 
-/** stern marks pods with + and -. */
-const signs: Readonly<Record<LogMark, string>> = { added: '+', removed: '−', ended: '■', failed: '✕', note: '…' };
-
 /** The filter, and below it the rows that it selects. */
 export function LogsPage(props: LogsProps): ComponentChild {
   const { store, filter } = props;
   const rows = store.select(filter);
   const blocks = new Map<number, Row[]>();
   for (const row of rows) addTo(blocks, Math.floor(row.id / blockRows), row);
+  // Among the rows, the flood would take this mark out of sight at once.
+  const skipped = rows.findLast(
+    ({ entry }) => entry.type === 'skipped' && store.livePods.has(entry.source?.pod ?? ''),
+  )?.entry;
 
   return (
     <>
       <FilterBar {...props} rows={rows} />
+      {skipped !== undefined && <div class="flood">{drawEntry(skipped)}</div>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must reach it to scroll */}
       <div class="log" role="log" aria-live="off" aria-label={translate('Logs')} tabIndex={0}>
         <div class="rows">
@@ -52,7 +54,7 @@ export function LogsPage(props: LogsProps): ComponentChild {
 }
 
 function FilterBar({ store, filter, onFilter, rows }: LogsProps & { readonly rows: readonly Row[] }): ComponentChild {
-  const scopes = new Map([...store.sources.values(), filter].map((scope) => [labelOf(scope), scope]));
+  const scopes = new Map([...store.sources.values(), filter].map((scope) => [labelOfLog(scope), scope]));
   const isActive = filter.text !== '' || filter.pod !== undefined;
   const countLines = (all: readonly Row[]) => all.filter(({ entry }) => entry.type === 'line').length;
   const choose = (label: string): void => {
@@ -77,7 +79,7 @@ function FilterBar({ store, filter, onFilter, rows }: LogsProps & { readonly row
       />
       <select
         aria-label={translate('Pod')}
-        value={labelOf(filter)}
+        value={labelOfLog(filter)}
         onChange={(event) => choose(event.currentTarget.value)}
       >
         <option value="">{translate('All pods')}</option>
@@ -109,8 +111,8 @@ function drawEntry(entry: LogEntry): ComponentChild {
   const { source } = entry;
   return (
     <div class={`entry ${entry.type === 'line' ? '' : `mark ${entry.type}`} pod-${source?.colour ?? 'none'}`}>
-      {source && <span class="source">{`${labelOf(source)} `}</span>}
-      {entry.type === 'line' ? drawLine(entry.text) : `${signs[entry.type]} ${say(entry.text)}`}
+      {source && <span class="source">{`${labelOfLog(source)} `}</span>}
+      {entry.type === 'line' ? drawLine(entry.text) : `${logSigns[entry.type]} ${say(entry.text)}`}
     </div>
   );
 }

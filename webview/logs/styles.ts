@@ -14,6 +14,7 @@ search input[type=text] { flex: 1 1 9em; width: 0; padding: 0 6px; }
 select { max-width: 100%; height: 25px; font: inherit; color: var(--vscode-dropdown-foreground); background: var(--vscode-dropdown-background); border: 1px solid var(--vscode-contrastBorder, var(--vscode-descriptionForeground)); border-radius: 3px; }
 #count:empty { display: none; }
 .log { display: flex; flex: 1; flex-direction: column-reverse; min-height: 0; overflow-y: auto; outline-offset: -1px; color: var(--vscode-editor-foreground); font-family: var(--vscode-editor-font-family); font-size: var(--vscode-editor-font-size); line-height: 1.4; }
+.flood { padding: 2px 10px 2px 6px; border-bottom: 1px solid var(--line); font-size: 13px; }
 .rows { flex: 1 0 auto; padding: 4px 10px 4px 6px; }
 .block { content-visibility: auto; contain-intrinsic-block-size: auto 140em; }
 .entry { padding-left: calc(6px + 2ch); border-left: 4px solid var(--pod, transparent); text-indent: -2ch; white-space: pre-wrap; word-break: normal; }

@@ -1,7 +1,7 @@
 import { type LogEntry, type MessageOf, parseMessage, parseOptionalText } from '../../formats/messages/index.ts';
 import { fromEveryPanel, type PanelInit } from './panel.ts';
 
-export type { LogEntry, LogMark, LogSource } from '../../formats/messages/index.ts';
+export { labelOfLog, type LogEntry, logSigns, type LogSource } from '../../formats/messages/index.ts';
 
 /** Whose lines are shown. Without a pod: those of all. */
 export interface LogScope {

@@ -7,8 +7,8 @@ export type LogEntry =
   /** What has happened to a pod or a container, or without a source to the connection. */
   | { readonly type: LogMark; readonly source?: LogSource; readonly text: Message };
 
-/** `failed`: a container has ended with an error. `note`: anything else that explains a gap. */
-export type LogMark = 'added' | 'removed' | 'ended' | 'failed' | 'note';
+/** `failed`: a container has ended with an error. `skipped`: its log is too fast. `note`: anything else that explains a gap. */
+export type LogMark = 'added' | 'removed' | 'ended' | 'failed' | 'skipped' | 'note';
 
 /** The pod, or the container, that an entry is about. */
 export interface LogSource {
@@ -21,3 +21,22 @@ export interface LogSource {
 
 /** Pods share a colour only if more than so many exist at a time. */
 export const logColourCount = 6;
+
+/** What a mark begins with. stern marks pods with + and -. */
+export const logSigns: Readonly<Record<LogMark, string>> = {
+  added: '+',
+  removed: '-',
+  ended: '■',
+  failed: '×',
+  skipped: '…',
+  note: '…',
+};
+
+/** A pod's name, or `pod/container`. Empty without a pod. */
+export const labelOfLog = ({
+  pod = '',
+  container,
+}: {
+  readonly pod?: string | undefined;
+  readonly container?: string | undefined;
+}): string => (container === undefined ? pod : `${pod}/${container}`);

@@ -120,7 +120,7 @@ drydock up [--nodes N] [--data-dir DIR | --memory] [--port PORT] [--kubeconfig F
 
 It prints one JSON line when the cluster is ready and runs until SIGINT or SIGTERM.
 
-drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…
+drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]… [--watch]
                       builds and applies a project (see drydock run --help)
 drydock why [KIND/NAME | URL] [-n NAMESPACE]
                       says why objects are not well (see drydock why --help)

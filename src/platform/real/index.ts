@@ -35,6 +35,7 @@ export { checkComputerPort, readOpenPorts, realNeighbours, registerRunningLab } 
 export { realSockets } from './sockets.ts';
 export { toByteReader, toByteWriter } from './streams.ts';
 export { encodeFrame, readFrames } from './value-frames.ts';
+export { watchTree } from './watch-tree.ts';
 export { createUserFile, writeUserFile } from './write-user-file.ts';
 export { openTextFolder } from './text-folder.ts';
 export { openMachineFolder } from './machine-folder.ts';

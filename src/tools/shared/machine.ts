@@ -1,5 +1,5 @@
 import type { ByteDuplex, Disposable, PortProblem, Message, Translate, ServerTranslator } from '../../base/index.ts';
-import type { Clock, Random } from '../../platform/index.ts';
+import type { Clock, Random, TreeListener } from '../../platform/index.ts';
 
 /** Everything that kubectl needs from the computer. Commands use files, terminals and the network only through this. */
 export interface Machine {
@@ -16,6 +16,8 @@ export interface Machine {
   readonly output: Output;
   readonly errors: Output;
   readonly files: Files;
+  /** Set on the user's computer. Watches what is below a folder of `files`. */
+  watchTree?(folder: string, listener: TreeListener): Promise<Disposable>;
   /** Set in the lab's interactive terminal. */
   readonly guard?: ClusterGuard;
   /** Is told each text of the user that a command reads, for the hint about pasted characters. */

@@ -8,7 +8,7 @@ const line = (pod: string, text: string, container?: string): LogEntry => ({
   source: { pod, colour: 0, ...(container && { container }) },
   text,
 });
-const mark = (type: 'added' | 'removed', pod: string): LogEntry => ({
+const mark = (type: 'added' | 'removed' | 'failed', pod: string): LogEntry => ({
   type,
   source: { pod, colour: 0 },
   text: { text: type },
@@ -16,11 +16,12 @@ const mark = (type: 'added' | 'removed', pod: string): LogEntry => ({
 const textsOf = (store: LogStore, filter: LogFilter) =>
   store.select(filter).map(({ entry: { text } }) => (typeof text === 'string' ? text : text.text));
 
-it('filters old lines by text, pod and container, and keeps the marks in between', () => {
+it('filters old lines by text, pod and container, and hides no crash', () => {
   const store = new LogStore();
   store.add([mark('added', 'a'), line('a', 'GET /', 'web'), line('a', 'g\x1b[31met', 'proxy'), line('b', 'put')]);
-  expect(textsOf(store, { text: 'Get' })).toEqual(['added', 'GET /', 'g\x1b[31met']);
-  expect(textsOf(store, { text: '31m', pod: 'b' })).toEqual([]);
+  store.add([mark('failed', 'c')]);
+  expect(textsOf(store, { text: 'Get' })).toEqual(['GET /', 'g\x1b[31met', 'failed']);
+  expect(textsOf(store, { text: '31m', pod: 'a' })).toEqual([]);
   expect(textsOf(store, { text: '', pod: 'a', container: 'web' })).toEqual(['added', 'GET /']);
   expect(textsOf(store, { text: '', pod: 'b', container: 'only' })).toEqual(['put']);
 });

@@ -1,6 +1,15 @@
 import { readFile } from 'node:fs/promises';
-import { type DisposableStore, etcdVariables, toDisposable, type Translate } from '../../../base/index.ts';
+import path from 'node:path';
+import {
+  type Disposable,
+  type DisposableStore,
+  etcdVariables,
+  toDisposable,
+  type Translate,
+} from '../../../base/index.ts';
 import { isNodeHost } from '../../../formats/index.ts';
+import type { TreeListener } from '../../../platform/index.ts';
+import { watchTree } from '../../../platform/real/index.ts';
 import { lookupWith, resolveHost } from '../../../platform/real/outbound/index.ts';
 import { createDockerMachine, type DockerMachine } from '../../../tools/docker/index.ts';
 import {
@@ -42,6 +51,7 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     ...computer,
     ...parts,
     files: withEtcdCertificates(parts),
+    watchTree: async (folder, listener) => disposables.add(await watchMounted(parts, folder, listener)),
     refusalOf: async (url) => refusalOf(labFolder, url, t) ?? refusalAfterResolving(labFolder, url, t),
     isTunnelled,
     connect(server) {
@@ -66,6 +76,27 @@ export function toolMachine(parts: RemoteParts, disposables: DisposableStore): D
     listen: async (...args) => disposables.add(await computer.listen(...args)),
     serve: async (...args) => disposables.add(await computer.serve(...args)),
   };
+}
+
+/** Watches a folder of the terminal at its place on the computer. */
+async function watchMounted(
+  { files, errors }: RemoteParts,
+  folder: string,
+  listener: TreeListener,
+): Promise<Disposable> {
+  const root = await files.computerPath?.(folder);
+  if (root === undefined) {
+    listener.onError(
+      new Error(errors.t('{0} exists only in this terminal. Move the project into your folder.', folder)),
+    );
+    return toDisposable(() => undefined);
+  }
+  const inTerminal = (place: string) => files.join(folder, ...path.relative(root, place).split(path.sep));
+  return watchTree(root, {
+    matters: (place) => listener.matters(inTerminal(place)),
+    onChange: (place) => listener.onChange(inTerminal(place)),
+    onError: listener.onError,
+  });
 }
 
 const isTunnelled = (server: ServerAddress): boolean =>

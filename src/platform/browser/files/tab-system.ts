@@ -17,6 +17,7 @@ const locked = new Set<string | Inode>();
  * processes share one thread, and the Web Lock keeps other tabs out.
  */
 export const linux: System = {
+  watchesTrees: false,
   async tryLock(folder) {
     const realPath = String(await realpath(folder));
     const inode = inodeAt(tabFiles, realPath);

@@ -26,6 +26,7 @@ const pageBytes = 4096;
 export const linux: System = {
   ...posixFiles,
   ...posixProcesses,
+  watchesTrees: false,
   /**
    * A folder has two locks: one for its path, and one for the folder itself, which a new name does not change. The
    * holder goes on writing to the path, so a new folder with the old name is not free either. Processes with another

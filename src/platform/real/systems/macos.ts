@@ -12,6 +12,7 @@ const oNonblock = 0x4;
 export const macos: System = {
   ...posixFiles,
   ...posixProcesses,
+  watchesTrees: true,
   async tryLock(folder) {
     return tryLockFile(folder, constants.O_RDWR | constants.O_CREAT | oExlock | oNonblock, 'EAGAIN');
   },

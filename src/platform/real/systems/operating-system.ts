@@ -16,6 +16,8 @@ export interface System {
   readonly diskSpace?: DiskSpace;
   /** True if processes can handle signals. Otherwise every signal kills. */
   readonly hasSignals: boolean;
+  /** True if one watch covers all that is below a folder. On Linux, Node.js would watch each file for that. */
+  readonly watchesTrees: boolean;
   /** Makes `path` a link to `target`. Both are absolute, and target exists. */
   link(target: string, path: string, isFolder: boolean): Promise<void>;
   /** Names of local sockets begin with this on systems where they are not files. */

@@ -14,6 +14,7 @@ const tryAgainMs = 100;
 
 /** The driver for Windows. */
 export const windows: System = {
+  watchesTrees: true,
   socketPath: (name) => `\\\\.\\pipe\\${name}`,
   async tryLock(folder) {
     for (let tries = 1; ; tries++) {

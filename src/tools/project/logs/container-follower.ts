@@ -169,7 +169,9 @@ export class ContainerFollower implements Disposable {
     const stop = new AbortController();
     const onLines = (lines: readonly StampedLine[]): unknown => {
       this.isBehind = false;
-      for (const { time, text } of lines) if (time === '') this.tellProblem(text, cannotRead(text));
+      // A restart of its node takes a run's log away, which is no loss once it has been followed.
+      const problem = sinceTime === undefined ? lines.find(({ time }) => time === '')?.text : undefined;
+      if (problem !== undefined) this.tellProblem(problem, cannotRead(problem));
       const shown = this.show(this.flood.pass(lines.filter((line) => line.time !== '' && isNew(line))));
       if (this.flood.isOverrun) stop.abort();
       else if (this.flood.isHolding) this.gapTimer ??= this.host.clock.schedule(gapMs, () => this.showGap());
@@ -187,7 +189,10 @@ export class ContainerFollower implements Disposable {
   private async skipToEnd(): Promise<void> {
     this.gapTimer?.dispose();
     this.gapTimer = undefined;
-    this.tell('note', message('More than {0} lines skipped: the log is too fast.', this.flood.takeGap().skippedCount));
+    this.tell(
+      'skipped',
+      message('More than {0} lines skipped: the log is too fast.', this.flood.takeGap().skippedCount),
+    );
     this.seen.forget();
     this.isBehind = true;
     await this.host.clock.sleep(gapMs, this.waiting.signal);
@@ -197,7 +202,7 @@ export class ContainerFollower implements Disposable {
     this.gapTimer?.dispose();
     this.gapTimer = undefined;
     const { skippedCount, newest } = this.flood.takeGap();
-    if (skippedCount > 0) this.tell('note', message('{0} lines skipped: the log is too fast.', skippedCount));
+    if (skippedCount > 0) this.tell('skipped', message('{0} lines skipped: the log is too fast.', skippedCount));
     this.show(newest);
   }
 

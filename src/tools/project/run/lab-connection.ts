@@ -7,15 +7,17 @@ import {
   requestPath,
   toStatusError,
   type Transport,
+  type WatchSink,
 } from '../../../kubernetes/client/index.ts';
 import { type ClientConfig, type Kubectl, kubectlWith } from '../../kubectl/index.ts';
 import { emptyKubeconfig, type HttpClient, type Machine, type ServerAddress } from '../../shared/index.ts';
+import type { LogTransport } from '../logs/index.ts';
 
 /** The lab's API server, with sockets, discovery and watches that stay between runs. */
 export interface LabConnection extends Disposable {
   readonly server: ServerAddress;
   /** Its requests have no command, so lessons and the timeline don't count them. */
-  readonly transport: Transport;
+  readonly transport: LogTransport;
   /** A kubectl whose requests have this command, or none if it is empty. `write` gets what it tells, such as warnings. */
   kubectl(command: string, write: (text: string) => void): Kubectl;
   /** The watches. After one has failed, they are new ones, so that nobody waits for the end of a back-off. */
@@ -42,7 +44,11 @@ export function connectLab(machine: Machine, server: ServerAddress): LabConnecti
     return kubectlWith({ ...machine, errors, connect: () => sharedClient(http) }, config, command);
   };
   const { api, mapper } = open('', () => undefined);
-  const transport: Transport = { request: api.transport.request, watch: (request, sink) => watch(api, request, sink) };
+  const transport: LogTransport = {
+    request: api.transport.request,
+    watch: (request, sink) => watch(api, request, sink),
+    stream: (path, sink) => stream(api, path, sink),
+  };
 
   let informers: InformerFactory | undefined;
   let hasFailed = false;
@@ -81,17 +87,28 @@ function sharedClient(http: HttpClient): HttpClient {
 }
 
 function watch(api: Kubectl['api'], ...[request, sink]: Parameters<Transport['watch']>): Disposable {
-  const stop = new AbortController();
-  const read = async (): Promise<void> => {
-    for await (const { type, object } of api.watch(requestPath(request), { signal: stop.signal })) {
-      if (stop.signal.aborted) return;
+  return readUntilDisposed(sink, async (signal) => {
+    for await (const { type, object } of api.watch(requestPath(request), { signal })) {
+      if (signal.aborted) return;
       if (type === 'ERROR') throw toStatusError(500, object);
       sink.onEvents([{ type, object }]);
     }
-  };
+  });
+}
+
+function stream(api: Kubectl['api'], ...[path, sink]: Parameters<LogTransport['stream']>): Disposable {
+  return readUntilDisposed(sink, async (signal) => {
+    const { body } = await api.open('GET', path, { accept: '*/*', endless: true, signal });
+    const decoder = new TextDecoder();
+    for await (const bytes of body) await sink.onText(decoder.decode(bytes, { stream: true }));
+  });
+}
+
+function readUntilDisposed(sink: Pick<WatchSink, 'onClose'>, read: (signal: AbortSignal) => Promise<void>): Disposable {
+  const stop = new AbortController();
   const asStatusError = (error: unknown): StatusError =>
     error instanceof StatusError ? error : newStatusError(503, 'ServiceUnavailable', messageOf(error));
-  void read()
+  void read(stop.signal)
     .then(() => undefined, asStatusError)
     .then((error) => stop.signal.aborted || sink.onClose(error));
   return toDisposable(() => stop.abort());

@@ -30,10 +30,7 @@ export async function runProject(host: RunHost, request: RunRequest, options: Ru
     // Later steps would take a stopped lab for a mistake in the project.
     await lab.kubectl.api.get('/version');
     outcome = await runSteps({ ...options, host, request, lab, signal, inputs }, (plan) => {
-      const running = plan.items.filter(
-        ({ ref, role }) => role !== 'hook' && (ref.kind === 'Pod' || isWorkloadKind(ref.kind)),
-      );
-      workloads = running.filter(({ ref }) => ref.name !== '').map(({ ref }) => appliedObjectOf(ref));
+      workloads = workloadsOf(plan);
     });
   } catch (error) {
     outcome = signal.aborted ? { type: 'cancelled' } : outcomeOfError(error);
@@ -64,6 +61,7 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
   if (!jsonEqual([...built], [...images.names])) plan = await decide(built);
   signal.throwIfAborted();
 
+  run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
   try {
@@ -76,6 +74,11 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
       await images.removeOld().catch(() => undefined);
     }
   }
+}
+
+function workloadsOf({ items }: RunPlan): readonly AppliedObject[] {
+  const running = items.filter(({ ref, role }) => role !== 'hook' && (ref.kind === 'Pod' || isWorkloadKind(ref.kind)));
+  return running.filter(({ ref }) => ref.name !== '').map(({ ref }) => appliedObjectOf(ref));
 }
 
 function outcomeOfError(error: unknown): RunOutcome {

@@ -1,6 +1,13 @@
 import { type Message, message, MessageError, messageOf } from '../../../base/index.ts';
 import type { SourcePlace } from '../../../formats/index.ts';
-import type { AppliedObject, RunEvent, RunOutcome, RunQuestion, RunRequest } from '../../../formats/messages/index.ts';
+import type {
+  AppliedObject,
+  RunEvent,
+  RunOutcome,
+  RunQuestion,
+  RunRequest,
+  RunResult,
+} from '../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../kubernetes/api/index.ts';
 import { hintOf } from '../../helm/index.ts';
 import type { LabSession } from './lab-session.ts';
@@ -11,6 +18,8 @@ export interface RunOptions {
   onEvent(event: RunEvent): void;
   /** Resolves with the answer, or with undefined for cancel. */
   ask(question: RunQuestion): Promise<unknown>;
+  /** Called before the first write. A watcher need not wait for the result, which may take minutes. */
+  readonly onWriting?: ((known: Omit<RunResult, 'outcome'>) => void) | undefined;
   /** Cancels the run. A write that has begun is completed, and a release that has begun is marked as failed. */
   readonly signal?: AbortSignal | undefined;
   /** Ends only the wait for the app, because another run follows. The outcome is then `cancelled`. */

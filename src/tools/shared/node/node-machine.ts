@@ -1,7 +1,7 @@
 import type net from 'node:net';
 import { constants, homedir } from 'node:os';
 import { toDisposable, type Translate } from '../../../base/index.ts';
-import { checkComputerPort, realClock, realRandom } from '../../../platform/real/index.ts';
+import { checkComputerPort, realClock, realRandom, watchTree } from '../../../platform/real/index.ts';
 import { callOf, platform } from '../../../platform/real/systems/index.ts';
 import { createRejectingClient, LabUnreachable } from '../lab-client.ts';
 import type { ByteStream, HttpClient, Machine, ServerAddress } from '../machine.ts';
@@ -37,6 +37,7 @@ export function createNodeMachine(workingFolder: string = process.cwd()): Machin
     output: toOutput(process.stdout),
     errors: toOutput(process.stderr),
     files: createNodeFiles(workingFolder),
+    watchTree: async (folder, listener) => watchTree(folder, listener),
     connect(server) {
       return connectFromComputer(server, this.errors.t);
     },

@@ -300,7 +300,7 @@ it('counts the lines that it skips of a burst, and shows its end', async () => {
   await pods.create(pod('solo', `sleep 1; seq 1 9000; ${idle}`));
   follow({ kind: 'Pod', name: 'solo' });
   const rows = await rowsAfter(10_000);
-  expect(rows.slice(5000, 5003)).toEqual(['1 5000', '1 [note] 3900 lines skipped: the log is too fast.', '1 8901']);
+  expect(rows.slice(5000, 5003)).toEqual(['1 5000', '1 [skipped] 3900 lines skipped: the log is too fast.', '1 8901']);
   expect(rows.slice(5003)).toHaveLength(99);
 });
 

@@ -16,6 +16,8 @@ export const answerFlags = {
 
 /** Answers by the flags, or else asks at the terminal. Without one it names the flags, and cancels. */
 export interface Answerer extends Disposable {
+  /** False without a terminal. */
+  readonly canAsk: boolean;
   ask(question: RunQuestion): Promise<unknown>;
 }
 
@@ -123,6 +125,7 @@ export function createAnswerer(
       if (question.type === 'port') return askPort(question);
       return question.type === 'choice' ? askChoice(question) : askSources(question);
     },
+    canAsk,
     dispose: lines.dispose,
   };
 }

@@ -1,7 +1,14 @@
-import { type Message, message, say, withoutControls } from '../../../../base/index.ts';
+import { type Message, message, say, type Translate, withoutColours, withoutControls } from '../../../../base/index.ts';
 import type { SourcePlace } from '../../../../formats/index.ts';
-import type { AppAddress, RunEvent, RunOutcome } from '../../../../formats/messages/index.ts';
-import type { Machine, Output } from '../../../shared/index.ts';
+import {
+  type AppAddress,
+  labelOfLog,
+  type LogEntry,
+  logSigns,
+  type RunEvent,
+  type RunOutcome,
+} from '../../../../formats/messages/index.ts';
+import { type Machine, type Output, relaying } from '../../../shared/index.ts';
 import { showPath } from '../../../why/index.ts';
 import { titleOfRef } from '../../apply/index.ts';
 import { namespaceFlag } from '../write/commands.ts';
@@ -10,12 +17,16 @@ import { namespaceFlag } from '../write/commands.ts';
 export interface RunPrinter {
   event(event: RunEvent): void;
   outcome(outcome: RunOutcome): Promise<void>;
+  /** Prints to the output, each line after its pod's name. */
+  logs(entries: readonly LogEntry[]): Promise<void>;
   /** Prints lines to the errors. */
   tell(lines: readonly Message[]): Promise<void>;
 }
 
 /** Ports below this need rights on most computers. */
 const userPortMin = 1024;
+/** By the index of a pod's colour, as in the editor. Red is left to failures. */
+const podColours = [34, 32, 35, 33, 36, 90];
 
 /** Names and logs may have control characters, so no text reaches the terminal with them. */
 export function createPrinter(machine: Machine): RunPrinter {
@@ -52,8 +63,20 @@ export function createPrinter(machine: Machine): RunPrinter {
             ];
       return print(errors, [...lines, ...(await placeLines(outcome.place))]);
     },
+    logs(entries) {
+      const text = entries.map((entry) => formatLogEntry(entry, output.t)).join('');
+      const hasColours = output.isTerminal && !machine.environment['NO_COLOR'];
+      return write(relaying(output, 'program'), hasColours ? text : withoutColours(text));
+    },
     tell: (lines) => print(errors, lines),
   };
+}
+
+/** Each line resets the colours, so that none reaches the next pod's line. */
+function formatLogEntry({ type, source, text }: LogEntry, t: Translate): string {
+  const label = source && `\u001b[${podColours[source.colour]}m${labelOfLog(source)}\u001b[0m `;
+  if (type === 'line') return `${label}${text}\u001b[0m\n`;
+  return `${label ?? ''}\u001b[${type === 'failed' ? 31 : 2}m${logSigns[type]} ${withoutControls(say(text, t))}\u001b[0m\n`;
 }
 
 /** Words as one types them in sh or PowerShell. */

@@ -13,10 +13,11 @@ export const flags = {
   ...sourceFlags,
   ...answerFlags,
   timeout: flag.duration('How long to wait for the app. 0: no limit.', { default: usualTimeoutMs }),
+  watch: flag.boolean('Run again at each change, and print the app’s logs.', { short: 'w' }),
   help: flag.boolean('Show this help.', { short: 'h' }),
 };
 
-const usage = `drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…
+const usage = `drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]… [--watch]
 
 Builds a project's images, applies its sources to the lab, and waits until the app is ready.
 A PATH is a manifest, a folder of manifests, a kustomization or a chart. They are applied in this order.
@@ -28,6 +29,7 @@ A PATH is a manifest, a folder of manifests, a kustomization or a chart. They ar
   --pull IMAGE          pulls this image, and does not build it
   --choose              asks for the sources and images again, although an answer is remembered
   --timeout TIME        how long to wait for the app, or 0 for no limit (default: 5m)
+  -w, --watch           runs again at each saved change, and prints the app's logs, until Ctrl-C
 
 At a terminal it asks before a risky step. Elsewhere it creates missing namespaces, and needs these answers as flags:
 
@@ -54,7 +56,7 @@ export async function runCommand(machine: Machine, args: readonly string[]): Pro
     const values = parsed.values as FlagValues<typeof flags>;
     if (values.help) return await machine.output.write(usage).then(() => 0);
     const request = await requestOfArguments(machine, parsed.positional, values);
-    return await runOnce(
+    return await runAtTerminal(
       machine,
       { ...request, workingFolder: machine.files.resolve('.'), timeoutMs: values.timeout },
       parsed,
@@ -65,7 +67,7 @@ export async function runCommand(machine: Machine, args: readonly string[]): Pro
   }
 }
 
-async function runOnce(machine: Machine, request: RunRequest, parsed: ParsedArguments): Promise<number> {
+async function runAtTerminal(machine: Machine, request: RunRequest, parsed: ParsedArguments): Promise<number> {
   const disposables = new DisposableStore();
   const interrupt = new AbortController();
   const listener = disposables.add(
@@ -76,14 +78,17 @@ async function runOnce(machine: Machine, request: RunRequest, parsed: ParsedArgu
   );
   const { signal } = interrupt;
   const printer = createPrinter(machine);
-  const ask = disposables.add(createAnswerer(machine, parsed, printer, signal)).ask;
-  try {
-    const { outcome } = await runProject(disposables.add(createRunHost(machine)), request, {
-      onEvent: printer.event,
-      ask,
-      signal,
-    });
+  const answerer = disposables.add(createAnswerer(machine, parsed, printer, signal));
+  const host = disposables.add(createRunHost(machine));
+  const runOnce = async (): Promise<RunOutcome> => {
+    const { outcome } = await runProject(host, request, { onEvent: printer.event, ask: answerer.ask, signal });
     await printer.outcome(outcome);
+    return outcome;
+  };
+  try {
+    const outcome = parsed.values['watch']
+      ? await (await import('./watch-runs.ts')).watchRuns(host, request, { printer, answerer, signal })
+      : await runOnce();
     return signal.aborted ? interruptedExitCode : exitCodeOf(outcome);
   } finally {
     disposables.dispose();

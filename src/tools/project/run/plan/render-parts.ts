@@ -4,6 +4,7 @@ import { type JsonObject, type KubernetesList, resourceRefs } from '../../../../
 import type { Release } from '../../../helm/index.ts';
 import { withDownloads } from '../../../kubectl/index.ts';
 import { readUnseen } from '../../apply/send/index.ts';
+import { isSamePath } from '../../paths.ts';
 import { draftAfter, draftRelease, objectsOfDefinitions } from '../../release/draft-release.ts';
 import { asRendered, workloadsOf } from '../../release/edit-objects.ts';
 import { sourceOfDraft } from '../../release/prepare-release.ts';
@@ -19,7 +20,7 @@ import { recordReads } from './recorded-reads.ts';
 export async function renderParts(run: Run, sources: readonly ProjectSource[]): Promise<readonly Part[]> {
   const { host } = run;
   // A failure must not hide the files of the later sources from a watcher.
-  for (const source of sources) for (const path of pathsOf(source)) run.inputs.add(path);
+  for (const source of sources) for (const path of pathsOf(run, source)) run.inputs.add(path);
   const placed = sources.map((source) => ({ ...source, namespace: source.namespace ?? 'default' }));
   const current = await Promise.all(placed.map((source) => currentRendering(run, source)));
 
@@ -58,8 +59,12 @@ export async function noteDeployed(run: Run, chart: ChartState, deployed: Releas
   chart.prepared = undefined;
 }
 
-function pathsOf(source: ProjectSource): readonly string[] {
-  if (source.type === 'manifests') return source.files;
+function pathsOf({ request }: Run, source: ProjectSource): readonly string[] {
+  if (source.type === 'manifests') {
+    // A new file may join them, unless the command line has named the file.
+    const isNamed = request.given?.paths.some(({ path }) => source.files.some((file) => isSamePath(file, path)));
+    return isNamed ? source.files : [source.folder, ...source.files];
+  }
   return source.type === 'chart' ? [source.folder, ...source.valuesFiles] : [source.folder];
 }
 

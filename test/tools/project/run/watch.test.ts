@@ -1,0 +1,117 @@
+// @module-tag isolated
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { Emitter, inEnglish } from '../../../../src/base/index.ts';
+import { runCommand } from '../../../../src/tools/project/run/index.ts';
+import { createNodeMachine } from '../../../../src/tools/shared/index.ts';
+import { startLabInProcess } from '../../../support/in-process-lab.ts';
+import { temporaryFolder } from '../../../support/temporary-folder.ts';
+
+vi.setConfig({ testTimeout: 60_000, hookTimeout: 90_000 });
+const home = temporaryFolder();
+const lab = await startLabInProcess(path.join(home, 'lab'));
+afterAll(() => lab.stop());
+await lab.ready;
+const kubeconfig = path.join(home, 'kubeconfig');
+writeFileSync(kubeconfig, lab.kubeconfig);
+
+/** It prints its word, and is ready after a delay. */
+const app = (name: string, word: string, delaySeconds = 0) => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: {app: ${name}}}
+  template:
+    metadata: {labels: {app: ${name}}}
+    spec:
+      terminationGracePeriodSeconds: 0
+      containers:
+      - name: main
+        image: busybox
+        command: [sh, -c, 'echo says ${word}; sleep 1000']
+        readinessProbe: {exec: {command: ['true']}, periodSeconds: 1, initialDelaySeconds: ${delaySeconds}}
+`;
+
+/** Starts `drydock run --watch` in a new folder with these files, and in a namespace of that name. */
+function watch(name: string, texts: Readonly<Record<string, string>>, onOutput = (_: string): void => undefined) {
+  const folder = path.join(home, name);
+  const write = (file: string, text: string) => {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    writeFileSync(path.join(folder, file), text);
+  };
+  for (const [file, text] of Object.entries(texts)) write(file, text);
+
+  let printed = '';
+  const interrupts = new Emitter<void>();
+  const real = createNodeMachine(folder);
+  const output = {
+    isTerminal: false,
+    columns: 80,
+    rows: 24,
+    t: inEnglish,
+    onResize: new Emitter<void>().event,
+    async write(text: string | Uint8Array) {
+      printed += text;
+      onOutput(String(text));
+    },
+  };
+  const environment = { HOME: home, DRYDOCK_KUBECONFIG: kubeconfig };
+  const machine = { ...real, environment, homeFolder: home, output, errors: output, onInterrupt: interrupts.event };
+  const ended = runCommand(machine, ['k8s', '-n', name, '--timeout=0', '--watch']);
+  const stop = () => {
+    interrupts.fire();
+    return ended;
+  };
+  onTestFinished(async () => void (await stop()));
+  return {
+    folder,
+    write,
+    ended,
+    stop,
+    count: (text: string) => printed.split(text).length - 1,
+    shows: (pattern: RegExp) => expect.poll(() => printed, { timeout: 50_000, interval: 10 }).toMatch(pattern),
+  };
+}
+
+it('goes on after a failed run, takes a new file, prints the logs, and ends at Ctrl-C', async () => {
+  const { write, shows, stop } = watch('failing', { 'k8s/web.yaml': `${app('web', 'one')}  oops: [` });
+  await shows(/error: [\s\S]*Watching for changes/);
+  write('k8s/web.yaml', app('web', 'two'));
+  await shows(/k8s\/web.yaml has changed[\s\S]*^web-\S+ says two$/m);
+  write('k8s/worker.yaml', app('worker', 'three'));
+  await shows(/^worker-\S+ says three$/m);
+  expect(await stop()).toBe(130);
+});
+
+it('does not let the wait for a broken app hold back its fix, also in the first run', async () => {
+  const { write, shows, count } = watch('waiting', { 'k8s/web.yaml': app('web', 'broken', 3600) });
+  await shows(/says broken/);
+  write('k8s/web.yaml', app('web', 'fixed'));
+  await shows(/The app is ready/);
+  expect([count('says fixed'), count('The run has stopped')]).toEqual([1, 0]);
+});
+
+it('makes one more run for all saves during a run', async () => {
+  let hasSaved = false;
+  const { write, shows, count } = watch('busy', { 'k8s/web.yaml': app('web', 'first') }, (text) => {
+    if (hasSaved || !text.includes('has changed')) return;
+    hasSaved = true;
+    for (const word of ['third', 'fourth', 'last']) write('k8s/web.yaml', app('web', word));
+  });
+  await shows(/Watching for changes/);
+  write('k8s/web.yaml', app('web', 'second'));
+  await shows(/has changed[\s\S]*has changed[\s\S]*Watching for changes/);
+  await shows(/says last/);
+  expect(count('web.yaml has changed')).toBe(2);
+});
+
+it('ends with code 2 at a question that it can’t ask, or without anything to watch', async () => {
+  const texts = { 'k8s/web.yaml': app('web', 'one'), 'k8s/old.yaml': app('old', 'one') };
+  const { folder, shows, ended } = watch('asking', texts);
+  await shows(/Watching for changes/);
+  rmSync(path.join(folder, 'k8s/old.yaml'));
+  expect(await ended).toBe(2);
+  await shows(/--prune/);
+  expect(await watch('empty', { 'k8s/README.md': '' }).ended).toBe(2);
+});
