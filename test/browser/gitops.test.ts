@@ -66,6 +66,7 @@ it('a user deploys from a repository of their own', async ({ walk }) => {
     await first.waitFor();
     await picture('82-application-history');
     await first.click();
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Roll back to commit' }).click();
     await answer('Roll back');
     await row('OutOfSync · Healthy').waitFor();
   });

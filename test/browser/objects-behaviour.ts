@@ -87,7 +87,7 @@ async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly Gr
   assert.match((await focused()) ?? '', /^Pod db-0/);
   await page.locator('.ob-box:focus').dispatchEvent('contextmenu');
   const menu = JSON.parse((await page.locator('.ob-pane').getAttribute('data-vscode-context')) ?? '');
-  assert.deepEqual([menu.ref, menu.drydockItem], [refOf(pod), 'object Pod logs forward']);
+  assert.deepEqual([menu.ref, menu.drydockItem], [refOf(pod), 'object Pod logs shell forward']);
   for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
   await page.setViewportSize({ width: 800, height: 1500 }); // scrolling would close the tooltip
   await settle(page);

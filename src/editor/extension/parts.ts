@@ -219,6 +219,7 @@ function createActions(core: Core) {
     forwards,
     manifests,
     charts,
+    recreations,
     objects,
     reasons,
     disclosureSource,
@@ -235,7 +236,7 @@ function createViews(parts: Core & Actions) {
     createRequestOffers(parts, (question) => void parts.report(() => parts.withLab(() => graph.explain(question)))),
   );
   const terminal = keep(new Terminals(context, cluster, log, offers));
-  const clusterTree = keep(createClusterTree(chosen, reasons, registered.clusterChanged));
+  const clusterTree = keep(createClusterTree(chosen, reasons, parts.charts.runReleaseJob, registered.clusterChanged));
   const library = keep(createLessonLibrary(context, log));
   const lessonTree = keep(createLessonTree(library, registered.lessonsChanged));
   const trust = keep(watchMissingTrust(cluster));

@@ -248,7 +248,19 @@ export type GraphHostMessage =
   | { readonly type: 'restored' };
 
 /** What the user can do with an object from the graph. `details` opens the description. */
-const graphActions = ['details', 'openYaml', 'logs', 'shell', 'scale', 'delete', 'sync', 'diff', 'history'] as const;
+const graphActions = [
+  'details',
+  'openYaml',
+  'logs',
+  'shell',
+  'scale',
+  'delete',
+  'sync',
+  'diff',
+  'history',
+  'restart',
+  'runAgain',
+] as const;
 export type GraphAction = (typeof graphActions)[number];
 
 const fromPanel = {

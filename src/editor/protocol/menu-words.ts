@@ -5,6 +5,10 @@ export const scalableKinds: ReadonlySet<string> = new Set([
   'StatefulSet',
   'ReplicationController',
 ]);
+/** The kinds that *Restart* and *History and Roll Back…* work on. */
+export const rolloutKinds: ReadonlySet<string> = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
+/** The kinds that *Run Again* works on. */
+export const jobKinds: ReadonlySet<string> = new Set(['Job', 'CronJob']);
 const withPods: ReadonlySet<string> = new Set(['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job']);
 
 /** The words by which package.json chooses the right-click menu of an object, in the tree and in the graph. */
@@ -13,7 +17,10 @@ export function menuWords(kind: string): readonly string[] {
     'object',
     kind,
     ...(scalableKinds.has(kind) ? ['scalable'] : []),
-    ...(withPods.has(kind) ? ['logs'] : []),
+    ...(rolloutKinds.has(kind) ? ['rollout'] : []),
+    ...(jobKinds.has(kind) ? ['runnable'] : []),
+    ...(withPods.has(kind) || kind === 'CronJob' ? ['logs'] : []),
+    ...(withPods.has(kind) ? ['shell'] : []),
     ...(kind === 'Service' || kind === 'Ingress' ? ['browsable'] : []),
     ...(kind === 'Pod' || kind === 'Service' || kind === 'Deployment' ? ['forward'] : []),
   ];

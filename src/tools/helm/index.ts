@@ -51,11 +51,14 @@ export { resolveDependencies } from './chart/dependencies.ts';
 export { crdsOf } from './chart/render.ts';
 export { mannerOf } from './commands/change-flags.ts';
 export { clusterOf } from './commands/connect.ts';
+export { chartCells } from './commands/list-and-history.ts';
 export { checkApiVersion } from './commands/find-chart.ts';
-export { toJson, valuesBeyond } from './commands/record-release.ts';
+export { toJson, valuesBeyond, withoutSource } from './commands/record-release.ts';
 export { capabilitiesOf, renderWith } from './commands/render-chart.ts';
 export { fail, hintOf } from './errors.ts';
-export { storedValues } from './release/content.ts';
+export { conflictingItems } from './release/apply.ts';
+export { computedValues, storedValues } from './release/content.ts';
+export { isList } from './release/check-objects.ts';
 export { hooksOf } from './release/hooks.ts';
 export { checkNameForm, install, installDefinitions } from './release/install.ts';
 export {
@@ -65,13 +68,14 @@ export {
   keyOf,
   liveObject,
   newItems,
+  ownItems,
   plainItems,
 } from './release/objects.ts';
 export type { Cluster, Manner, Release, StoredValuesFile } from './release/release.ts';
 export { nameProblem as releaseNameProblem } from './release/release.ts';
 export { pendingRevision } from './release/revision.ts';
-export { historyOf, releaseInSecret, saveRevision } from './release/secret-storage.ts';
+export { allRevisions, historyOf, releaseInSecret, saveRevision } from './release/secret-storage.ts';
 export { uninstall } from './release/uninstall.ts';
-export { baseOfUpgrade, upgrade } from './release/upgrade-and-rollback.ts';
 export { readiness } from './release/readiness.ts';
+export { baseOfUpgrade, rollBack, upgrade } from './release/upgrade-and-rollback.ts';
 export { readValuesFiles } from './release/values-files.ts';

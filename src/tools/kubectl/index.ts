@@ -25,6 +25,18 @@ export { openRemoteFiles, withDownloads } from './kustomize/with-downloads.ts';
 export { objectHeadType } from './manifests/object-head.ts';
 export { asAppliedChange, threeWayPatch, wasApplied, withoutNulls } from './resources/apply-patch.ts';
 export { lastAppliedOf, withLastApplied } from './resources/last-applied.ts';
+export { manualJobOf } from './resources/manual-job.ts';
+export {
+  type Controller,
+  hasTemplateOf,
+  planRestart,
+  planRollback,
+  type Revision,
+  revisionListOf,
+  revisionsIn,
+  type RolloutChange,
+  withoutHash,
+} from './resources/rollouts.ts';
 export { type ClientConfig, readContextConfig } from './config/client-config.ts';
 export { discover } from './server/discovery.ts';
 

@@ -14,7 +14,8 @@ export {
   type ProjectFiles,
 } from './project-files.ts';
 export type { ChangedObject, ProvenFix, WantedFix } from './prove-fix.ts';
-export { releaseOwning } from './release/ownership.ts';
+export { lastRevisionsIn, type ReleaseName, releaseOwning, revisionInSecret } from './release/ownership.ts';
+export type { RevisionSummary } from './release/stored-revisions.ts';
 export type { PreparedRelease } from './release/prepare-release.ts';
 export {
   concernsOfRelease,

@@ -4,6 +4,7 @@ import { isJsonObject, type JsonObject, type ObjectRef, refKey, type Secret } fr
 import type { ReleaseOutcome } from '../../why/index.ts';
 import { releaseIn } from '../../why/keeper/index.ts';
 import type { Paths } from './paths.ts';
+import { lastRevisionsIn } from './release/ownership.ts';
 
 /**
  * The objects that tell each kustomization from the others. A namespace alone is no app. While the objects of one are
@@ -26,17 +27,10 @@ export function releasesOf(
   secrets: readonly Secret[],
   usual: string,
 ): readonly ChartSource[] {
-  const versionOf = ({ metadata }: Secret): number => Number(metadata.labels?.['version']);
-  const latest = new Map(
-    secrets
-      .toSorted((a, b) => versionOf(a) - versionOf(b))
-      .map((secret) => [`${secret.metadata.namespace}/${secret.metadata.labels?.['name']}`, secret]),
-  );
   const names = new Map(charts.map(({ folder, release }) => [folder, release]));
-  return [...latest.values()].flatMap((secret) => {
-    const { namespace, labels: { name: release, status } = {} } = secret.metadata;
+  return lastRevisionsIn(secrets).flatMap(({ name: release, namespace, status, secret }) => {
     const stored = releaseIn(secret);
-    if (stored === undefined || release === undefined || status === 'uninstalled') return [];
+    if (stored === undefined || status === 'uninstalled') return [];
     return [...names]
       .filter(([, name]) => name === defaultReleaseName(stored.chart))
       .map(([folder]) => ({

@@ -11,7 +11,7 @@ import {
   settingsAndClaimsOf,
 } from '../../../src/editor/graph/index.ts';
 import { memberOf, type ProofPart } from '../../../src/why/index.ts';
-import type { GraphAction, GraphReason, ObjectRef } from '../../../src/editor/protocol/index.ts';
+import { type GraphAction, type GraphReason, menuWords, type ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
 import { offersCloseUp } from '../close/close-up.ts';
@@ -20,6 +20,7 @@ import { podRef } from '../object-key.ts';
 import { workloadProgressTexts } from '../rows/shared-row-text.ts';
 import type { Scene } from '../scene.ts';
 import { countText, mayHaveLog, stateWord, taskOf } from '../state-words.ts';
+import { changeButtons, historyLinks } from './workload-actions.ts';
 
 /** A button of a box. It changes something, or opens something to read, or opens a menu. */
 export interface BoxButton {
@@ -55,7 +56,7 @@ export function boxContent(app: App, about: string, scene: Scene): BoxContent {
   const pod = scene.census.podOf(about);
   if (pod === undefined) {
     const reason = scene.reasons.ofRow(app, about);
-    const content = reason === undefined ? aboutApp(app, scene) : ofReason(reason, scene);
+    const content = reason === undefined ? aboutApp(app, scene) : withWayBack(ofReason(reason, scene), app, scene);
     return withImage(content, workloadOfBox(app, scene), app.workloads.length > 1);
   }
   const look = scene.census.lookOf(pod);
@@ -77,6 +78,14 @@ export function withImage(content: BoxContent, item: GraphItem | undefined, isNa
   if (!image || isQuoted) return content;
   const label = isNamed ? `${translate('Image')} (${item?.name})` : translate('Image');
   return { ...content, proofs: [...content.proofs, code(label, image)] };
+}
+
+/** The card of a workload in trouble also leads to its history, because its last rollout may be the cause. */
+function withWayBack(content: BoxContent, app: App, scene: Scene): BoxContent {
+  const workload = workloadOfBox(app, scene);
+  if (workload === undefined || app.workloads.length > 1) return content;
+  const { apiVersion = '', kind, name, namespace = '' } = workload;
+  return { ...content, links: [...content.links, ...historyLinks({ apiVersion, kind, name, namespace }, scene.post)] };
 }
 
 /** What a reason says, and its ways out. */
@@ -260,7 +269,9 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     ...(action === 'scale' || action === 'delete' ? { changes: true } : {}),
     run: () => scene.post({ type: 'action', action, ref: ref(object) }),
   });
-  const canScale = ['Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet'].includes(workload?.kind ?? '');
+  const words = menuWords(workload?.kind ?? '');
+  const canScale = words.includes('scalable');
+  const hasLogs = words.includes('logs');
   const count = countText(app, scene.census.isLost, true);
   const readiness = taskOf(app) === undefined && app.kind !== 'Pod' ? `${count} ${translate('ready')}` : count;
   const state =
@@ -283,12 +294,15 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     ],
     buttons: [
       ...fixes,
+      ...(hasLogs ? [act(translate('Open log'), 'logs')] : []),
+      ...changeButtons(ref(main), scene.post, ofMain),
       ...(canScale ? [act(translate('Scale'), 'scale')] : []),
       act('YAML', 'openYaml'),
       act(translate('Delete'), 'delete'),
     ],
     hasMain: fixes.length > 0,
     links: [
+      ...historyLinks(ref(main), scene.post, ofMain),
       askWhy(ref(main), scene.post),
       describe(ref(main), scene.post),
       ...closeUpLinks(app, scene),

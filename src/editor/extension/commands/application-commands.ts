@@ -1,18 +1,18 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import * as vscode from 'vscode';
-import { type Application, applications, automationOf, type SyncOperation } from '../../../kubernetes/api/index.ts';
+import type { Application } from '../../../kubernetes/api/index.ts';
 import { sharedRepositorySetting } from '../../../base/index.ts';
 import { unsharedFolderOf } from '../../../why/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { ClusterSession } from '../cluster/connection/session.ts';
-import { afterAsking } from '../cluster/other-cluster/confirm.ts';
 import type { Parts } from '../parts.ts';
 import { agrees, ask } from '../ui/ask.ts';
 import { firstTextColumn } from '../ui/editor-column.ts';
 import { t } from '../ui/l10n.ts';
 import type { Texts } from '../ui/read-only-texts.ts';
 import { diffTexts } from '../views/argo-cd/application-diff.ts';
+import { patchApplication, startSync } from '../views/argo-cd/start-sync.ts';
 import { showInformation } from '../ui/notifications.ts';
 import { requireTrust } from '../ui/require-trust.ts';
 
@@ -28,7 +28,6 @@ export function applicationCommands({ context, texts, withObject }: Parts) {
   return {
     'drydock.syncApplication': command(sync),
     'drydock.diffApplication': command((session, application) => showDiff(texts, session, application)),
-    'drydock.rollBackApplication': command(rollBack),
     'drydock.shareRepository': command((_, application) => share(application, context.extensionPath)),
   } satisfies Partial<Commands>;
 }
@@ -38,14 +37,15 @@ async function sync(session: ClusterSession, application: Application): Promise<
   const leftOver = (status?.resources ?? []).filter((each) => each.requiresPruning);
   if (operation !== undefined) {
     const question = { message: t('A sync is under way.'), detail: status?.operationState?.message ?? '' };
-    if (await agrees({ ...question, yes: t('Terminate it') })) await patch(session, application, { operation: null });
+    if (await agrees({ ...question, yes: t('Terminate it') }))
+      await patchApplication(session, application, { operation: null });
     return;
   }
   const [prune, keep] = [t('Sync and delete them'), t('Sync and keep them')];
   const detail = leftOver.map(({ kind, name }) => `${kind} ${name}`).join('\n');
   const question = { message: t('Some objects are no longer in Git.'), detail, choices: [prune, keep] };
   const answer = leftOver.length === 0 ? keep : await ask(question);
-  if (answer !== undefined) await start(session, application, answer === prune ? { prune: true } : {});
+  if (answer !== undefined) await startSync(session, application, answer === prune ? { prune: true } : {});
 }
 
 async function showDiff(texts: Texts, session: ClusterSession, application: Application): Promise<unknown> {
@@ -63,40 +63,6 @@ async function showDiff(texts: Texts, session: ClusterSession, application: Appl
     viewColumn: firstTextColumn(),
   });
 }
-
-/** Shows the history. An automated sync would undo a rollback at once, so it is switched off, as in Argo CD. */
-async function rollBack(session: ClusterSession, application: Application): Promise<unknown> {
-  const items = (application.status?.history ?? []).toReversed().map((deployed, index) => ({
-    deployed,
-    label: `$(git-commit) ${deployed.revision.slice(0, 7)} ${deployed.subject ?? ''}`,
-    description: index === 0 ? t('synced last') : '',
-    detail: new Date(deployed.deployedAt).toLocaleString(vscode.env.language),
-  }));
-  if (items.length === 0) return void showInformation(t('{0} has not been synced yet.', application.metadata.name));
-  const picked = await vscode.window.showQuickPick(items, { placeHolder: t('Choose the commit to roll back to') });
-  if (picked === undefined) return undefined;
-  const { revision, source } = picked.deployed;
-  const isAutomated = automationOf(application) !== undefined;
-  const action = {
-    message: t('Roll {0} back to {1}?', application.metadata.name, revision.slice(0, 7)),
-    detail: t('Git stays as it is. To go back for good, use git revert.'),
-    yes: isAutomated ? t('Switch off automated sync and roll back') : t('Roll back'),
-  };
-  const more = isAutomated ? { spec: { syncPolicy: { automated: null } } } : {};
-  return afterAsking(session, action, (allowed) =>
-    start(allowed, application, { revision, ...(source && { source }) }, more),
-  );
-}
-
-function start(session: ClusterSession, application: Application, wish: SyncOperation['sync'], more = {}) {
-  if (application.operation !== undefined) throw new Error(t('A sync is under way.'));
-  const syncOptions = application.spec.syncPolicy?.syncOptions;
-  const operation = { initiatedBy: { username: 'drydock' }, sync: { ...wish, syncOptions } };
-  return patch(session, application, { ...more, operation });
-}
-
-const patch = ({ client }: ClusterSession, { metadata }: Application, change: object) =>
-  client.resource(applications).patch(metadata, change, { fieldManager: 'drydock' });
 
 /** The folder's name comes from the cluster, so the user sees it first. Windows looks for git in ownFolder, too. */
 async function share(application: Application, ownFolder: string): Promise<void> {

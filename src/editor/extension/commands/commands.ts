@@ -15,6 +15,7 @@ import { runCommands } from './run-commands.ts';
 import { showQuickMenu } from '../views/status-bar/quick-menu.ts';
 import type { TreeEntry } from '../views/tree/tree-entry.ts';
 import { workflowCommands } from './workflow-commands.ts';
+import { workloadCommands } from './workload-commands.ts';
 
 /** What each command of command-ids.ts does. A feature with several commands has a file of its own. */
 export function createCommands(parts: Parts): Commands {
@@ -26,6 +27,7 @@ export function createCommands(parts: Parts): Commands {
     ...manifestCommands(parts),
     ...previewCommands(parts),
     ...objectCommands(parts),
+    ...workloadCommands(parts),
     ...applicationCommands(parts),
     ...lessonCommands(parts),
     ...practiceCommands(parts),

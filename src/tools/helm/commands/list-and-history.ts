@@ -108,7 +108,8 @@ export const history = command({
   },
 });
 
-const chartCells = ({ chart: { metadata } }: Pick<Release, 'chart'>) => ({
+/** The chart of a revision, as Helm's tables name it. */
+export const chartCells = ({ chart: { metadata } }: Pick<Release, 'chart'>) => ({
   chart: `${metadata.name}-${metadata.version}`,
   app_version: metadata.appVersion ?? '',
 });

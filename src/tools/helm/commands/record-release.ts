@@ -3,6 +3,7 @@ import { decodeTextFile, stringifyExactJson } from '../../../formats/index.ts';
 import {
   type AppliedFile,
   appliedFilesPath,
+  type AppliedSource,
   type ChartSource,
   limitAppliedFiles,
 } from '../../../formats/messages/index.ts';
@@ -55,14 +56,23 @@ export async function recordRelease(cluster: Cluster, release: Release, command:
 /** After a rollback, it is unknown which files the objects of a release came from. Never rejects. */
 export async function forgetRelease(cluster: Cluster, name: string): Promise<void> {
   const { machine, namespace } = cluster;
-  const objects = (await readAppliedSources(cluster))
+  const records = withoutSource(await readAppliedSources(cluster), { name, namespace }, machine.clock.nowMs());
+  if (records.length > 0) await callPrivateList(cluster, appliedFilesPath, records);
+}
+
+/** What to tell the lab so that it forgets the source of a release's objects. Empty if it knows none. */
+export function withoutSource(
+  sources: readonly AppliedSource[],
+  { name, namespace }: Pick<Release, 'name' | 'namespace'>,
+  nowMs: number,
+): readonly AppliedFile[] {
+  const objects = sources
     .filter(({ source }) => source.type === 'chart' && source.release === name && source.namespace === namespace)
     .flatMap((each) => each.objects);
-  if (objects.length === 0) return;
-  const appliedAtMs = Math.floor(machine.clock.nowMs());
+  if (objects.length === 0) return [];
+  const appliedAtMs = Math.floor(nowMs);
   const id = JSON.stringify([namespace, name]);
-  const file: AppliedFile = { id, name, text: '', namespace, objects, error: '', appliedAtMs, isSolution: false };
-  await callPrivateList(cluster, appliedFilesPath, limitAppliedFiles([file]));
+  return limitAppliedFiles([{ id, name, text: '', namespace, objects, error: '', appliedAtMs, isSolution: false }]);
 }
 
 /** Undefined unless the chart is a folder of the computer. */

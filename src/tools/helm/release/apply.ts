@@ -66,6 +66,17 @@ export async function updateItems(
   await deleteItems(cluster, surplus);
 }
 
+/** The items whose server-side apply would conflict with somebody else's change. It only sends dry runs. */
+export async function conflictingItems(cluster: Cluster, items: readonly Item[]): Promise<readonly Item[]> {
+  const conflicting = new Set<Item>();
+  await forEachItem(cluster, items, (item) =>
+    patchObject(cluster, item, 'application/apply-patch+yaml', item.object, { ...writer, dryRun: 'server' }).catch(
+      (error: unknown) => hasReason(error, 'Conflict') && conflicting.add(item), // the write reports other refusals
+    ),
+  );
+  return items.filter((item) => conflicting.has(item));
+}
+
 /** Deletes the objects that exist. Tries all of them before it rejects. */
 export async function deleteItems(
   cluster: Cluster,

@@ -7,8 +7,9 @@ import { draftRelease } from './draft-release.ts';
 import { prepareRelease } from './prepare-release.ts';
 import { objectsOfDraft, type ReleaseObject, refOf } from './release-objects.ts';
 import { textOfRelease } from './same-rendering.ts';
+import { compareRevisions, prepareRollback, readHistory, readValues, summarizeRevision } from './stored-revisions.ts';
 import { describeValues } from './value-lines.ts';
-import { keepRelease, removeRelease, writeRelease } from './write-release.ts';
+import { keepRelease, removeRelease, rollBackRelease, writeRelease } from './write-release.ts';
 
 /** All that is done with a chart's release. Their arguments and results are plain data, so a thread can run them. */
 export const releaseJobs = {
@@ -19,6 +20,12 @@ export const releaseJobs = {
   prepareRemoval,
   removeRelease,
   renderInstall,
+  summarizeRevision,
+  readValues,
+  readHistory,
+  compareRevisions,
+  prepareRollback,
+  rollBackRelease,
 };
 
 type OrFailure<T> = T | { readonly failure: RenderFailure };

@@ -9,8 +9,8 @@ import {
   secretMask,
   shortText,
 } from '../../../base/index.ts';
-import { stringifyExactJson } from '../../../formats/index.ts';
-import { isJsonObject } from '../../../kubernetes/api/index.ts';
+import { stringifyExactJson, toYaml } from '../../../formats/index.ts';
+import { isJsonObject, type JsonObject } from '../../../kubernetes/api/index.ts';
 import { type Release, splitManifests, storedValues } from '../../helm/index.ts';
 import type { Drafted } from './draft-release.ts';
 import { textOfRelease } from './same-rendering.ts';
@@ -71,11 +71,32 @@ function shownValue(path: ValuePath, value: unknown, secrets: string): string {
   if (typeof value === 'boolean' || value === null) return String(value);
   if (Array.isArray(value) && value.length > 0) return '[…]'; // an item may be a password, or have one
   if (isJsonObject(value)) return Object.keys(value).length > 0 ? '{…}' : '{}';
-  const text = String(value);
+  return looksSecret(path, String(value), secrets) ? secretMask : shortText(stringifyExactJson(value), shownLengthMax);
+}
+
+/** The values of a revision, with `hide` of each that looks like a secret. A list with such a value is hidden whole. */
+export function hideSecretValues(release: Release, values: JsonObject, hide: (value: string) => string): unknown {
+  const secrets = secretsOf(release).join('\n');
+  const hasSecret = (path: ValuePath, value: unknown): boolean => {
+    if (typeof value === 'boolean' || value === null || value === '') return false;
+    if (isJsonObject(value)) return Object.entries(value).some(([key, inner]) => hasSecret([...path, key], inner));
+    if (!Array.isArray(value)) return looksSecret(path, String(value), secrets);
+    const text = toYaml(value); // an item's name may stand beside its value, as in `env`
+    return value.some((item) => hasSecret(path, item)) || maskSecrets(text) !== text;
+  };
+  const visit = (path: ValuePath, value: unknown): unknown => {
+    if (isJsonObject(value))
+      return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, visit([...path, key], inner)]));
+    if (!hasSecret(path, value)) return value;
+    return hide(Array.isArray(value) ? stringifyExactJson(value) : String(value));
+  };
+  return visit([], values);
+}
+
+function looksSecret(path: ValuePath, text: string, secrets: string): boolean {
   const line = `${path.at(-1)}: ${text}`;
   const isInSecret = text.length > 3 && [text, encodeBase64(encodeText(text))].some((form) => secrets.includes(form));
-  if (path.some(isSecretName) || isInSecret || maskSecrets(line) !== line) return secretMask;
-  return shortText(stringifyExactJson(value), shownLengthMax);
+  return path.some(isSecretName) || isInSecret || maskSecrets(line) !== line;
 }
 
 /** The documents of a revision's Secrets. */

@@ -46,7 +46,8 @@ const usualBounds: Bounds = {
 const definitionsPageSize = 20;
 const watchSeconds = 300;
 const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
-const onlyMetadata = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1`;
+/** The Accept header that leaves out all but the metadata. */
+export const onlyMetadata = (kind: string) => `application/json;as=${kind};g=meta.k8s.io;v=v1`;
 
 /** The objects that one informer has. */
 interface Kept {

@@ -5,6 +5,7 @@ import type { ChartSource } from '../../../../formats/messages/index.ts';
 import { hasReason, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { releaseOwning } from '../../../../tools/project/index.ts';
 import type { ClusterSession, OtherCluster } from '../../cluster/connection/session.ts';
+import { commandLine } from '../../cluster/other-cluster/command-line.ts';
 import { t } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { refOfFile } from '../documents/manifest-ref.ts';
@@ -69,7 +70,5 @@ export async function hasRelease({ client, credentials }: ClusterSession, source
   }
 }
 
-function helmCommand({ name }: OtherCluster, namespace: string, ...words: readonly string[]): string {
-  const all = ['helm', ...words, '-n', namespace, '--kube-context', name];
-  return all.map((word) => (/^[\w./\\:@=-]+$/.test(word) ? word : `'${word}'`)).join(' ');
-}
+const helmCommand = (other: OtherCluster, namespace: string, ...words: readonly string[]): string =>
+  commandLine({ other }, namespace, 'helm', ...words);

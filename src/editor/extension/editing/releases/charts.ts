@@ -4,6 +4,7 @@ import { realClock } from '../../../../platform/real/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { ManifestInFile } from '../manifests/manifest-in-file.ts';
 import type { ChartApplyOptions, ChartTools } from './chart-tools.ts';
+import type { RunReleaseJob } from './release-thread.ts';
 
 /** Apply, Diff and Delete of a chart. Each asks at most once, and tells the user how it went. */
 export interface ChartActions extends Readonly<Record<'diffChart' | 'deleteChart', ChartAction<void>>> {
@@ -12,6 +13,7 @@ export interface ChartActions extends Readonly<Record<'diffChart' | 'deleteChart
   readonly hasUnappliedEdits: ChartAction<boolean>;
   /** Only reads. The objects for another cluster, or undefined if the user has been told of a failure. */
   readonly renderSavedChart: ChartAction<readonly ManifestInFile[] | undefined>;
+  readonly runReleaseJob: RunReleaseJob;
 }
 
 export type ChartActionName = 'applyChart' | 'diffChart' | 'deleteChart';
@@ -29,6 +31,7 @@ export function createChartActions(parts: Omit<ChartTools, 'runJob'>, bundlesFol
   };
   return {
     applyChart: async (...args) => (await import('./chart-actions.ts')).applyChart(await loadTools(), ...args),
+    runReleaseJob: (place, name, ...args) => loadTools().then(({ runJob }) => runJob(place, name, ...args)),
     diffChart: action('diffChart'),
     deleteChart: action('deleteChart'),
     hasUnappliedEdits: async (...args) =>

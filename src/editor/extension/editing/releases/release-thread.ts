@@ -8,7 +8,8 @@ import type { FromThread, HostCalls, Job, Jobs, ToThread } from './messages.ts';
 
 /** What a job may use. */
 export interface JobPlace extends Pick<Job, 'namespace'> {
-  readonly files: Files;
+  /** Only for a job that renders a chart. */
+  readonly files?: Files;
   readonly transport: Pick<HttpsTransport, 'relay'>;
   readonly command?: Job['command'];
   /** As Ctrl-C does, it ends the wait for a hook, and the revision is marked as failed. */
@@ -64,7 +65,7 @@ export function createReleaseRunner(start: () => ReleaseThread, clock: Pick<Cloc
 
 /** Rejects if the thread crashes. */
 async function runOn(thread: ReleaseThread, { files, transport, signal, onWarning }: JobPlace, job: Job) {
-  const calls: HostCalls = { ...files, relay: (request) => transport.relay(request) };
+  const calls: Partial<HostCalls> = { ...files, relay: (request) => transport.relay(request) };
   const send = (sent: ToThread): void => thread.postMessage(sent);
   const interrupt = (): void => send({ type: 'interrupt' });
   const ended = createDeferred<Extract<FromThread, { type: 'done' | 'failed' }>>();
@@ -72,7 +73,7 @@ async function runOn(thread: ReleaseThread, { files, transport, signal, onWarnin
     if (received.type === 'warning') return onWarning?.(received.text);
     if (received.type !== 'call') return ended.resolve(received);
     const { id, name, argument } = received;
-    calls[name](argument as never).then(
+    calls[name]?.(argument as never).then(
       (value) => send({ type: 'answer', id, value }),
       (error: unknown) => send({ type: 'failure', id, message: messageOf(error) }),
     );

@@ -31,6 +31,10 @@ export async function actOnObject(
       return vscode.commands.executeCommand('drydock.diffApplication', { ref });
     case 'history':
       return vscode.commands.executeCommand('drydock.rollBackApplication', { ref });
+    case 'restart':
+      return vscode.commands.executeCommand('drydock.restartWorkload', { ref });
+    case 'runAgain':
+      return vscode.commands.executeCommand('drydock.runAgain', { ref });
     case 'delete':
       return objects.remove(session, ref);
   }

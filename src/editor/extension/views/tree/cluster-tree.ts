@@ -5,8 +5,10 @@ import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { followSession } from '../../cluster/connection/follow-session.ts';
 import { resourceKey } from '../../cluster/connection/object-store.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
+import type { RunReleaseJob } from '../../editing/releases/release-thread.ts';
 import { t } from '../../ui/l10n.ts';
 import type { Reasons } from '../why/reasons.ts';
+import { createReleaseSummaries } from './release-summaries.ts';
 import type { TreeEntry, TreeSource } from './tree-entry.ts';
 import { icons } from './tree-icons.ts';
 import { treeChildren } from './tree-lines.ts';
@@ -30,6 +32,7 @@ interface ShownList {
 const linesMax = 100;
 
 const namespacesKey = resourceKey(viewedResources.Namespace);
+const secretsKey = resourceKey(viewedResources.Secret);
 
 const { None, Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
 const collapsibleStates = { no: None, collapsed: Collapsed, expanded: Expanded };
@@ -38,6 +41,7 @@ const collapsibleStates = { no: None, collapsed: Collapsed, expanded: Expanded }
 export function createClusterTree(
   cluster: ChosenCluster,
   reasons: Reasons,
+  runReleaseJob: RunReleaseJob,
   changed: vscode.EventEmitter<TreeEntry | undefined>,
 ): ClusterTree {
   const disposables = new DisposableStore();
@@ -47,6 +51,7 @@ export function createClusterTree(
   const shown = new Map<string, ShownList>();
   /** The entry that contains each entry. */
   const parents = new Map<string, TreeEntry | undefined>();
+  const summaryOf = createReleaseSummaries(runReleaseJob, () => refresh(new Set([secretsKey])));
 
   /**
    * Draws only the lists again whose lines have changed, because VS Code loses clicks on a list while it is drawn. For
@@ -86,6 +91,7 @@ export function createClusterTree(
         const informer = session.objects.informer(resource);
         return informer.hasSynced ? informer.lister.list() : undefined;
       },
+      summaryOf: (secret) => summaryOf(session, secret),
       limitOf: (id) => limits.get(id) ?? linesMax,
     };
     const id = entry?.id ?? '';
@@ -157,6 +163,7 @@ function commandOf(entry: TreeEntry): vscode.Command | undefined {
   if (context === 'brokenComponent') return { command: 'drydock.why', title: label, arguments: [entry] };
   if (context === 'otherCluster') return { command: 'drydock.chooseCluster', title: t('Choose Cluster') };
   if (context === 'gap') return { command: 'drydock.chooseNamespace', title: t('Choose Namespace') };
+  if (context === 'values') return { command: 'drydock.showValues', title: label, arguments: [entry] };
   if (context === 'member') return { command: 'drydock.showRaft', title: label };
   if (ref === undefined || expandable !== 'no') return undefined;
   return { command: 'drydock.openYaml', title: t('Open YAML'), arguments: [entry] };

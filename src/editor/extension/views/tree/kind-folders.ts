@@ -1,5 +1,6 @@
 import { say } from '../../../../base/index.ts';
-import { apiVersionOf } from '../../../../kubernetes/api/index.ts';
+import { apiVersionOf, type KubernetesObject, type ObjectRef } from '../../../../kubernetes/api/index.ts';
+import { revisionInSecret } from '../../../../tools/project/index.ts';
 import { viewedResources } from '../../../../why/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import { gapText } from './other-cluster-lines.ts';
@@ -121,16 +122,33 @@ export function compareKinds(a: ServedResource, b: ServedResource): number {
   return order(a.kind) - order(b.kind) || a.kind.localeCompare(b.kind);
 }
 
+/** The objects that a kind's folder lists. Helm's Secrets stand below their release instead. */
+export function objectsInFolder(
+  resource: ServedResource,
+  namespace: string | undefined,
+  source: TreeSource,
+): readonly KubernetesObject[] {
+  const isSecret = resource.group === '' && resource.kind === 'Secret';
+  const objects: KubernetesObject[] = [];
+  for (const object of source.objects(resource) ?? []) {
+    const isHere = namespace === undefined || object.metadata.namespace === namespace;
+    if (isHere && !(isSecret && revisionInSecret(object))) objects.push(object);
+  }
+  return objects;
+}
+
 function folder(resource: ServedResource, namespace: string | undefined, source: TreeSource): TreeEntry {
-  let count = 0;
-  for (const object of source.objects(resource) ?? [])
-    if (namespace === undefined || object.metadata.namespace === namespace) count++;
+  const objects = objectsInFolder(resource, namespace, source);
+  const count = objects.length;
+  const isListed = ({ kind, name }: ObjectRef): boolean =>
+    kind !== 'Secret' || objects.some(({ metadata }) => metadata.name === name);
   // Otherwise a closed folder would hide what is wrong in it.
   const trouble = source.reasons.find(
     ({ health, object, writtenAs }) =>
       health !== 'none' &&
       [object, writtenAs].some(
-        (ref) => ref?.kind === resource.kind && (namespace === undefined || ref.namespace === namespace),
+        (ref) =>
+          ref?.kind === resource.kind && (namespace === undefined || ref.namespace === namespace) && isListed(ref),
       ),
   );
   const gap = source.other?.gapOf(resource);

@@ -33,11 +33,11 @@ export function objectLines(
 }
 
 /** The lines of the first objects, and "Show more" if there are others. */
-export function paged(
+export function paged<T>(
   id: string,
-  objects: readonly KubernetesObject[],
+  objects: readonly T[],
   source: TreeSource,
-  lineOf: (object: KubernetesObject) => TreeEntry,
+  lineOf: (object: T) => TreeEntry,
 ): readonly TreeEntry[] {
   const limit = source.limitOf(id);
   const lines = objects.slice(0, limit).map(lineOf);

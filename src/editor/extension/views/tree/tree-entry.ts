@@ -1,5 +1,6 @@
 import type { Translate } from '../../../../base/index.ts';
 import type { KubernetesObject, ObjectRef } from '../../../../kubernetes/api/index.ts';
+import type { ReleaseName, RevisionSummary } from '../../../../tools/project/index.ts';
 import type { Health, Reason } from '../../../../why/index.ts';
 import type { ServedResource } from '../../cluster/connection/discovery.ts';
 import type { OtherCluster } from '../../cluster/connection/session.ts';
@@ -19,10 +20,13 @@ export interface TreeEntry {
   readonly tooltip: string;
   /** The object of this line, if it shows one. */
   readonly ref?: ObjectRef;
+  /** The Helm release that this line is about. */
+  readonly release?: ReleaseName;
   readonly target?: TreeTarget;
 }
 
-export type TreeIcon = 'node' | 'namespace' | 'folder' | 'section' | 'more' | 'cloud' | 'info' | Health;
+export type TreeIcon =
+  'node' | 'namespace' | 'folder' | 'section' | 'more' | 'cloud' | 'info' | 'release' | 'values' | Health;
 
 /** Describes which children an entry has. */
 export type TreeTarget =
@@ -33,6 +37,8 @@ export type TreeTarget =
   | { readonly kind: 'namespace'; readonly name: string }
   | { readonly kind: 'customKinds'; readonly namespace: string }
   | { readonly kind: 'clusterScoped' }
+  | { readonly kind: 'releases'; readonly namespace: string }
+  | { readonly kind: 'release' | 'releaseSecrets'; readonly release: ReleaseName }
   | { readonly kind: 'objects'; readonly resource: ServedResource; readonly namespace?: string };
 
 /** The data for the tree. Asking for objects starts their watch. Undefined: they are not loaded yet. */
@@ -43,6 +49,8 @@ export interface TreeSource {
   readonly other?: OtherCluster;
   readonly resources: readonly ServedResource[];
   objects(resource: ServedResource): Iterable<KubernetesObject> | undefined;
+  /** What is in the Secret of a release's revision. Undefined: it is being read. */
+  summaryOf(secret: KubernetesObject): RevisionSummary | { readonly error: string } | undefined;
   /** How many lines of a list are shown. "Show more" increases it. */
   limitOf(id: string): number;
   /** Why an object is not as it should be, if it is known. */

@@ -9,6 +9,8 @@ export const icons: Readonly<Record<TreeIcon, vscode.ThemeIcon>> = {
   namespace: new vscode.ThemeIcon('symbol-namespace'),
   folder: new vscode.ThemeIcon('folder'),
   section: new vscode.ThemeIcon('layers'),
+  release: new vscode.ThemeIcon('package'),
+  values: new vscode.ThemeIcon('settings'),
   more: new vscode.ThemeIcon('ellipsis'),
   ok: new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed')),
   busy: new vscode.ThemeIcon('sync'),

@@ -3,9 +3,10 @@ import { isPodTerminal, isSystemNamespace, type KubernetesObject, type Pod } fro
 import { quorumReason, stateOf, viewedResources } from '../../../../why/index.ts';
 import { sayAll } from '../../ui/translate-health.ts';
 import { controlPlaneLines, hasApiOutage, membersOf } from './control-plane-lines.ts';
-import { clusterFolders, customFolders, namespaceFolders } from './kind-folders.ts';
+import { clusterFolders, customFolders, namespaceFolders, objectsInFolder } from './kind-folders.ts';
 import { objectLine, objectLines, paged, sortByName } from './object-lines.ts';
 import { clusterLine, gapText, namespacesOf, scopeLines } from './other-cluster-lines.ts';
+import { releaseContents, releaseLines, releaseSecretLines, releasesFolder } from './release-lines.ts';
 import { objectsOf, section, type TreeEntry, type TreeSource, type TreeTarget, watchedResource } from './tree-entry.ts';
 
 /** The lines below an entry. Undefined: the top lines. */
@@ -22,15 +23,19 @@ export function treeChildren(target: TreeTarget | undefined, id: string, source:
     case 'namespaces':
       return namespaces(source);
     case 'namespace':
-      return namespaceFolders(target.name, source);
+      return [...releasesFolder(target.name, source), ...namespaceFolders(target.name, source)];
+    case 'releases':
+      return releaseLines(id, target.namespace, source);
+    case 'release':
+      return releaseContents(id, target.release, source);
+    case 'releaseSecrets':
+      return releaseSecretLines(id, target.release, source);
     case 'customKinds':
       return customFolders(target.namespace, source);
     case 'clusterScoped':
       return clusterFolders(source);
     case 'objects': {
-      const objects = [...(source.objects(target.resource) ?? [])].filter(
-        (object) => target.namespace === undefined || object.metadata.namespace === target.namespace,
-      );
+      const objects = objectsInFolder(target.resource, target.namespace, source);
       return [
         ...scopeLines(id, target.resource, source),
         ...objectLines(id, sortByName(objects), source, false, target.resource),

@@ -94,7 +94,7 @@ export class Recreations {
     if (live !== undefined && live.metadata.deletionTimestamp === undefined) return void (await this.disk.remove(file));
     const [create, open, discard] = [t('Create'), t('Open YAML'), t('Discard')];
     const message = t(
-      'A fix has deleted {0}, and has not created it again. Drydock has a copy.',
+      'Drydock has deleted {0}, and has not created it again. It has a copy.',
       `${ref.kind} ${ref.name}`,
     );
     const choice = await showWarning(message, create, open, discard);

@@ -1,6 +1,7 @@
-import { type KubernetesObject, type ObjectMeta, splitApiVersion } from '../../../../kubernetes/api/index.ts';
+import { type CronJob, splitApiVersion } from '../../../../kubernetes/api/index.ts';
 import { text } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
+import { manualJobOf } from '../../resources/manual-job.ts';
 import { selectTargets } from '../../resources/select.ts';
 import { containerOf } from './deployment.ts';
 import { generator } from './generator.ts';
@@ -30,27 +31,11 @@ export const job = generator({
     if (source === '') return { ...type, metadata: { name }, spec: jobSpec(name, image, command, 'Never') };
     const [from] = await (await selectTargets(kubectl, { args: [source] })).load();
     if (from === undefined) fail('from must be an existing cronjob');
-    const { metadata, spec, kind, apiVersion } = from.object as KubernetesObject & { readonly spec: CronJobSpec };
+    const { kind, apiVersion } = from.object;
     if (kind !== 'CronJob') fail(`unknown object type *${splitApiVersion(apiVersion ?? '').version}.${kind}`);
-    const template = spec.jobTemplate.metadata;
-    return {
-      ...type,
-      metadata: {
-        name,
-        labels: template?.labels,
-        annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...template?.annotations },
-        ownerReferences: [
-          { apiVersion: 'batch/v1', kind: 'CronJob', name: metadata.name, uid: metadata.uid, controller: true },
-        ],
-      } as Partial<ObjectMeta>,
-      spec: spec.jobTemplate.spec,
-    };
+    return manualJobOf(from.object as CronJob, name);
   },
 });
-
-interface CronJobSpec {
-  readonly jobTemplate: { readonly metadata?: ObjectMeta; readonly spec: unknown };
-}
 
 const jobSpec = (name: string, image: string, command: readonly string[], restartPolicy: string) => ({
   template: { spec: { containers: [containerOf(name, image, command)], restartPolicy } },

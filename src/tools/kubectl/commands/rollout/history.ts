@@ -4,9 +4,10 @@ import { printFlags } from '../../command-line/print-flags.ts';
 import { templateText } from '../../describe/pod-template.ts';
 import { fail } from '../../errors.ts';
 import { alignRows, describeColumns } from '../../../../formats/index.ts';
+import type { Revision } from '../../resources/rollouts.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { groupKind } from '../../server/mapping.ts';
-import { readRevisions, type Revision } from './revisions.ts';
+import { readRevisions } from './revisions.ts';
 import { rolloutFlags, rollouts } from './select-rollouts.ts';
 
 export const history = command({

@@ -1,4 +1,4 @@
-import { formatTime, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { type Call, type Command, command } from '../../command-line/command.ts';
 import { fieldManagerFlag } from '../../command-line/object-flags.ts';
 import { printFlags } from '../../command-line/print-flags.ts';
@@ -6,7 +6,7 @@ import { Errors, textInside } from '../../errors.ts';
 import { asTyped } from '../../resources/typed.ts';
 import { patchObject, patchTypes } from '../../server/write-objects.ts';
 import { groupKind, groupResource } from '../../server/mapping.ts';
-import type { Controller } from './revisions.ts';
+import { type Controller, planRestart } from '../../resources/rollouts.ts';
 import { rolloutFlags, rollouts, tellOfNone } from './select-rollouts.ts';
 import { type FlagValues, readBy } from '../../../shared/index.ts';
 
@@ -22,8 +22,6 @@ const changeFlags = {
  * nowMs: the current time.
  */
 type Change = (kind: string, object: Controller, nowMs: number) => object | string | Error;
-
-const restartedAt = 'kubectl.kubernetes.io/restartedAt';
 
 /**
  * Changes each object. Continues after errors. Kubernetes: kubectl/pkg/cmd/rollout, RunPause, RunResume and RunRestart.
@@ -98,16 +96,14 @@ const restart = command({
   ],
   flags: changeFlags,
   run: (call, { changeRollouts }) =>
-    changeRollouts(call, 'restarted', (kind, { metadata, spec }, nowMs) => {
+    changeRollouts(call, 'restarted', (kind, controller, nowMs) => {
       if (!/^(Deployment|DaemonSet|StatefulSet)\.apps$/.test(kind)) return 'restarting is not supported';
-      if (spec.paused === true) return "can't restart paused deployment (run rollout resume first)";
-      const now = formatTime(nowMs);
-      if (spec.template.metadata?.annotations?.[restartedAt] === now)
-        return new Error(
-          `failed to create patch for ${metadata.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
-        );
-      const annotations = { [restartedAt]: now };
-      return { spec: { template: { metadata: { annotations } } } };
+      const change = planRestart(controller, nowMs);
+      if (change.type === 'paused') return "can't restart paused deployment (run rollout resume first)";
+      if (change.type === 'patch') return change.body;
+      return new Error(
+        `failed to create patch for ${controller.metadata.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
+      );
     }),
 });
 

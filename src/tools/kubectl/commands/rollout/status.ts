@@ -4,7 +4,7 @@ import { boolean, duration, integer } from '../../../shared/index.ts';
 import { fail } from '../../errors.ts';
 import { followObject, longestWaitMs, withoutPlace } from '../../server/follow.ts';
 import { groupKind } from '../../server/mapping.ts';
-import { revisionOf } from './revisions.ts';
+import { revisionOf } from '../../resources/rollouts.ts';
 import { rolloutFlags, rollouts, tellOfNone } from './select-rollouts.ts';
 
 /** A message about a rollout, and true if the rollout is complete. */

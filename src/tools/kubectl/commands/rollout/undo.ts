@@ -1,10 +1,3 @@
-import {
-  annotationDeploymentRevision,
-  annotationLastApplied,
-  labelPodTemplateHash,
-  type PodTemplateSpec,
-} from '../../../../kubernetes/api/index.ts';
-import { jsonEqual } from '../../../../base/index.ts';
 import { command } from '../../command-line/command.ts';
 import { integer } from '../../../shared/index.ts';
 import { dryRunFlag, printFlags } from '../../command-line/print-flags.ts';
@@ -12,12 +5,13 @@ import { templateText } from '../../describe/pod-template.ts';
 import { fail, textInside } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import type { DryRun } from '../../printers/name.ts';
+import { type Controller, planRollback } from '../../resources/rollouts.ts';
 import type { LoadedTarget } from '../../resources/select.ts';
 import { asTyped } from '../../resources/typed.ts';
-import { patchObject, patchTypes } from '../../server/write-objects.ts';
+import { patchObject } from '../../server/write-objects.ts';
 import { groupKind } from '../../server/mapping.ts';
 import { checkHasRevisions } from './history.ts';
-import { type Controller, readRevisions, type Revision } from './revisions.ts';
+import { readRevisions } from './revisions.ts';
 import { rolloutFlags, rollouts } from './select-rollouts.ts';
 
 export const undo = command({
@@ -64,39 +58,12 @@ async function rollBack(kubectl: Kubectl, target: LoadedTarget, toRevision: numb
   const wanted = toRevision === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === toRevision);
   if (wanted === undefined) throw missing;
   if (dryRun === 'client') return `${isDeployment ? '' : 'will roll back to '}${templateText(wanted.template)}`;
-  if (controller.spec.paused === true)
+  const change = planRollback(controller, wanted);
+  if (change.type === 'paused')
     fail("you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again");
-  const template = withoutHash(wanted.template);
-  if (jsonEqual(template, withoutHash(controller.spec.template)))
-    return `skipped rollback (current template already matches revision ${toRevision})`;
-  const change = isDeployment
-    ? patchObject(kubectl, target, patchTypes.json, wayBack(controller, wanted, template), { dryRun })
-    : patchObject(kubectl, target, patchTypes.strategic, wanted.patch, { dryRun });
-  await change.catch((error: unknown) => fail(`failed restoring revision ${toRevision}: ${textInside(error)}`));
+  if (change.type === 'unchanged') return `skipped rollback (current template already matches revision ${toRevision})`;
+  await patchObject(kubectl, target, change.patchType, change.body, { dryRun }).catch((error: unknown) =>
+    fail(`failed restoring revision ${toRevision}: ${textInside(error)}`),
+  );
   return 'rolled back';
-}
-
-function withoutHash({ metadata, ...template }: PodTemplateSpec): PodTemplateSpec {
-  const { [labelPodTemplateHash]: _, ...labels } = metadata?.labels ?? {};
-  const { creationTimestamp: __, ...rest } = metadata ?? {};
-  return { ...template, metadata: { ...rest, labels } } as PodTemplateSpec;
-}
-
-/** Annotations that a rollback doesn't change. They belong to the deployment, not to one of its versions. */
-const kept = new Set([
-  annotationLastApplied,
-  annotationDeploymentRevision,
-  'deployment.kubernetes.io/revision-history',
-  'deployment.kubernetes.io/desired-replicas',
-  'deployment.kubernetes.io/max-replicas',
-  'deprecated.deployment.rollback.to',
-]);
-
-function wayBack({ metadata }: Controller, { object }: Revision, template: PodTemplateSpec): readonly object[] {
-  const own = Object.entries(metadata.annotations ?? {}).filter(([key]) => kept.has(key));
-  const old = Object.entries(object.metadata.annotations ?? {}).filter(([key]) => !kept.has(key));
-  return [
-    { op: 'replace', path: '/spec/template', value: template },
-    { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries([...own, ...old]) },
-  ];
 }

@@ -60,6 +60,7 @@ export function treeOf(session: ClusterSession, entry?: TreeEntry, indent = ''):
     text: (text: string, ...values: readonly unknown[]) => text.replace(/\{(\d)\}/g, (_, at) => String(values[at])),
     nowMs: () => 0,
     objects: (resource: ServedResource) => objects.informer(resource).lister.list(),
+    summaryOf: () => undefined,
     limitOf: () => 100,
   } as TreeSource;
   return treeChildren(entry?.target, entry?.id ?? '', source).flatMap((child) => [

@@ -1,7 +1,6 @@
 // @module-tag mocks-vscode
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { MessageChannel } from 'node:worker_threads';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { inEnglish, message } from '../../../../../src/base/index.ts';
 import { type ClusterSession, connectSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
@@ -13,8 +12,6 @@ import {
   diffChart,
   hasUnappliedEdits,
 } from '../../../../../src/editor/extension/editing/releases/chart-actions.ts';
-import { createReleaseRunner } from '../../../../../src/editor/extension/editing/releases/release-thread.ts';
-import { serveReleaseJobs } from '../../../../../src/editor/extension/editing/releases/serve-jobs.ts';
 import { answerQuestionsWith } from '../../../../../src/editor/extension/ui/ask.ts';
 import { applyFix } from '../../../../../src/editor/extension/views/why/apply-fix.ts';
 import { createLanguageWorkspace, type FieldProblem } from '../../../../../src/editor/language/index.ts';
@@ -28,6 +25,7 @@ import { runHere } from '../../../../support/run-here.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { open } from '../../cluster/other-cluster/any-server.ts';
 import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';
+import { runJob } from './run-job.ts';
 
 const window = vi.hoisted(() => ({ told: [] as string[], unsaved: [] as object[], cancel: (): void => undefined }));
 
@@ -80,16 +78,6 @@ const lab = await connectSession(kubeconfig, 30_000, () => undefined);
 afterAll(() => lab.dispose());
 server.home.setContexts({ admin: server.admin });
 
-/** The jobs run in this thread, but their messages are cloned as between two. */
-const runJob = createReleaseRunner(
-  () => {
-    const { port1, port2 } = new MessageChannel();
-    serveReleaseJobs(port2);
-    port2.unref();
-    return Object.assign(port1, { terminate: async () => port1.close() }) as never;
-  },
-  { schedule: () => ({ dispose: () => undefined }) },
-);
 const workspace = createLanguageWorkspace(loadApiSchema(), inEnglish);
 const language = {
   explain: async (text: string, index: number, problems: readonly FieldProblem[]) =>

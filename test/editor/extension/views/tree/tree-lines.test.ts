@@ -37,6 +37,7 @@ function source(objects: Readonly<Record<string, readonly object[]>>, limit = 10
     reasonOf: () => undefined,
     text: inEnglish,
     nowMs: () => Date.parse('2026-01-01T00:00:10Z'),
+    summaryOf: () => undefined,
     limitOf: () => limit,
     objects: (asked) => objects[asked.kind] as readonly KubernetesObject[] | undefined,
   };
