@@ -37,6 +37,10 @@ const shared =
   zcat mktemp tty stty clear rev tac shuf nl expr timeout nproc truncate pwd more less cmp diff nohup time column
   curl wget nc telnet openssl vi vim paste comm fold envsubst`.split(/\s+/);
 
+const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];
+/** The commands of `drydock` that run in a tool's thread. */
+const drydockTools: readonly string[] = [...toolNames, 'repair-nodes', 'restore', 'run', 'ssh', 'why'];
+
 /** All programs of the terminal, by their names. */
 export function terminalPrograms(
   context: TerminalContext,
@@ -80,10 +84,11 @@ export function terminalPrograms(
     ],
     [
       'drydock',
-      (process) =>
-        ([...toolNames, 'repair-nodes', 'restore', 'run', 'ssh', 'why'].includes(process.args[1] ?? '')
-          ? tool()
-          : drydock)(process),
+      (process) => {
+        const verb = process.args[1] ?? '';
+        if (verb === '__complete') return completeDrydock(process, tools);
+        return (drydockTools.includes(verb) ? tool() : drydock)(process);
+      },
     ],
     ['ssh', onNodes(tool('ssh'))],
     ['scp', onNodes(lazyProgram(async () => (await import('./scp.ts')).createScp(context, tool('ssh'))))],
@@ -126,6 +131,18 @@ export function terminalPrograms(
   return programs;
 }
 
+/** Answers `drydock __complete WORD…` with its commands, or passes the question on to one that can answer it. */
+async function completeDrydock(process: Process, tools: ToolPool): Promise<number> {
+  const [verb = '', ...rest] = process.args.slice(2);
+  if (rest.length > 0)
+    return ['docker', 'helm', 'kubectl', 'run'].includes(verb)
+      ? (await tools.run(process, [verb, '__complete', ...rest])).exitCode
+      : 0;
+  const fitting = [...drydockTools, 'doctor', 'files', 'workflow'].filter((name) => name.startsWith(verb));
+  await process.print(fitting.map((name) => `${name}\n`).join(''));
+  return 0;
+}
+
 /** Tells the window of the program's request. Its streams and its exit code stay as they are. */
 function notingRequest({ window }: TerminalContext, program: Program): Program {
   return wrapProgram(program, async (process) => {
@@ -139,8 +156,6 @@ function notingRequest({ window }: TerminalContext, program: Program): Program {
     }
   });
 }
-
-const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];
 
 /** True if ssh or scp is given the name of a node, or an address in the nodes' network. */
 function isForNode({ args }: Pick<Process, 'args'>): boolean {

@@ -1,4 +1,4 @@
-import { valueAtField } from '../../base/index.ts';
+import { type JsonObject, textOf, valueAtField } from '../../base/index.ts';
 import type { Span } from '../../base/index.ts';
 import type { Origin, OriginGap, OriginPart, SourcePlace, Trace, TracedObject } from '../../formats/index.ts';
 import { dockerNameOf, hasBuildSuffix, withoutBuildSuffix } from '../../formats/index.ts';
@@ -67,11 +67,18 @@ export function isRenderedAs(rendered: unknown, live: unknown): boolean {
       rendered.every((item, index) => isRenderedAs(item, live[index]))
     );
   if (isJsonObject(rendered))
-    return isJsonObject(live) && Object.entries(rendered).every(([key, value]) => isRenderedAs(value, live[key]));
+    return (
+      isJsonObject(live) &&
+      Object.entries(rendered).every(([key, value]) => isSetForBuild(live, key) || isRenderedAs(value, live[key]))
+    );
   const text = String(rendered);
   if (typeof live === 'string' && hasBuildSuffix(live) && withoutBuildSuffix(live) === dockerNameOf(text)) return true;
   return text === String(live) || (isQuantity(text) && canonicalQuantity(text) === live);
 }
+
+/** A container that runs a build has got another pull policy too. */
+const isSetForBuild = (container: JsonObject, key: string): boolean =>
+  key === 'imagePullPolicy' && hasBuildSuffix(textOf(container['image']));
 
 /** The longest beginning of a path at which an object has a value. */
 export function existingPart(object: object, path: FieldPath): FieldPath {

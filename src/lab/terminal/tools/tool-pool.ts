@@ -57,6 +57,7 @@ export class ToolPool {
     const environment = {
       ...Object.fromEntries(process.environment),
       ...(!kubernetesClients.includes(args[0] ?? '') && this.replaceNodeKubeconfig(process)),
+      ...(args[0] === 'run' && { KUBECONFIG: this.context.variables.get('KUBECONFIG') ?? '' }),
       DRYDOCK_TUNNEL_KUBECONFIG: this.context.kubeconfig,
       DRYDOCK_LAB: settings.labFolder,
       DRYDOCK_LANGUAGE: settings.language,

@@ -8,7 +8,7 @@ import { declaredCandidates } from './declared-candidates.ts';
 import { expandTypedWord } from './local-candidates.ts';
 
 /** The programs that answer `NAME __complete WORD…` with one candidate a line, as Cobra's do. */
-const completingTools = new Set(['kubectl', 'k', 'helm', 'docker', 'minikube', 'kind', 'podman']);
+const completingTools = new Set(['kubectl', 'k', 'helm', 'docker', 'minikube', 'kind', 'podman', 'drydock']);
 
 /** A tool that needs longer is ended, for example because the lab is frozen. */
 const answerMs = 2000;

@@ -14,10 +14,15 @@ import {
 import { type Draft, usualManner } from './draft-release.ts';
 
 /** As `helm upgrade --install --create-namespace` does, with hooks. A failure leaves a failed revision. */
-export async function writeRelease(cluster: Cluster, draft: Draft, forcesConflicts: boolean): Promise<void> {
+export async function writeRelease(
+  cluster: Cluster,
+  draft: Draft,
+  forcesConflicts: boolean,
+  timeoutMs = usualManner.timeoutMs,
+): Promise<void> {
   const { release, base, last, definitions } = draft;
   await historyUnlessChanged(cluster, release.name, stampOf(last));
-  const manner = { ...usualManner, forcesConflicts };
+  const manner = { ...usualManner, forcesConflicts, timeoutMs };
   if (base !== undefined) return upgrade(cluster, base, release, manner);
   if (definitions.length > 0) await installDefinitions(cluster, definitions, true);
   await install(cluster, release, manner, { createsNamespace: true, replaced: last });

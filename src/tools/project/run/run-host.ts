@@ -8,7 +8,6 @@ import type { KnownRendering } from './plan/part.ts';
 
 /** What lasts from one run to the next. It serves one run at a time, and holds only what the last one has used. */
 export interface RunHost extends Disposable {
-  /** Its kubeconfig is the lab's. */
   readonly machine: Machine;
   readonly images: ImageHost;
   /** By the source as JSON. */
@@ -17,6 +16,8 @@ export interface RunHost extends Disposable {
   readonly settled: Map<string, SettledObject>;
   /** By uid: the objects that have left the sources, and that the user wants to keep. */
   readonly kept: Set<string>;
+  /** So many runs in a row have left their clean-up to the next one. */
+  postponedCleanUps: number;
   /** The lab as its administrator. Rejects with LabUnreachable if there is no lab. A stopped one fails at a request. */
   connect(): Promise<LabConnection>;
 }
@@ -27,13 +28,8 @@ interface SettledObject {
   readonly live: JsonObject;
 }
 
-/** Connects at the first run. With `labAccess`, the machine needs no kubeconfig. */
-export function createRunHost(given: Machine & { readonly labAccess?: LabAccess }): RunHost {
-  const { environment } = given;
-  const machine = {
-    ...given,
-    environment: { ...environment, KUBECONFIG: environment['DRYDOCK_KUBECONFIG'] || environment['KUBECONFIG'] },
-  };
+/** Connects at the first run. The machine's KUBECONFIG must be the lab's own file, unless it has `labAccess`. */
+export function createRunHost(machine: Machine & { readonly labAccess?: LabAccess }): RunHost {
   const images = createImageHost(machine);
   let connection: LabConnection | undefined;
   return {
@@ -42,6 +38,7 @@ export function createRunHost(given: Machine & { readonly labAccess?: LabAccess 
     renderings: new Map(),
     settled: new Map(),
     kept: new Set(),
+    postponedCleanUps: 0,
     async connect() {
       // A lab that has started again may have another port, and a new one has other certificates.
       const { apiServer } = await findLabAccess(machine).catch(async () => {

@@ -1,10 +1,11 @@
-import { jsonEqual, message, MessageError } from '../../../base/index.ts';
+import { jsonEqual, lazyLoad, message, MessageError } from '../../../base/index.ts';
 import type { AppliedObject, RunOutcome, RunRequest, RunResult } from '../../../formats/messages/index.ts';
 import { describeError as describeCommandError } from '../../kubectl/index.ts';
 import { isWorkloadKind } from '../logs/index.ts';
 import { chooseSources } from './choose-sources.ts';
 import { openSession } from './lab-session.ts';
 import { createQuestioner } from './plan/ask-about-plan.ts';
+import { rememberFinishedJobs } from './plan/finished-jobs.ts';
 import { planRun, type RunPlan } from './plan/plan-run.ts';
 import { renderParts } from './plan/render-parts.ts';
 import { planProjectImages } from './project-images.ts';
@@ -15,6 +16,9 @@ import { findAddresses } from './wait/addresses.ts';
 import { awaitApp } from './wait/await-app.ts';
 import { removeSuperseded } from './write/prune.ts';
 import { writeRun } from './write/write-run.ts';
+
+/** A run that is waited for leaves its clean-up to the next one, but not for ever. */
+const postponedCleanUpsMax = 10;
 
 /**
  * Builds a project's images, applies its sources to the lab, and waits until the app is ready. It writes nothing
@@ -42,15 +46,18 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
   const { host, lab, signal } = run;
   const { machine } = host;
   const { api } = lab.kubectl;
-  const memory = createRunMemory(machine.files, (path, body) => api.request(body ? 'POST' : 'GET', path, { body }));
+  const memory = createRunMemory(machine.files, (path, body) =>
+    body ? api.text('POST', path, { body }) : api.get(path),
+  );
   const chosen = (await chooseSources({ machine, client: lab.client, memory }, run.request, run)) ?? cancelRun();
 
   const parts = await renderParts(run, chosen.sources);
   const images = await planProjectImages(run, chosen, parts, memory);
+  const jobMemory = { memory, folder: chosen.project.root };
   const askAbout = createQuestioner(run);
   const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>
     askAbout(async (current) => {
-      const plan = await planRun(run, current, names);
+      const plan = await planRun(run, current, names, jobMemory);
       onPlan(plan);
       return plan;
     }, parts);
@@ -64,15 +71,19 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
   run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
+  const cleanUp = lazyLoad(async () => {
+    if (!written.hasChanged && host.postponedCleanUps === 0) return;
+    host.postponedCleanUps = 0;
+    // After a failure, a later run tries again.
+    await Promise.allSettled([removeSuperseded(run, plan), images.removeOld()]);
+  });
   try {
-    await awaitApp(run, plan, written);
+    await awaitApp(run, plan, written, () => void cleanUp());
+    await rememberFinishedJobs(run, plan.items, jobMemory);
     return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan) };
   } finally {
-    if (written.hasChanged && !signal.aborted) {
-      // A later run tries again.
-      await removeSuperseded(run, plan).catch(() => undefined);
-      await images.removeOld().catch(() => undefined);
-    }
+    if (run.outdated?.aborted && host.postponedCleanUps < postponedCleanUpsMax) host.postponedCleanUps++;
+    else if (!signal.aborted) await cleanUp();
   }
 }
 

@@ -1,6 +1,15 @@
 import { DisposableStore, sayError, withoutControls } from '../../../../base/index.ts';
 import type { RunOutcome, RunRequest } from '../../../../formats/messages/index.ts';
-import { flag, type FlagValues, type Machine, parseFlags, type ParsedArguments } from '../../../shared/index.ts';
+import { resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { createClient } from '../../../../kubernetes/client/index.ts';
+import {
+  completeWords,
+  flag,
+  type FlagValues,
+  type Machine,
+  parseFlags,
+  type ParsedArguments,
+} from '../../../shared/index.ts';
 import { createRunHost } from '../run-host.ts';
 import { runProject } from '../run-project.ts';
 import { requestOfArguments, sourceFlags } from '../sources/command-line.ts';
@@ -52,6 +61,7 @@ const sameInterruptMs = 1000;
 /** Runs `drydock run`. Resolves with the exit code. Never rejects. */
 export async function runCommand(machine: Machine, args: readonly string[]): Promise<number> {
   try {
+    if (args[0] === '__complete') return await complete(machine, args.slice(1));
     const parsed = parseFlags(flags, args);
     const values = parsed.values as FlagValues<typeof flags>;
     if (values.help) return await machine.output.write(usage).then(() => 0);
@@ -98,4 +108,22 @@ async function runAtTerminal(machine: Machine, request: RunRequest, parsed: Pars
 function exitCodeOf(outcome: RunOutcome): number {
   if (outcome.type === 'ready') return 0;
   return outcome.type === 'cancelled' || (outcome.type === 'failed' && outcome.isUntried) ? 2 : 1;
+}
+
+/** Offers the flags, and namespaces. Where it offers nothing, the shell offers files. */
+async function complete(machine: Machine, words: readonly string[]): Promise<number> {
+  const host = createRunHost(machine);
+  const namespaces = async (): Promise<readonly string[]> => {
+    const { items } = await createClient((await host.connect()).transport)
+      .resource(resourceRefs.Namespace)
+      .list({});
+    return items.map(({ metadata }) => metadata.name);
+  };
+  const tool = { name: 'drydock run', summary: '', flags, run: async () => undefined };
+  const candidates = await completeWords(tool, words, {
+    operands: async () => [],
+    flagValues: async (_, { completes }) => (completes === 'namespace' ? namespaces() : []),
+  }).finally(() => host.dispose());
+  await machine.output.write(candidates);
+  return 0;
 }

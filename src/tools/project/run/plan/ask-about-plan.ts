@@ -26,8 +26,10 @@ import { forgetValues } from './render-parts.ts';
 /** Asks one question, and resolves with the flag of the answer. */
 type Ask = (text: Message, details: readonly Message[], ...choices: readonly RunChoice[]) => Promise<string>;
 
+type MakePlan = (parts: readonly Part[]) => Promise<RunPlan>;
+
 /** Makes a plan of the parts, and resolves with what the user has agreed to. */
-type AskAboutPlan = (plan: (parts: readonly Part[]) => Promise<RunPlan>, parts: readonly Part[]) => Promise<RunPlan>;
+type AskAboutPlan = (makePlan: MakePlan, parts: readonly Part[]) => Promise<RunPlan>;
 
 /** Asks what Apply asks, and about the objects that have left the sources. A second plan repeats no question. */
 export function createQuestioner(run: Run): AskAboutPlan {
@@ -41,14 +43,26 @@ export function createQuestioner(run: Run): AskAboutPlan {
     return flag;
   };
 
-  const askAbout: AskAboutPlan = async (makePlan, parts) => {
+  const askAbout = async (
+    makePlan: MakePlan,
+    parts: readonly Part[],
+    agreed: readonly Part['source'][] = [],
+  ): Promise<RunPlan> => {
     const plan = await makePlan(parts);
-    for (const [part, prepared] of plan.releases)
-      if (plan.changed.has(part) && (await askAboutHiddenEdits(ask, prepared)) === '--reset-values')
-        return askAbout(makePlan, await forgetValues(run, parts, part, prepared.values.hiding));
+    const releases = [...plan.releases].filter(([part]) => plan.changed.has(part));
+    for (const [part, prepared] of releases) {
+      if ((await askAboutHiddenEdits(ask, prepared)) !== '--reset-values') continue;
+      const { hiding, changes } = prepared.values;
+      // If no other values change, this answer is the one for the changed values too.
+      return askAbout(
+        makePlan,
+        await forgetValues(run, parts, part, hiding),
+        changes.length === 0 ? [...agreed, part.source] : agreed,
+      );
+    }
 
     await askAboutObjects(ask, plan);
-    for (const [part, prepared] of plan.releases) if (plan.changed.has(part)) await askAboutRelease(run, ask, prepared);
+    for (const [{ source }, prepared] of releases) await askAboutRelease(run, ask, prepared, agreed.includes(source));
     const offered = await askAboutLeftovers(run, ask, plan);
     await askAboutMissing(ask, plan);
     return { ...plan, leftovers: { ...plan.leftovers, offered } };
@@ -94,10 +108,15 @@ async function askAboutHiddenEdits(ask: Ask, prepared: PreparedRelease): Promise
   return ask(concern.headline, [...concern.lines, effect], upgrade, reset);
 }
 
-async function askAboutRelease({ lab }: Run, ask: Ask, prepared: PreparedRelease): Promise<void> {
+async function askAboutRelease(
+  { lab }: Run,
+  ask: Ask,
+  prepared: PreparedRelease,
+  hasAgreedValues: boolean,
+): Promise<void> {
   const button = prepared.draft.base === undefined ? message('Install') : message('Upgrade');
   for (const { type, headline, lines } of concernsOfRelease(prepared, [])) {
-    if (type === 'hidden' || type === 'namespace') continue;
+    if (type === 'hidden' || type === 'namespace' || (type === 'values' && hasAgreedValues)) continue;
     const losses = type === 'deleted' ? await describeDeleteLosses(lab, prepared.deleted) : [];
     await confirm(ask, { headline, lines: [...lines, ...losses], button }, type === 'deleted' ? '--prune' : '--yes');
   }

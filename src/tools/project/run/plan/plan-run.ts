@@ -4,6 +4,7 @@ import { addOnOfKind, type ApplyPlan, planApply, type Step, titleOfRef } from '.
 import type { PreparedRelease } from '../../release/prepare-release.ts';
 import { isUnchanged, refusalOfRelease } from '../../release/release-concerns.ts';
 import { describeError, failRun, type Run } from '../run.ts';
+import { findFinishedJobs, type JobMemory } from './finished-jobs.ts';
 import { findLeftovers, type Leftovers } from './leftovers.ts';
 import { createLiveObjects, isSettled, noteSettled } from './live-objects.ts';
 import { failForRefusals, placeOfItem } from './refusals.ts';
@@ -27,21 +28,35 @@ export interface RunPlan {
 }
 
 /** Plans all parts as one set. It only reads and sends dry runs. Ends the run if the plan can't be written whole. */
-export async function planRun(run: Run, parts: readonly Part[], images: ReadonlyMap<string, string>): Promise<RunPlan> {
+export async function planRun(
+  run: Run,
+  parts: readonly Part[],
+  images: ReadonlyMap<string, string>,
+  jobMemory: JobMemory,
+): Promise<RunPlan> {
   const setting = { run, parts, images, live: createLiveObjects(run) };
-  const releases = new Map<Part, PreparedRelease>();
-  const ofParts = parts.map(async (part) => {
-    if (part.chart === undefined) return itemsOfManifests(setting, part);
-    const { prepared, items } = await itemsOfChart(setting, part, part.chart);
-    releases.set(part, prepared);
-    return items;
-  });
-  const { items, overriding } = await withoutDuplicates((await Promise.all(ofParts)).flat());
+  const ofParts = await Promise.all(
+    parts.map(async (part) => ({
+      part,
+      ...(part.chart
+        ? await itemsOfChart(setting, part, part.chart)
+        : { prepared: undefined, items: await itemsOfManifests(setting, part) }),
+    })),
+  );
+  const releases = new Map(ofParts.flatMap(({ part, prepared }) => (prepared ? [[part, prepared] as const] : [])));
+  const { items, overriding } = await withoutDuplicates(ofParts.flatMap((each) => each.items));
   for (const prepared of releases.values()) await checkOwnership(prepared, items);
   const keys = new Set(items.map(({ ref }) => refKey(ref)));
   for (const key of run.host.settled.keys()) if (!keys.has(key)) run.host.settled.delete(key);
 
-  const [apply, leftovers] = await Promise.all([planChanges(run, items, releases), findLeftovers(run, parts, items)]);
+  // An upgrade creates all objects of its release.
+  const finished = await findFinishedJobs(
+    run,
+    items.filter(({ part }) => releases.get(part)?.isSame !== false),
+    jobMemory,
+  );
+  const wanted = items.filter((item) => !finished.has(item));
+  const [apply, leftovers] = await Promise.all([planChanges(run, wanted, releases), findLeftovers(run, parts, items)]);
   await failForRefusals(apply, items.length);
   await checkOrder(apply, parts);
   const changing = apply.steps.map(({ item }) => item);

@@ -41,12 +41,18 @@ const steadyMs = 2000;
 /** Without any change, the wait looks again after this time, because some causes need time to be certain. */
 const tickMs = 1000;
 
-/** Resolves when all workloads are ready. Ends the run when one can't become so, and at the timeout. */
-export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Promise<void> {
+/** 0: no limit. */
+export const timeoutOf = ({ request }: Run): number => request.timeoutMs ?? usualTimeoutMs;
+
+/**
+ * Resolves when all workloads are ready. Ends the run when one can't become so, and at the timeout.
+ * `onUp` is called when only the steadiness of their containers is left to see.
+ */
+export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun, onUp: () => void): Promise<void> {
   const { signal, outdated = signal, lab } = run;
   const stop = AbortSignal.any([signal, outdated]);
   const targets = targetsOf(plan, written).filter(({ item, least }) => item.role !== 'hook' && least !== undefined);
-  const { timeoutMs = usualTimeoutMs } = run.request;
+  const timeoutMs = timeoutOf(run);
   const watch = new AppWatch(run);
   const deadline = startDeadline(lab.clock, timeoutMs || Infinity);
   const diagnosis = new Diagnosis(run, plan, watch, written.hasChanged ? written.startMs : undefined);
@@ -71,6 +77,7 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
 
       const open = states.filter(({ phase }) => phase !== 'ready');
       const unsteadyMs = Math.max(0, ...states.map((state) => remainingMsOf(run, state, startedAtMs)));
+      if (open.length === 0) onUp();
       if (open.length === 0 && unsteadyMs === 0) return;
       if (stop.aborted) cancelRun();
       if (open.length > 0 && (await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined)))
@@ -103,19 +110,30 @@ export async function watchHooks(
   const settled = Promise.allSettled([writing]);
   const watch = new AppWatch(run);
   const diagnosis = new Diagnosis(run, plan, watch, written.startMs);
+  const timeoutMs = timeoutOf(run);
+  const deadline = startDeadline(run.lab.clock, timeoutMs || Infinity);
+  // What the release is about to replace may be broken. Earlier sources may need a later one.
+  const isReplaced = ({ item }: Target): boolean => {
+    const seen = watch.find(item.ref)?.metadata;
+    const isWritten = item.role === 'hook' || plan.apply.steps.some((step) => step.item === item);
+    return (
+      item.part === part &&
+      isWritten &&
+      seen?.uid === item.live?.metadata.uid &&
+      seen?.generation === item.live?.metadata.generation
+    );
+  };
+  const blamable = targets.filter(({ item }) => item.part === part).map(({ ref }) => ref);
   try {
     for (; !ended.signal.aborted; await watch.next(tickMs, ended.signal)) {
-      const open = targets.flatMap((target) => {
-        const state = observe(target, watch, diagnosis);
-        // A hook of an earlier revision is about to be deleted.
-        const isOld = hooks.includes(target) && state.uids[0] === target.item.live?.metadata.uid;
-        return isOld || state.uids.length === 0 || state.phase === 'ready' ? [] : state;
-      });
-      const blamable = hooks.map(({ ref }) => ref).filter((ref) => open.some((state) => state.ref === ref));
-      if (blamable.length > 0) await diagnosis.check(open, undefined, blamable);
+      const states = targets.filter((target) => !isReplaced(target)).map((target) => observe(target, watch, diagnosis));
+      const open = states.filter(({ uids, phase }) => uids.length > 0 && phase !== 'ready');
+      const isInHook = open.some((state) => hooks.some(({ ref }) => ref === state.ref));
+      if (isInHook) await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined, blamable);
     }
   } finally {
     interrupt.abort();
+    deadline.dispose();
     watch.dispose();
     await settled;
   }

@@ -16,6 +16,8 @@ export interface Evidence {
   readonly progressMs: number | undefined;
   /** True while pods of these namespaces are stopping, which frees their room, ports and volumes. */
   readonly hasStoppingPods: boolean;
+  /** False for a workload that sources which are not written yet may still help. */
+  mayBlame(state: WorkloadState): boolean;
   /** For how long *Why?* has given this reason. */
   ageMsOf(reason: Reason): number;
 }
@@ -38,19 +40,20 @@ const cannotStart =
 /** The workload whose failure is certain, if there is one. */
 export function findCertainBlame(evidence: Evidence): Blame | undefined {
   const blames = evidence.open.map((state) => blameOf(state, evidence.reasons));
-  const final = blames.find(
-    ({ state, reason }) => state.phase === 'failed' || (reason && state.pods.some(isUnstartable)),
-  );
+  const isFinal = ({ state, reason }: Blame): boolean =>
+    state.phase === 'failed' || (reason !== undefined && state.pods.some(isUnstartable));
+  const final = blames.find((blame) => isFinal(blame) && evidence.mayBlame(blame.state));
   if (final !== undefined) return final;
 
   // An API may crash until its database is up, so nothing else counts while a workload is on its way.
-  const stuck = blames.filter((blame) => isStuck(blame, evidence));
+  const stuck = blames.filter((blame) => isFinal(blame) || isStuck(blame, evidence));
   const followsStuck = ({ state }: Blame): boolean => {
     const [, ...causes] = chainOf(state, evidence.reasons);
     return causes.some((cause) => stuck.some((other) => other.state !== state && isAbout(cause, other.state)));
   };
   if (!blames.every((blame) => stuck.includes(blame) || followsStuck(blame))) return undefined;
-  return stuck.find((blame) => !followsStuck(blame)) ?? stuck[0];
+  const blamable = stuck.filter(({ state }) => evidence.mayBlame(state));
+  return blamable.find((blame) => !followsStuck(blame)) ?? blamable[0];
 }
 
 /** What *Why?* says about a workload, certain or not. */

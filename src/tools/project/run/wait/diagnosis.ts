@@ -78,13 +78,14 @@ export class Diagnosis {
       reasons,
       nowMs,
       writeMs: this.writeMs,
+      mayBlame: ({ ref }) => blamable?.includes(ref) ?? true,
       progressMs: ofOthers.length === 0 ? undefined : Math.max(...ofOthers),
       hasStoppingPods: open.some(({ ref }) =>
         this.watch.list(resourceRefs.Pod, ref.namespace).some(({ metadata }) => metadata.deletionTimestamp),
       ),
       ageMsOf: (reason) => nowMs - (this.firstSeenMs.get(keyOfReason(reason)) ?? nowMs),
     });
-    if (certain !== undefined && (blamable?.includes(certain.state.ref) ?? true)) await this.endWith(certain);
+    if (certain !== undefined) await this.endWith(certain);
 
     const blames = open.map((state) => blameOf(state, reasons));
     const likely = blames.find(({ reason }) => reason !== undefined) ?? blames[0];

@@ -1,7 +1,13 @@
 /** The commands that a learner could type for a run's steps, in the request's folder. */
 import { fieldsOf, jsonEqual, objectsOf, textOf } from '../../../../base/index.ts';
-import { hasBuildSuffix } from '../../../../formats/index.ts';
-import { type JsonObject, type ObjectRef, splitApiVersion } from '../../../../kubernetes/api/index.ts';
+import { dockerNameOf, hasBuildSuffix } from '../../../../formats/index.ts';
+import {
+  annotationLastApplied,
+  type JsonObject,
+  type ObjectRef,
+  splitApiVersion,
+} from '../../../../kubernetes/api/index.ts';
+import { specPath } from '../../../../why/index.ts';
 import { mapFields, podTemplateOf } from '../../apply/send/index.ts';
 import { relativePath } from '../../paths.ts';
 import type { Part } from '../plan/part.ts';
@@ -67,32 +73,77 @@ export function applyCommand(
   return ['kubectl', 'apply', ...files, ...flag];
 }
 
-/** Gives a workload its builds. Undefined if it has none, or if its images can't be changed. */
-export function setImageCommand({ ref, body }: RunItem): Command | undefined {
-  const { initContainers, containers } = fieldsOf(podTemplateOf(body), 'spec');
-  const built = [...objectsOf(initContainers), ...objectsOf(containers)].filter(({ image }) =>
-    hasBuildSuffix(textOf(image)),
-  );
-  if (built.length === 0 || !imageKinds.includes(ref.kind)) return undefined;
-  return [
-    'kubectl',
-    'set',
-    'image',
-    typedName(ref),
-    ...built.map(({ name, image }) => `${name}=${image}`),
-    ...namespaceFlag(ref.namespace),
-  ];
+/** The containers of an item that run builds, by the name of their list. */
+function builtContainersOf({
+  body,
+}: RunItem): readonly { readonly list: string; readonly name: string; readonly image: string }[] {
+  const spec = fieldsOf(podTemplateOf(body), 'spec');
+  return ['initContainers', 'containers']
+    .flatMap((list) =>
+      objectsOf(spec[list]).map(({ name, image }) => ({ list, name: textOf(name), image: textOf(image) })),
+    )
+    .filter(({ image }) => hasBuildSuffix(image));
 }
 
-/** True if `setImageCommand` is all that an item needs. */
+/** The builds of an item whose images no command can change, such as a Job or a hook. */
+export const fixedBuildsOf = (item: RunItem): readonly string[] =>
+  item.role === 'manifest' && imageKinds.includes(item.ref.kind)
+    ? []
+    : builtContainersOf(item).map(({ image }) => image);
+
+/** Gives a workload its builds. Undefined if it has none, or if its images can't be changed. */
+export function buildsCommand(item: RunItem, isAfterApply: boolean): Command | undefined {
+  const { ref } = item;
+  const built = builtContainersOf(item);
+  if (built.length === 0 || fixedBuildsOf(item).length > 0) return undefined;
+  const flag = namespaceFlag(ref.namespace);
+  if (
+    !isAfterApply ||
+    !pullsAlways(
+      item,
+      built.map(({ name }) => name),
+    )
+  )
+    return ['kubectl', 'set', 'image', typedName(ref), ...built.map(({ name, image }) => `${name}=${image}`), ...flag];
+
+  // No registry has a build, and `set image` would leave the policy.
+  const spec: Record<string, object[]> = {};
+  for (const { list, name, image } of built)
+    spec[list] = [...(spec[list] ?? []), { name, image, imagePullPolicy: 'IfNotPresent' }];
+  const patch = specPath(ref.kind).reduceRight<object>((inner, key) => ({ [key]: inner }), spec);
+  return ref.kind === 'Pod' ? undefined : ['kubectl', 'patch', typedName(ref), ...flag, '-p', JSON.stringify(patch)];
+}
+
+/** True if the source gives one of these containers the policy Always, which is the default of the tag `latest`. */
+function pullsAlways({ part, ref }: RunItem, names: readonly string[]): boolean {
+  const rendered = part.workloads.findLast(
+    (each) => each['kind'] === ref.kind && fieldsOf(each, 'metadata')['name'] === ref.name,
+  );
+  const { initContainers, containers } = fieldsOf(podTemplateOf(rendered), 'spec');
+  return [...objectsOf(initContainers), ...objectsOf(containers)]
+    .filter(({ name }) => names.includes(textOf(name)))
+    .some(({ image, imagePullPolicy }) =>
+      imagePullPolicy ? imagePullPolicy === 'Always' : dockerNameOf(textOf(image)).endsWith(':latest'),
+    );
+}
+
+/** True if `buildsCommand` is all that an item needs. */
 export function hasOnlyNewBuilds(item: RunItem): boolean {
   const withoutBuilds = (manifest: JsonObject | undefined): unknown =>
-    mapFields(manifest?.['spec'], (key, value) => (key === 'image' && hasBuildSuffix(textOf(value)) ? '' : value));
-  const { applied, body } = item;
+    mapFields(manifest, (key, value) => (key === 'image' && hasBuildSuffix(textOf(value)) ? '' : value));
+  const { applied, body, part } = item;
+  // kubectl completes the metadata of a manifest before it records it.
+  const metadataOf = (manifest: unknown): unknown => {
+    const { [annotationLastApplied]: _, ...annotations } = fieldsOf(manifest, 'metadata', 'annotations');
+    return [fieldsOf(manifest, 'metadata', 'labels'), annotations];
+  };
+  const [before, after] = [fieldsOf(applied, 'spec'), fieldsOf(body, 'spec')];
+  const hasOtherBuilds = !jsonEqual(before, after) && jsonEqual(withoutBuilds(before), withoutBuilds(after));
   return (
-    setImageCommand(item) !== undefined &&
-    !jsonEqual(applied?.['spec'], body['spec']) &&
-    jsonEqual(withoutBuilds(applied), withoutBuilds(body))
+    part.chart === undefined &&
+    hasOtherBuilds &&
+    fixedBuildsOf(item).length === 0 &&
+    jsonEqual(metadataOf(applied), metadataOf(body))
   );
 }
 

@@ -7,32 +7,24 @@ import {
   parseProjectSource,
   type ProjectSource,
 } from '../../../../formats/messages/index.ts';
-import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { isInSolutions } from '../../../kubectl/index.ts';
 import { computerPathOf, mountedSource } from '../../../shared/index.ts';
 import { nameOfPath } from '../../paths.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { Part } from '../plan/part.ts';
-import type { RunItem } from '../plan/run-items.ts';
 import { appliedObjectOf, type Run } from '../run.ts';
 
 /** Tells the lab where the objects came from, as Apply does, unless it knows that already. Never rejects. */
-export async function recordSources(
-  run: Run,
-  plan: RunPlan,
-  parts: ReadonlySet<Part>,
-  written: ReadonlyMap<RunItem, KubernetesObject>,
-): Promise<void> {
+export async function recordSources(run: Run, plan: RunPlan, parts: ReadonlySet<Part>): Promise<void> {
   const { records, stale } = plan.leftovers;
   try {
     const files: AppliedFile[] = [];
     for (const part of parts) {
       const source = await onComputer(run, plan.releases.get(part)?.source ?? part.source);
-      const items = plan.items.filter((item) => item.part === part);
-      const objects = items.map((item) => ({
-        ...appliedObjectOf(item.ref),
-        name: written.get(item)?.metadata.name ?? item.ref.name,
-      }));
+      // An object with a generated name would seem to have left the sources at the next run.
+      const objects = plan.items
+        .filter((item) => item.part === part && item.ref.name !== '')
+        .map(({ ref }) => appliedObjectOf(ref));
       const stored = source && parseProjectSource(source);
       const isKnown = objects.every(
         (object) => JSON.stringify(appliedSourceOf(records, object)) === JSON.stringify(stored),

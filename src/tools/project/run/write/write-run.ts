@@ -13,10 +13,21 @@ import type { ChartState, Part } from '../plan/part.ts';
 import { noteDeployed } from '../plan/render-parts.ts';
 import type { RunItem } from '../plan/run-items.ts';
 import { appliedObjectOf, describeError, type Run, RunEnd } from '../run.ts';
-import { watchHooks, type WrittenRun } from '../wait/await-app.ts';
-import { applyCommand, deleteCommand, hasOnlyNewBuilds, printedName, setImageCommand, shownPath } from './commands.ts';
+import { timeoutOf, watchHooks, type WrittenRun } from '../wait/await-app.ts';
+import {
+  applyCommand,
+  deleteCommand,
+  hasOnlyNewBuilds,
+  printedName,
+  buildsCommand,
+  fixedBuildsOf,
+  shownPath,
+} from './commands.ts';
 import { deleteObjects } from './prune.ts';
 import { recordSources } from './record-sources.ts';
+
+/** Helm's own limit comes a little after the run's, whose end tells the cause. */
+const helmMarginMs = 10_000;
 
 interface Writing extends Pick<WrittenRun, 'objects' | 'startMs'> {
   readonly run: Run;
@@ -40,11 +51,11 @@ export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
       if (part.chart !== undefined && prepared !== undefined)
         await writeChart(writing, part, part.chart, prepared, steps);
       else if (steps.length > 0) await writeSteps(writing, steps, () => announce(writing, part, steps));
-      announceBuilds(run, steps);
+      if (plan.changed.has(part)) announceBuilds(writing, part, steps);
     }
     await deleteObjects(run, plan.leftovers.offered);
   } finally {
-    await recordSources(run, plan, begun, writing.objects);
+    await recordSources(run, plan, begun);
   }
   const { objects, startMs } = writing;
   return { hasChanged: plan.changed.size + plan.leftovers.offered.length > 0, objects, startMs };
@@ -114,12 +125,20 @@ function announce({ run, plan }: Writing, part: Part, steps: readonly Step<RunIt
 }
 
 /** A run writes the builds together with the manifests. By hand, that is a second step. */
-function announceBuilds({ onEvent }: Run, steps: readonly Step<RunItem>[]): void {
-  for (const { item } of steps) {
-    const command = item.role === 'manifest' ? setImageCommand(item) : undefined;
-    if (command === undefined) continue;
-    onEvent({ type: 'step', title: message('Giving {0} the built image', titleOfRef(item.ref)), command });
-    onEvent({ type: 'output', text: `${printedName(item.ref)} image updated\n` });
+function announceBuilds({ run: { onEvent }, plan }: Writing, part: Part, steps: readonly Step<RunItem>[]): void {
+  const written = steps.map(({ item }) => item);
+  // A typed apply takes the builds from all workloads of its source.
+  const isAfterApply = part.chart !== undefined || !written.every(hasOnlyNewBuilds);
+  for (const item of isAfterApply ? plan.items.filter((each) => each.part === part) : written) {
+    const name = titleOfRef(item.ref);
+    const command = buildsCommand(item, isAfterApply);
+    if (command !== undefined) onEvent({ type: 'step', title: message('Giving {0} the built image', name), command });
+    const fixed = fixedBuildsOf(item).join(', ');
+    if (fixed !== '' && written.includes(item))
+      onEvent({
+        type: 'note',
+        text: message('{0} runs {1}. By hand, you would write that into its manifest first.', name, fixed),
+      });
   }
 }
 
@@ -180,9 +199,10 @@ async function writeChart(
   // Helm notes the progress of a revision in this copy.
   const hooks = release.hooks?.map((hook) => ({ ...hook }));
   const stamped = { ...release, hooks, info: { ...release.info, last_deployed: lab.helm(namespace).now() } };
+  const hookMsMax = (timeoutOf(run) || Infinity) + helmMarginMs;
   const command = base === undefined ? 'helm install' : 'helm upgrade';
   await watchHooks(run, plan, writing, part, (signal) =>
-    writeRelease(lab.helm(namespace, command, signal), { ...draft, release: stamped }, forcesConflicts),
+    writeRelease(lab.helm(namespace, command, signal), { ...draft, release: stamped }, forcesConflicts, hookMsMax),
   ).catch((error: unknown) =>
     failWrite(run, own.find(({ role }) => role === 'hook') ?? steps[0]?.item ?? own[0], error),
   );
