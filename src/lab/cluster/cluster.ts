@@ -85,6 +85,8 @@ export interface Cluster {
   startNode(name: string): void;
   /** Removes the image with this long name from all nodes. */
   removeImage(name: string): void;
+  /** Lets the pods that wait for an image look for it now. */
+  retryImages(): void;
   /** Stops every component and leaves no timer, listener or process. The caller closes a store that it has given. */
   stop(): Promise<void>;
 }
@@ -240,6 +242,9 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     stopNode: machines.stop,
     startNode: machines.start,
     removeImage: machines.removeImage,
+    retryImages() {
+      for (const { service } of machines.running().values()) service.kubelet?.retryImages();
+    },
     async stop() {
       isStopping = true;
       await machines.stopAll();

@@ -63,12 +63,13 @@ export async function startLabDocker(options: LabDockerOptions): Promise<LabDock
     });
   };
   const open = async () => {
-    const { clock, removeImage } = await options.cluster;
+    const { clock, removeImage, retryImages } = await options.cluster;
     const opened = await loadEngine({
       ...options,
       onObservation,
       onFailedBuild: (failedBuild) => engines.set([{ object: { ...object, ...(failedBuild && { failedBuild }) } }]),
       onBuildRemoved: removeImage,
+      onImageLoaded: retryImages,
       openFolder: openMachineFolder,
       sleep: (delayMs) => clock.sleep(delayMs),
     });

@@ -27,6 +27,8 @@ export interface EngineOptions {
   onFailedBuild?(build: FailedBuild | undefined): void;
   /** Called with the long name of a build of *Run in the Lab* that the nodes must forget. */
   onBuildRemoved?(name: string): void;
+  /** Called when the user has loaded an image into the nodes. */
+  onImageLoaded?(): void;
   log(line: string): void;
 }
 

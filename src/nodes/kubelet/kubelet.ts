@@ -122,6 +122,8 @@ export interface Kubelet extends Disposable {
   forcePressures(pressures: readonly Pressure[]): void;
   /** Writes the Node's status now, if it has changed. */
   reportStatus(): void;
+  /** Says that an image was loaded into the node, so that no container waits for the end of its back-off. */
+  retryImages(): void;
   /** Replaces the components that are shown as pods. */
   setStaticPods(pods: readonly StaticPod[]): void;
   /** Replaces the pods of the node's manifests. */
@@ -261,6 +263,9 @@ export function startKubelet(options: KubeletOptions): Kubelet {
       if (!store.isDisposed) eviction.force(pressures);
     },
     reportStatus: () => nodeManager.reportSoon(),
+    retryImages() {
+      for (const driver of allDrivers()) driver.input({ type: 'imageLoaded' });
+    },
     setStaticPods: (wanted) => statics.setComponents(wanted),
     setFilePods(wanted) {
       if (!store.isDisposed) statics.setFilePods(wanted);

@@ -4,6 +4,7 @@ import type { Pod } from '../../../src/kubernetes/api/index.ts';
 import type { ImageService } from '../../../src/nodes/containers/index.ts';
 import { createImageManager } from '../../../src/nodes/kubelet/image-manager.ts';
 import type { Clock } from '../../../src/platform/index.ts';
+import { Harness } from './harness.ts';
 
 it('looks for an image that is only in Docker every 10 s, while its pulls back off', async () => {
   let nowMs = 0;
@@ -24,4 +25,18 @@ it('looks for an image that is only in Docker every 10 s, while its pulls back o
     nowMs = nextMs;
   }
   expect(pullSeconds).toEqual([0, 10, 30, 70, 150]);
+});
+
+it('starts a container at once if its image is loaded during a long back-off', async () => {
+  const lab = await new Harness().start();
+  await lab.bind('shop', { containers: [{ name: 'c', image: 'shop:1', imagePullPolicy: 'IfNotPresent' }] });
+  await lab.advance(80_000);
+  expect(lab.states('shop')['c']).toMatch('waiting ImagePullBackOff');
+
+  lab.runtime.registry.add('shop:1');
+  await lab.runtime.pullImage('shop:1');
+  lab.kubelet.retryImages();
+  await lab.advance(1000);
+  expect(lab.states('shop')).toEqual({ c: 'running' });
+  lab.kubelet.dispose();
 });

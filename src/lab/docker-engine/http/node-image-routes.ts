@@ -29,7 +29,8 @@ export async function loadIfRequested(
   for (const reference of references) await loadIntoNodes(engine, reference);
 }
 
-async function loadIntoNodes({ images }: Engine, { name }: ImageReference): Promise<void> {
+async function loadIntoNodes({ images, around }: Engine, { name }: ImageReference): Promise<void> {
   const { id } = images.get(name);
   await images.setOnNodes(name, id);
+  around.onImageLoaded?.();
 }

@@ -33,6 +33,8 @@ export type PodInput =
   | { readonly type: 'heldBack'; readonly container: string; readonly message: string }
   /** Programs that had to wait may run now. */
   | { readonly type: 'trustChanged' }
+  /** The user has loaded an image into the node. */
+  | { readonly type: 'imageLoaded' }
   /** A stop failed, or the container had already ended. */
   | { readonly type: 'stopped'; readonly container: string }
   /** Its PID 1 has no handler for the stop signal. */

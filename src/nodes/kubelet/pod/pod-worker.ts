@@ -7,6 +7,8 @@ import { buildPodStatus } from './pod-status.ts';
 import { recoverContainers } from './recover.ts';
 import { describeResize, needsRestart, resizedContainers } from './resize.ts';
 
+const lacksImage: ReadonlySet<string> = new Set(['ErrImagePull', 'ImagePullBackOff', 'ErrImageNeverPull']);
+
 type Stage = 'syncing' | 'terminating' | 'stoppingSandbox' | 'finished';
 
 export interface PodWorkerOptions {
@@ -148,6 +150,11 @@ export class PodWorker {
         return this.resize(input.deferral);
       case 'trustChanged':
         for (const container of this.containers.all) container.isHeldBack = false;
+        return;
+      case 'imageLoaded':
+        for (const container of this.containers.all)
+          if (container.phase.type === 'waiting' && lacksImage.has(container.phase.reason ?? ''))
+            container.retryAtMs = undefined;
         return;
       case 'woken':
         this.wakeAtMs = undefined;
