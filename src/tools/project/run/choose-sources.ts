@@ -245,7 +245,7 @@ function nothingToRun(choosing: Choosing, start: string): Message {
     return message(
       '{0} is for Docker Compose. Start it with “{1}” in the lab’s terminal. To run the app in the cluster, write manifests for it.',
       shown(choosing, compose.file),
-      `docker compose -f ${shown(choosing, compose.file)} up`,
+      `docker compose -f ${relativePath(paths, choosing.machine.workingFolder, compose.file)} up`,
     );
   return message('Found no manifests, kustomization, chart or Dockerfile for {0}.', shown(choosing, start));
 }

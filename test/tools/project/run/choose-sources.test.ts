@@ -58,6 +58,12 @@ describe('the first run', () => {
       expect(lines).toEqual(['[ ] k8s/overlays/prod', 'cancelled']);
   });
 
+  it('takes overlays/test for an environment, and not for a test', async () => {
+    const { at, type } = await createWorkspace(notes);
+    renameSync(at('k8s/overlays/prod'), at('k8s/overlays/test'));
+    expect(await type('k8s')).toContain('[ ] k8s/overlays/test');
+  });
+
   it('preselects a target, or else what runs in the lab, with its release name and namespace', async () => {
     const { at, click, live, user } = await createWorkspace(notes);
     user.pick = () => undefined;
@@ -118,6 +124,7 @@ describe('the first run', () => {
       'deploy/local/shop.yaml': deployment('shop'),
       'deploy/production/shop.yaml': deployment('shop'),
       'manifests/install.yaml': deployment('all-in-one', 'ghcr.io/team/shop:1'),
+      'mesh-manifests/gateway.yaml': 'apiVersion: networking.istio.io/v1\nkind: Gateway\n',
       'examples/basic/pod.yaml': deployment('demo'),
       'test/fixtures/pod.yaml': deployment('fixture'),
       'charts/common/Chart.yaml': 'apiVersion: v2\nname: common\ntype: library\nversion: 1.0.0\n',
@@ -127,6 +134,7 @@ describe('the first run', () => {
       '[x] deploy/local/shop.yaml',
       '[ ] deploy/production/shop.yaml',
       '[ ] manifests/install.yaml',
+      '[ ] mesh-manifests/gateway.yaml',
       '[ ] examples/basic/pod.yaml',
     ]);
   });

@@ -1,7 +1,9 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { loadApiSchema } from '../../../../src/editor/language/schema/api-schema.ts';
 import { describe, expect, it } from 'vitest';
 import { readPortHints } from '../../../../src/tools/project/run/sources/exposed-ports.ts';
-import { validNameOf } from '../../../../src/tools/project/run/sources/starter-manifests.ts';
+import { starterManifests, validNameOf } from '../../../../src/tools/project/run/sources/starter-manifests.ts';
+import { problems } from '../../../editor/language/check.ts';
 import { createWorkspace, deployment } from './choice-fixture.ts';
 
 const dockerfile = 'FROM node:22\nEXPOSE 3000\n';
@@ -84,6 +86,18 @@ describe('a Dockerfile without manifests', () => {
     expect(readFileSync(at('shop/k8s/shop.yaml'), 'utf8')).toBe('# my notes\n');
   });
 
+  it('gets none while it has a mistake, such as a pasted no-break space', async () => {
+    const { at, type } = await createWorkspace({ Dockerfile: 'FROM node\nEXPOSE\u00a03000\n' });
+    await expect(type('--write-manifests')).rejects.toThrow(
+      'Dockerfile has a mistake: dockerfile parse error on line 2',
+    );
+    expect(existsSync(at('k8s'))).toBe(false);
+  });
+
+  it('gets manifests in which the editor finds nothing', () => {
+    expect(problems(starterManifests('my-app', 'my-app:dev', 3000), loadApiSchema())).toEqual([]);
+  });
+
   it('is one of several', async () => {
     const { type } = await createWorkspace({ 'api/Dockerfile': dockerfile, 'web/Dockerfile': dockerfile });
     expect((await type('--write-manifests'))[0]).toMatch(
@@ -123,5 +137,4 @@ it.each([
   ['ARG P=81\nFROM node\nARG P\nENV PORT ${P}\nEXPOSE $PORT', [81], 81],
   ['FROM node AS dev\nEXPOSE 9229\nFROM node AS base\nEXPOSE 80\nFROM base\nEXPOSE 443', [80, 443], 80],
   ['FROM node\n# EXPOSE 1\nRUN cat <<END\nEXPOSE 2\nEND\nENV PORT=82', [], 82],
-  ['FROM node\nEXPOS 80', [], undefined],
 ])('reads the ports of %j', (text, exposed, suggested) => expect(readPortHints(text)).toEqual({ exposed, suggested }));

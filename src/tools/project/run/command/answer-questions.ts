@@ -1,7 +1,7 @@
 import { decodeText, type Disposable, type Message, message, say } from '../../../../base/index.ts';
 import type { ProjectSource, RunQuestion } from '../../../../formats/messages/index.ts';
 import { flag, type Machine, type ParsedArguments } from '../../../shared/index.ts';
-import { relativePath } from '../../paths.ts';
+import { isInFolder, relativePath } from '../../paths.ts';
 import { commandLine, type RunPrinter } from './print-run.ts';
 
 /** The flags that answer a run's questions. Each choice names its own. */
@@ -70,7 +70,7 @@ export function createAnswerer(
   }
 
   async function askSources({ found, chosen }: Sources): Promise<readonly ProjectSource[] | undefined> {
-    const typed = found.map((source) => commandLine(argumentsOf(machine, source)));
+    const typed = found.map((source) => commandLine(argumentsOf(machine, source, found)));
     if (!canAsk) {
       const commands = typed.map((words) => message('{0}', `drydock run ${words}`));
       return printer
@@ -135,11 +135,13 @@ const indented = (lines: readonly Message[]): readonly Message[] => lines.map((l
 const numbered = (lines: readonly Message[]): readonly Message[] =>
   lines.map((line, at) => message('{0} {1}', `  ${at + 1})`, line));
 
-/** The arguments of `drydock run` that name a source. */
-function argumentsOf({ files }: Machine, source: ProjectSource): readonly string[] {
+/** The arguments of `drydock run` that name a source. A folder that holds others too would stand for them all. */
+function argumentsOf({ files }: Machine, source: ProjectSource, all: readonly ProjectSource[]): readonly string[] {
   const shown = (path: string): string => relativePath(files, files.resolve('.'), path);
   const namespace = source.namespace === undefined ? [] : ['-n', source.namespace];
-  if (source.type === 'manifests' && source.files.length === 1) return [...source.files.map(shown), ...namespace];
+  const holdsOthers = all.some((other) => other !== source && isInFolder(files, source.folder, other.folder));
+  if (source.type === 'manifests' && (source.files.length === 1 || holdsOthers))
+    return [...source.files.map(shown), ...namespace];
   if (source.type !== 'chart') return [shown(source.folder), ...namespace];
   return [
     `${source.release}=${shown(source.folder)}`,

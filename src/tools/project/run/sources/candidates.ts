@@ -35,7 +35,7 @@ function candidatesIn(listed: ProjectFiles, folder: string): readonly ProjectSou
   const found = [...manifestSetsIn(listed, folder), ...rendered];
   const withPurpose = (...purposes: readonly (string | undefined)[]): readonly ProjectSource[] =>
     found.filter((each) => purposes.includes(purposeOfSource(listed, folder, each)));
-  return [...withPurpose(undefined, 'production'), ...withPurpose('example')];
+  return [...withPurpose(undefined, 'elsewhere'), ...withPurpose('example')];
 }
 
 /** The sources of the app that a file or folder belongs to. */

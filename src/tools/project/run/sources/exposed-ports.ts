@@ -1,4 +1,4 @@
-import { DockerfileError, type Instruction, pairWordsOf, parseDockerfile, wordsOf } from '../../../../formats/index.ts';
+import { type Instruction, pairWordsOf, parseDockerfile, wordsOf } from '../../../../formats/index.ts';
 import { nameOfPath } from '../../paths.ts';
 
 /** What a Dockerfile tells about the port of its app. */
@@ -22,17 +22,12 @@ const servesPort80 = /^(nginx|httpd|caddy)([:@]|$)/;
 export const isPort = (port: unknown): port is number =>
   Number.isInteger(port) && Number(port) >= 1 && Number(port) <= 65_535;
 
-/** A Dockerfile with a mistake tells nothing. Its build reports the line. */
+/** Throws DockerfileError. */
 export function readPortHints(text: string): PortHints {
-  try {
-    const { image, variables, ports } = lastStageOf(parseDockerfile(text.replaceAll('\r\n', '\n')));
-    const exposed = [...ports];
-    const usual = servesPort80.test(nameOfPath(image)) ? 80 : undefined;
-    return { exposed, suggested: [Number(variables.get('PORT')), ...exposed, usual].find(isPort) };
-  } catch (error) {
-    if (error instanceof DockerfileError) return { exposed: [], suggested: undefined };
-    throw error;
-  }
+  const { image, variables, ports } = lastStageOf(parseDockerfile(text.replaceAll('\r\n', '\n')));
+  const exposed = [...ports];
+  const usual = servesPort80.test(nameOfPath(image)) ? 80 : undefined;
+  return { exposed, suggested: [Number(variables.get('PORT')), ...exposed, usual].find(isPort) };
 }
 
 function lastStageOf(instructions: readonly Instruction[]): Stage {

@@ -79,7 +79,9 @@ function preselect(listed: ProjectFiles, evidence: Evidence): readonly SourceFac
   for (const rank of known) take(rank);
   const isOfThisApp = ({ source }: SourceFacts): boolean => isSamePath(appFolderOf(listed, source.folder), folder);
   const hasOneApp = new Set(usual.map(({ source }) => source.folder)).size === 1;
-  for (const rank of guessed) take(hasOneApp ? rank : rank.filter(isOfThisApp));
+  // Manifests without a workload are often extras, such as those for a service mesh.
+  const mayRun = ({ workloads, hasFailed }: SourceFacts): boolean => workloads.length > 0 || hasFailed;
+  for (const rank of guessed) take(hasOneApp ? rank : rank.filter(isOfThisApp).filter(mayRun));
   return chosen;
 }
 

@@ -4,6 +4,7 @@ import type { ProjectFiles } from '../../project-files.ts';
 
 const toolFolderName = /(^|[._-])(charts?|helm|kustomize|overlays|deployments?|infra)($|[._-])/i;
 const testName = /^_*(tests?|testdata|testing|e2e|fixtures?|hack|ci)_*$/i;
+const environmentName = /^(test|testing|e2e|ci)$/i;
 const exampleName = /^_*(examples?|samples?|docs?|contrib)$|[._-](example|sample)\.(ya?ml|json)$/i;
 const productionName = /(^|[._-])(prod|prd|production)($|[._-])/i;
 
@@ -32,14 +33,22 @@ export function appFolderOf(listed: ProjectFiles, folder: string): string {
 export const buildFolderOf = (listed: ProjectFiles, appFolder: string): string =>
   foldersUpToRoot(listed, appFolder).find((each) => hasDockerfile(listed, each)) ?? appFolder;
 
-/** What the names on the way from a folder down to a path say about its purpose. */
+/**
+ * What the names on the way from a folder down to a path say about its purpose. `elsewhere` is another environment than
+ * a laptop: production, or one such as `overlays/test`.
+ */
 export function purposeOf(
-  { paths }: ProjectFiles,
+  listed: ProjectFiles,
   folder: string,
   path: string,
-): 'test' | 'example' | 'production' | undefined {
-  const names = namesBelow(paths, folder, path) ?? [];
-  if (names.some((name) => testName.test(name))) return 'test';
+): 'test' | 'example' | 'elsewhere' | undefined {
+  const names = namesBelow(listed.paths, folder, path) ?? [];
+  const testAt = names.findIndex((name) => testName.test(name));
+  if (testAt >= 0) {
+    const parent = listed.paths.join(folder, ...names.slice(0, testAt));
+    const isEnvironment = environmentName.test(names[testAt] ?? '') && deploymentFolderOf(listed, parent) !== undefined;
+    return isEnvironment ? 'elsewhere' : 'test';
+  }
   if (names.some((name) => exampleName.test(name))) return 'example';
-  return names.some((name) => productionName.test(name)) ? 'production' : undefined;
+  return names.some((name) => productionName.test(name)) ? 'elsewhere' : undefined;
 }

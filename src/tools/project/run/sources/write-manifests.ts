@@ -1,9 +1,10 @@
 import { message, MessageError } from '../../../../base/index.ts';
+import { DockerfileError } from '../../../../formats/index.ts';
 import { guessPairs } from '../../images/index.ts';
 import { isInFolder, isSamePath, nameOfPath, relativePath } from '../../paths.ts';
 import type { ProjectFile, ProjectFiles } from '../../project-files.ts';
 import type { Choosing } from './choosing.ts';
-import { isPort, readPortHints } from './exposed-ports.ts';
+import { isPort, type PortHints, readPortHints } from './exposed-ports.ts';
 import { isDeploymentFolder } from './project-folders.ts';
 import { starterManifests, validNameOf } from './starter-manifests.ts';
 
@@ -59,8 +60,9 @@ async function askToWrite(choosing: Choosing, dockerfiles: readonly ProjectFile[
   return typeof index === 'number' ? dockerfiles[index] : undefined;
 }
 
-async function findPort({ ask, listed, request }: Choosing, { file, text }: ProjectFile): Promise<number | undefined> {
-  const { exposed, suggested } = readPortHints(text);
+async function findPort({ ask, listed, request }: Choosing, dockerfile: ProjectFile): Promise<number | undefined> {
+  const { file } = dockerfile;
+  const { exposed, suggested } = portHintsOf(listed, dockerfile);
   const known = request.given?.port ?? (exposed.length === 1 ? exposed[0] : undefined);
   if (known !== undefined) return known;
   const answer = await ask({
@@ -78,6 +80,15 @@ async function findPort({ ask, listed, request }: Choosing, { file, text }: Proj
   });
   if (answer === undefined || isPort(answer)) return answer;
   throw new MessageError(message('A port is a number from 1 to 65535.'));
+}
+
+function portHintsOf(listed: ProjectFiles, { file, text }: ProjectFile): PortHints {
+  try {
+    return readPortHints(text);
+  } catch (error) {
+    if (!(error instanceof DockerfileError)) throw error;
+    throw new MessageError(message('{0} has a mistake: {1}', shown(listed, file), error.message));
+  }
 }
 
 /** A Dockerfile in `docker/` or `deploy/` is for the app above that folder. */
