@@ -25,6 +25,7 @@ export {
 export * from './manifest-field.ts';
 export * from './manifest-order.ts';
 export * from './with-changes.ts';
+export * from './with-dockerfile.ts';
 export { usualPortOf } from './listening-port.ts';
 export { awaitsInit, brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { repairTitle } from './node-repairs.ts';

@@ -131,12 +131,26 @@ export type Fix =
       readonly title: Message;
     }
   | {
+      /** *Run in the Lab*, begun at this file or folder. */
+      readonly kind: 'run';
+      readonly title: Message;
+      readonly start: string;
+    }
+  | {
       /** Applies the object's file to a real cluster on the user's computer, because the lab can't run the image. */
       readonly kind: 'realCluster';
       readonly title: Message;
       readonly object: ObjectRef;
       readonly image: string;
     };
+
+/** An image that a pod of the lab lacks. */
+export interface MissingImage {
+  readonly image: string;
+  readonly pullPolicy: string | undefined;
+  /** misspelled: the lab has one with nearly that name. notPulled: the pod may not pull it. */
+  readonly state: 'unknown' | 'misspelled' | 'notPulled' | 'onlyInDocker' | 'placeholder';
+}
 
 /** Why an object is not as it should be. */
 export interface Reason {
@@ -191,6 +205,8 @@ export interface Reason {
   readonly proof?: Proof;
   /** The field that its cause blames, if no button leads to one. The last step sets it. */
   readonly blamed?: ManifestField;
+  /** Set if the user's project may build the image. Whoever finds its Dockerfile calls `withDockerfile`. */
+  readonly missingImage?: MissingImage;
   /** At most three; the first is the main one, and the third is shown as a link. */
   readonly fixes: readonly Fix[];
 }
@@ -204,7 +220,7 @@ export type FinishedReason = Reason & { readonly [finished]: true };
 export type Diagnosis = Pick<Reason, 'id' | 'sentence' | 'more' | 'next' | 'short' | 'proof'>;
 
 /** A diagnosis with its ways out. */
-export type Explanation = Diagnosis & Pick<Reason, 'fixes'>;
+export type Explanation = Diagnosis & Pick<Reason, 'fixes' | 'missingImage'>;
 
 /** True if a reason counts as a problem. */
 export const isProblem = ({ health, cause }: Reason): boolean => health !== 'none' && cause === undefined;

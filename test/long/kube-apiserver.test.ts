@@ -59,7 +59,7 @@ describe.skipIf(kubernetes === undefined)(
       });
       const { chosen, session, warnings } = await choose();
       const nothing = { reasons: [], clear: () => undefined, onDidChange: new Emitter<void>().event } as never;
-      const reasons = createReasons(chosen, nothing, nothing, async () => undefined);
+      const reasons = createReasons(chosen, nothing, nothing, nothing, async () => undefined);
       onTestFinished(() => reasons.dispose());
       await expect
         .poll(() => reasons.current.map(({ object, id }) => `${object.kind} ${id.split('-')[0]}`).sort(), patient)

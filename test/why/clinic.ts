@@ -127,7 +127,7 @@ function tellFix(fix: Fix): string {
   if (fix.kind === 'realCluster') return `${title} ${fix.object.kind} ${fix.object.name}`;
   if (fix.kind === 'trust' || fix.kind === 'repair' || fix.kind === 'refused' || fix.kind === 'application')
     return title;
-  if (fix.kind === 'restoreNodes') return title;
+  if (fix.kind === 'restoreNodes' || fix.kind === 'run') return title;
   if (fix.kind === 'endFaults') return `${title} ends ${fix.names.join(', ')}`;
   if (fix.kind === 'create') return `${title} ${JSON.stringify(fix.manifest)}`;
   if (fix.kind === 'open')

@@ -125,7 +125,7 @@ type LeakingExports<Module> = { [Name in keyof Module]: true extends Leaks<Modul
 // The compiler runs this test. Those that it names only give back the reasons that they get.
 it('exports no way to a reason that has not passed the last step', () => {
   expectTypeOf<LeakingExports<typeof why>>().toEqualTypeOf<
-    'causeChain' | 'causesFirst' | 'withExplainingInput' | 'withExplainingNotes' | 'withoutFactsIn'
+    'causeChain' | 'causesFirst' | 'withDockerfile' | 'withExplainingInput' | 'withExplainingNotes' | 'withoutFactsIn'
   >();
   expectTypeOf<LeakingExports<typeof keeper>>().toBeNever();
   expectTypeOf<LeakingExports<typeof import('../../src/why/docker/request.ts')>>().toEqualTypeOf<'dockerPath'>();

@@ -176,7 +176,7 @@ function createActions(core: Core) {
   );
   const practiceStore = keep(createPracticeStore(globalStateOf(core.context)));
   const places = keep(createManifestPlaces(core));
-  const reasons: Reasons = createReasons(chosen, planes, refused, async (fix) =>
+  const reasons: Reasons = createReasons(chosen, planes, refused, core.language, async (fix) =>
     applyFix(
       await chosen.start(),
       {

@@ -1,5 +1,6 @@
 export { withTexts } from './edited-files.ts';
 export { foldersUpToRoot, manifestsAround, sourcesIn, sourcesOfFile } from './find-sources.ts';
+export { findRoot } from './run/sources/find-root.ts';
 export { ownObjects, releaseSelector, releasesOf } from './live-candidates.ts';
 export { indexOfLive, type LiveOrigin, originOfLiveField } from './live-origin.ts';
 export { listNearbyFiles, rootAround } from './nearby-files.ts';

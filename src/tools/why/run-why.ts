@@ -55,6 +55,7 @@ import {
 } from './hidden-paths.ts';
 import { noCauseMessages, recentFailures } from './no-cause.ts';
 import { findReasonsAbout, withCauses } from './object-reasons.ts';
+import { withDockerfiles } from './own-dockerfiles.ts';
 import { withOrigins } from './origins.ts';
 import { otherNamespacesWithProblems } from './other-namespaces.ts';
 import { findOwnRefusals } from './own-refusals.ts';
@@ -133,7 +134,8 @@ export async function explain(
     const renderings = createAppliedRenderings(kubectl);
     const look = async (asked: Question) => {
       const found = await findInScope(kubectl, snapshot, asked);
-      const reasons = await withOrigins(kubectl, renderings, await withAppliedInputs(kubectl, renderings, found));
+      const traced = await withOrigins(kubectl, renderings, await withAppliedInputs(kubectl, renderings, found));
+      const reasons = await withDockerfiles(machine, renderings, traced);
       return withoutHiddenFacts({ ...found, reasons }, hiddenNamespacesIn(machine.environment));
     };
     try {

@@ -6,6 +6,7 @@ import { openLog } from '../fixes.ts';
 import { podAdvice } from '../pod-advice.ts';
 import { sourceOf } from '../pod-source.ts';
 import type { Diagnosis, Fix, Reason } from '../reason.ts';
+import { missingImageOf } from '../rules/own-image.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
 import { lacksProgram, needs, placeholderDiagnosis, quotesRefusal } from './diagnosis.ts';
 
@@ -35,7 +36,10 @@ export function servesPort({ pod, container, program }: PodPlaceholder, port: nu
 
 /** A note about a placeholder, or a warning if something needs it. */
 export function placeholderReason(placeholder: PodPlaceholder, view: HealthView, need?: Message): Reason {
-  const note = noteWithWayOut(placeholder, placeholderDiagnosis(placeholder.program, need), view);
+  const note = {
+    ...noteWithWayOut(placeholder, placeholderDiagnosis(placeholder.program, need), view),
+    ...missingImageOf(placeholder.container, 'placeholder'),
+  };
   return need === undefined ? note : asWarning(note);
 }
 

@@ -27,7 +27,8 @@ import type { Explanation, Fix, Proof, Reason } from '../reason.ts';
 import { type Rule, stateRule } from '../rule.ts';
 import { similarImage } from '../similar-images.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
-import { explainOwnImage, policyField } from './own-image.ts';
+import { buildAdvice } from './build-advice.ts';
+import { explainOwnImage, missingImageOf } from './own-image.ts';
 
 /** The reasons of a waiting container whose image can't be fetched. */
 export const waitsForImage: ReadonlySet<string> = new Set([
@@ -79,6 +80,7 @@ export const imageRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
             `minikube image load ${image}`,
           ),
       short: message('image not on node'),
+      ...(!view.isOtherCluster && missingImageOf(container.spec, 'notPulled')),
       fixes: changeField(message('Let it pull the image'), source?.ref, pullPolicy, 'IfNotPresent'),
     };
   const secret =
@@ -224,6 +226,7 @@ function missingImage(
       ...(!hasOtherTags && { more: adviceFor(name, tag, container.spec.imagePullPolicy) }),
       short: message('image not in this lab'),
       ...(proof && { proof }),
+      ...missingImageOf(container.spec, hasOtherTags ? 'misspelled' : 'unknown'),
       fixes: hasOtherTags ? open : [...runPlaceholder, runOnRealCluster, ...open],
     };
   }
@@ -240,6 +243,7 @@ function missingImage(
     more: message('Did you mean {0}?', meant),
     short: message('no such image'),
     proof: wrongField('image', image, meant),
+    ...missingImageOf(container.spec, 'misspelled'),
     fixes: [
       ...changeTo(meant, source?.ref, field),
       ...(isTypo ? open : [runOnRealCluster]),
@@ -253,24 +257,7 @@ function adviceFor(name: string, tag: string, pullPolicy: string | undefined): M
   if (alternative !== undefined) return alternative;
   const similar = similarImage(name);
   if (similar !== undefined) return message('It has {0}, which serves a similar purpose.', similar);
-  // Nobody may push to a name without an owner.
-  const hasOwner = /^(?!(?:docker\.io\/)?library\/|docker\.io\/[^/]+$).+\//.test(name);
-  const own = tag === '' ? name : `${name}:${tag}`;
-  // Docker Hub takes a push only from the owner. A first part with a dot or a port is another registry.
-  const [owner = ''] = own.replace(/^docker\.io\//, '').split('/');
-  const login = /[.:]|^localhost$/.test(owner) ? [] : [`docker login -u ${owner}`];
-  const delivery = hasOwner ? [...login, `docker push ${own}`] : [`minikube image load ${own}`];
-  const commands = [`docker build -t ${own} .`, ...delivery].map((line) => `“${line}”`).join(', ');
-  return !hasOwner && pullPolicy === 'Always'
-    ? message(
-        'If it is yours, build it under that name: {0}. The pod also needs {1}. If it is a public image, use a real cluster or run a placeholder.',
-        commands,
-        policyField,
-      )
-    : message(
-        'If it is yours, build it under that name: {0}. If it is a public image, use a real cluster or run a placeholder.',
-        commands,
-      );
+  return buildAdvice(tag === '' ? name : `${name}:${tag}`, pullPolicy, '.');
 }
 
 /** The lab's registry lists its images. */

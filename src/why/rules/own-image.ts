@@ -1,13 +1,20 @@
 import { type Message, message } from '../../base/index.ts';
 import { type OwnImage, parseImageReference } from '../../formats/index.ts';
+import type { Container } from '../../kubernetes/api/index.ts';
 import { type ContainerWithStatus, fieldIn } from '../containers-of.ts';
 import { openSource } from '../fixes.ts';
 import type { PodSource } from '../pod-source.ts';
 import { wrongField } from '../proofs.ts';
-import type { Explanation, Fix } from '../reason.ts';
+import type { Explanation, Fix, MissingImage } from '../reason.ts';
 
 /** Lets a pod use an image that was loaded into its node. */
 export const policyField = 'imagePullPolicy: IfNotPresent';
+
+/** Declares in a reason that a Dockerfile of the user may build a container's image. */
+export const missingImageOf = (
+  { image = '', imagePullPolicy }: Container,
+  state: MissingImage['state'],
+): { readonly missingImage: MissingImage } => ({ missingImage: { image, pullPolicy: imagePullPolicy, state } });
 
 /** A missing image that the user has under nearly that name, or only in Docker. */
 export function explainOwnImage(
@@ -46,6 +53,7 @@ export function explainOwnImage(
         ? message('Bring it to the nodes with “{0}”. The pod also needs {1}.', command, policyField)
         : message('Bring it to the nodes with “{0}”.', command),
       short: message('image not on node'),
+      ...missingImageOf(container.spec, 'onlyInDocker'),
       fixes,
     };
   const lacksTag = wanted.repository === meant.repository && !/:[^/]*$/.test(image);

@@ -89,6 +89,7 @@ function notReady(service: Service, cause: Reason | undefined): Reason | undefin
     more: cause.sentence,
     short: message('no pod is ready'),
     ...(cause.proof === undefined ? {} : { proof: cause.proof }),
+    ...(cause.missingImage && { missingImage: cause.missingImage }),
     fixes: cause.fixes,
     cause: cause.object,
   };

@@ -283,3 +283,37 @@ patches:
     ## "
   `);
 });
+
+it.concurrent('leads from a missing image or its placeholder to its Dockerfile, and in a lesson only to its folder', async () => {
+  const { edit, run, why, origins } = await createProject('built', {
+    'k8s/web.yaml': deployment('shop-api:dev'),
+    'api/Dockerfile': 'FROM busybox\n',
+  });
+  await run('kubectl apply -f k8s');
+  await run('kubectl expose deployment web --port=80');
+  await origins('No pod behind this Service is ready');
+  const byHand = '“docker build -t shop-api:dev api”, “minikube image load shop-api:dev”.';
+  const advice = 'api/Dockerfile builds it. Choose “Run in the Lab”, or type “drydock run api/Dockerfile”.';
+  const text = await why();
+  for (const line of [advice, `To do it by hand: ${byHand}`, 'The editor offers: Run in the Lab | Open manifest'])
+    expect(text).toContain(`  ${line}\n`);
+  expect(text).not.toMatch(/placeholder|real cluster/);
+  const inLesson = await why([], { DRYDOCK_LESSON_TASK: '{}' });
+  expect(inLesson).toContain(byHand);
+  expect(inLesson).not.toMatch(/Run in the Lab|drydock run/);
+
+  edit('k8s/web.yaml', 'shop-api', 'lab.drydock.dev/placeholder/shop-api');
+  await run('kubectl apply -f k8s');
+  await origins('This is only a placeholder for the image shop-api:dev.');
+  expect(await why()).toContain(advice);
+});
+
+it.concurrent('does not take a misspelled image for that of the only Dockerfile', async () => {
+  const { run, why, origins } = await createProject('typo', {
+    'web.yaml': deployment('ngnix'),
+    Dockerfile: 'FROM busybox\n',
+  });
+  await run('kubectl apply -f web.yaml');
+  await origins('Did you mean nginx?');
+  expect(await why()).not.toContain('Dockerfile');
+});

@@ -1,36 +1,17 @@
-import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { sayError } from '../../../../base/index.ts';
-import { type ListedDisk, listProjectFiles, type ProjectFiles } from '../../../../tools/project/index.ts';
+import { listProjectFiles, type ProjectFiles } from '../../../../tools/project/index.ts';
 import { isOfLesson } from '../../editing/documents/file-namespace.ts';
 import { t } from '../../ui/l10n.ts';
+import { listedDisk } from '../../ui/listed-disk.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { showWarning } from '../../ui/notifications.ts';
 
-/** The tools' own files block, which the extension host must not. */
-const disk: ListedDisk = {
-  join: path.join,
-  resolve: path.resolve,
-  list: async (folder) => (await readdir(folder)).sort(),
-  read: (file) => readFile(file),
-  linkTarget: (file) => readlink(file).catch(() => undefined),
-  stat: (file) =>
-    lstat(file).then(
-      (facts) => ({
-        isFolder: facts.isDirectory(),
-        sizeBytes: facts.size,
-        mode: facts.mode,
-        modifiedMs: facts.mtimeMs,
-      }),
-      () => undefined,
-    ),
-};
-
 /** Lists an open folder without its lessons. Of a huge folder it lists nothing, and says so. */
 export async function listOpenFolder(root: string, wanted: string): Promise<ProjectFiles> {
-  const nothing: ProjectFiles = { paths: disk, root, files: [] };
-  if ((await disk.stat(path.join(root, 'lesson.yaml'))) !== undefined) return nothing;
-  return listProjectFiles(disk, root, { wanted, isLeftOut: isInLesson }).catch((error: unknown) => {
+  const nothing: ProjectFiles = { paths: listedDisk, root, files: [] };
+  if ((await listedDisk.stat(path.join(root, 'lesson.yaml'))) !== undefined) return nothing;
+  return listProjectFiles(listedDisk, root, { wanted, isLeftOut: isInLesson }).catch((error: unknown) => {
     void showWarning(sayError(error, t));
     return nothing;
   });

@@ -83,6 +83,8 @@ export async function applyFix(session: ClusterSession, tools: FixTools, fix: Fi
       return vscode.commands.executeCommand(applicationFixes[fix.what], { ref: fix.object });
     case 'trust':
       return void (await vscode.commands.executeCommand('drydock.trustLab'));
+    case 'run':
+      return vscode.commands.executeCommand('drydock.run', fileUri(fix.start));
     case 'realCluster':
       return vscode.commands.executeCommand('drydock.runOnRealCluster', fix.object);
     case 'open':

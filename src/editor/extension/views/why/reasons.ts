@@ -11,6 +11,8 @@ import { discloseReason, discloseReasons } from '../../editing/documents/hidden-
 import { findOwnDockerObjects } from '../../editing/documents/own-docker-objects.ts';
 import type { RefusedManifests } from '../../editing/manifests/refused-manifests.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
+import type { LanguageService } from '../../editing/language/language-service.ts';
+import { createImageDockerfiles } from './image-dockerfiles.ts';
 import { healthSourcesOf } from './health-sources.ts';
 import { createRunningFixes } from './running-fixes.ts';
 import { withAvailableFixes } from './available-fixes.ts';
@@ -49,6 +51,7 @@ export function createReasons(
   cluster: ChosenCluster,
   planes: ControlPlanes,
   refused: RefusedManifests,
+  language: Pick<LanguageService, 'renderSource'>,
   applyFix: (fix: Fix) => Promise<void>,
 ): Reasons {
   const disposables = new DisposableStore();
@@ -63,13 +66,19 @@ export function createReasons(
   let members = planes.reason;
 
   const disclosure = (): Disclosure => (cluster.other === undefined ? ofLab : fullDisclosure);
+  const dockerfiles = disposables.add(createImageDockerfiles(language, () => tell()));
+  const withFixes = (found: Reason): Reason => {
+    const isLesson = ofLab.scope !== undefined || ofLab.hidden.some(({ askedBy }) => askedBy === 'exam');
+    const lab = cluster.other === undefined ? session : undefined;
+    return withAvailableFixes(lab === undefined ? found : dockerfiles.add(found, lab, isLesson));
+  };
   const asShown = (found: Reason): Reason =>
-    discloseReason(withAvailableFixes(found), withContainerNames(disclosure(), session));
+    discloseReason(withFixes(found), withContainerNames(disclosure(), session));
   const current = () => {
     const found = [...refused.reasons, ...(keeper?.current ?? [])];
     const all = members === undefined ? found : members.health === 'error' ? [members, ...found] : [...found, members];
     if (cluster.other !== undefined) return all;
-    return discloseReasons(all.map(withAvailableFixes), withContainerNames(ofLab, session));
+    return discloseReasons(all.map(withFixes), withContainerNames(ofLab, session));
   };
   const tell = () => {
     const reasons = current();

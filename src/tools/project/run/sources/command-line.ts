@@ -1,15 +1,12 @@
 import { message, MessageError } from '../../../../base/index.ts';
-import { foldersUpToRoot } from '../../find-sources.ts';
-import { isPort } from './exposed-ports.ts';
 import type { GivenSources, ProjectSource, RunRequest } from '../../../../formats/messages/index.ts';
 import { dns1123LabelErrors } from '../../../../kubernetes/api/index.ts';
 import { releaseNameProblem } from '../../../helm/index.ts';
-import { type Files, flag, type FlagValues, type Machine } from '../../../shared/index.ts';
+import { type Files, flag, type FlagValues } from '../../../shared/index.ts';
 import { choicesOfFlags, imageFlags } from '../../images/image-choices.ts';
-import { rootAround } from '../../nearby-files.ts';
-import { commonFolder, isInFolder, isSamePath } from '../../paths.ts';
-import { listProjectFiles } from '../../project-files.ts';
-import { isDeploymentFolder } from './project-folders.ts';
+import { commonFolder, isInFolder } from '../../paths.ts';
+import { isPort } from './exposed-ports.ts';
+import { findRoot, type Place } from './find-root.ts';
 
 /** The flags with which a command names a project's sources. */
 export const sourceFlags = {
@@ -23,8 +20,6 @@ export const sourceFlags = {
   'write-manifests': flag.boolean('Write a Deployment and a Service for a Dockerfile that no manifest runs.'),
   port: flag.text('The port for --write-manifests. Default: that of EXPOSE.'),
 };
-
-type Place = Pick<Machine, 'files' | 'workingFolder' | 'homeFolder'>;
 
 /** Reads `[[RELEASE=]PATH…]` and `sourceFlags`, and finds the project's folder. Rejects with a MessageError. */
 export async function requestOfArguments(
@@ -87,32 +82,3 @@ async function existingPath(files: Files, path: string): Promise<string> {
     throw new MessageError(message('{0} does not exist.', path || '""'));
   return files.resolve(path);
 }
-
-/** The repository, since a build's context may lie anywhere in it. Of one that is too large, a part around the start. */
-async function findRoot(place: Place, start: string): Promise<string> {
-  const { files, homeFolder } = place;
-  const limit = await rootAround(files, start, homeFolder);
-  const upFromStart = (root: string): readonly string[] => foldersUpToRoot({ paths: files, root, files: [] }, start);
-  const isRepository = (await files.stat(files.join(limit, '.git'))) !== undefined;
-  const top = isRepository ? limit : await guessTop(place, upFromStart(limit));
-  for (const folder of upFromStart(top).slice(1).toReversed()) {
-    const listed = await listProjectFiles(files, folder, { skipsManifests: true }).catch(() => undefined);
-    if (listed !== undefined) return folder;
-  }
-  return start;
-}
-
-/** The nearest folder that has one like `k8s`, or else the working folder, or else the nearest with a Dockerfile. */
-async function guessTop({ files, workingFolder }: Place, folders: readonly string[]): Promise<string> {
-  const names = await Promise.all(folders.map((folder) => files.list(folder).catch((): readonly string[] => [])));
-  const [start = '', ...above] = folders;
-  return (
-    folders.find((folder, at) => !isDeploymentFolder(folder) && names[at]?.some(isDeploymentName)) ??
-    above.find((folder) => isSamePath(folder, files.resolve(workingFolder))) ??
-    folders.find((_, at) => names[at]?.includes('Dockerfile')) ??
-    start
-  );
-}
-
-/** A file such as deploy.sh says nothing about its folder. */
-const isDeploymentName = (name: string): boolean => isDeploymentFolder(name) && name.lastIndexOf('.') <= 0;

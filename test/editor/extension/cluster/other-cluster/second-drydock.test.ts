@@ -107,7 +107,7 @@ describe('the choice', () => {
     const { chosen } = create();
     await chosen.choose({ context: 'admin' });
     const nothing = { reasons: [], clear: () => undefined, onDidChange: new Emitter<void>().event } as never;
-    const reasons = createReasons(chosen, nothing, nothing, async () => undefined);
+    const reasons = createReasons(chosen, nothing, nothing, nothing, async () => undefined);
     onTestFinished(() => reasons.dispose());
     const typo = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'typo' };
     await expect.poll(() => reasons.of(typo)?.id).toBe('image-name');

@@ -32,7 +32,7 @@ function shownAt(lessonId: string, stepId: string, reason: Reason, isDone = true
   const lesson = lessons.find(({ id }) => id === lessonId) ?? expect.unreachable();
   const step = lesson.steps.find(({ id }) => id === stepId) ?? expect.unreachable();
   const source = { reasons: [reason], onDidChange: new Emitter<void>().event } as never;
-  const reasons = createReasons(source, source, source, async () => undefined);
+  const reasons = createReasons(source, source, source, source, async () => undefined);
   const progress = { ...noProgress, doneSteps: isDone ? [stepId] : [] };
   reasons.setDisclosure(decideDisclosure({ lesson, step, progress }, { examTasks: [], unsolved: undefined }));
   const texts = reasons.current.flatMap(({ sentence, more, next, fixes }) =>

@@ -1,0 +1,22 @@
+import { lstat, readdir, readFile, readlink } from 'node:fs/promises';
+import path from 'node:path';
+import type { ListedDisk } from '../../../tools/project/index.ts';
+
+/** The disk for `listProjectFiles`. The tools' own files block, which the extension host must not. */
+export const listedDisk: ListedDisk = {
+  join: path.join,
+  resolve: path.resolve,
+  list: async (folder) => (await readdir(folder)).sort(),
+  read: (file) => readFile(file),
+  linkTarget: (file) => readlink(file).catch(() => undefined),
+  stat: (file) =>
+    lstat(file).then(
+      (facts) => ({
+        isFolder: facts.isDirectory(),
+        sizeBytes: facts.size,
+        mode: facts.mode,
+        modifiedMs: facts.mtimeMs,
+      }),
+      () => undefined,
+    ),
+};
