@@ -259,7 +259,7 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .events .age { min-width: 3.4em; text-align: right; font-variant-numeric: tabular-nums; color: var(--muted); }
 .events .age + span { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; overflow-wrap: anywhere; }
 .events i { font-style: normal; color: var(--muted); }
-.events .warning { color: var(--yellow); }
+.events .warning { color: color-mix(in srgb, var(--yellow) 50%, var(--vscode-foreground)); }
 code { padding: 0; background: none; font-family: var(--vscode-editor-font-family, monospace); font-size: 12px; color: var(--vscode-foreground); overflow-wrap: anywhere; white-space: pre-wrap; }
 mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); background: none; font-weight: 700; text-decoration: underline; text-underline-offset: 3px; }
 .actions { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
@@ -282,14 +282,19 @@ mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); back
 .list { flex: 1; min-height: 0; overflow: auto; padding: 8px 12px; }
 .list input { width: 100%; height: 26px; margin-bottom: 8px; padding: 0 8px; border: 1px solid var(--vscode-contrastBorder, var(--vscode-input-border, var(--line))); border-radius: 2px; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--page)); }
 .list input::placeholder { color: var(--vscode-input-placeholderForeground, var(--muted)); }
-.list table { width: 100%; border-collapse: collapse; font-size: 12px; }
-.list :is(th, td) { height: 24px; padding: 2px 8px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); text-align: left; font-weight: inherit; color: var(--muted); }
+/* The columns don't depend on their content, so the browser lays out only the rows in sight. */
+.list :is(table, thead, tbody) { display: block; min-width: 440px; font-size: 12px; }
+.list thead { position: sticky; top: -8px; z-index: 1; background: var(--page); }
+.list tr { display: flex; gap: 12px; align-items: center; min-height: 24px; padding: 2px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); content-visibility: auto; contain-intrinsic-height: auto 24px; }
 .narrow .list { padding-inline: 8px; }
-.narrow .list :is(th, td) { padding-inline: 3px; }
-.list thead th { position: sticky; top: -8px; background: var(--page); white-space: nowrap; }
-.list td:last-child { white-space: nowrap; }
-.list .figure { text-align: right; font-variant-numeric: tabular-nums; }
-.list button { min-height: 24px; font-weight: 600; color: var(--vscode-foreground); overflow-wrap: anywhere; }
+.narrow .list tr { gap: 5px; }
+.list tr > * { flex: 6 0 6em; min-width: 0; padding: 0; text-align: left; font-weight: inherit; color: var(--muted); overflow-wrap: anywhere; }
+.list tr > :last-child { flex: 1 0 3.6em; }
+.list tr > .figure { flex: none; width: 3.5em; text-align: right; font-variant-numeric: tabular-nums; }
+.list tr > :nth-child(2) { flex-basis: 7em; }
+.list tr > :nth-child(3) { flex: 1 0 4.2em; }
+.list tr > .figure:nth-child(6) { width: 4.3em; }
+.list button { min-height: 24px; font-weight: 600; color: var(--vscode-foreground); }
 .list p { margin: 4px 0; font-size: 12px; color: var(--muted); }
 .lines tr { cursor: pointer; }
 .lines tr:hover { background: var(--vscode-list-hoverBackground); }
