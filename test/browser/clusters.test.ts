@@ -10,7 +10,7 @@ import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
 import { addRestrictedUser } from '../editor/extension/cluster/other-cluster/restricted-user.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { it } from '../support/window/fixture.ts';
-import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { chooseInMenu, listCommands, partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
 
 const shop = `apiVersion: apps/v1
 kind: Deployment
@@ -118,7 +118,8 @@ it('an engineer works on another cluster', async ({ walk }) => {
       await status('1 problem').waitFor({ state: 'detached' });
     });
     await step('a shell asks, and works', async () => {
-      await runCommand(page, 'Drydock: Shell');
+      await row('Deployments').click();
+      await chooseInMenu(page, row(/^shop.*2\/2/), 'Shell');
       await pick('shop-').click();
       await answer('Run commands in pods/shop-', 'Connect');
       await page.locator('.xterm-rows', { hasText: '#' }).waitFor();
@@ -127,12 +128,10 @@ it('an engineer works on another cluster', async ({ walk }) => {
       await page.locator('[aria-label^="Hide Panel"]').first().click();
     });
     await step('faults stay in the lab', async () => {
-      await runCommand(page, 'Drydock: Add Node');
-      await toast('This works only in the lab, and production is chosen.').waitFor();
-      await runCommand(page, 'Notifications: Clear All Notifications');
+      const commands = await listCommands(page);
+      assert.deepEqual([commands.includes('Back to the Lab'), commands.includes('Add Node')], [true, false]);
     });
     await step('an open object is saved only to its own cluster, after a question', async () => {
-      await row('Deployments').click();
       await row(/^shop.*2\/2/).click();
       await page
         .locator('.monaco-editor[data-uri^="drydock:"] .view-line > span', { hasText: /^\s*replicas:\s2/ })

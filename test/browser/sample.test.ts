@@ -50,7 +50,6 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await palette('Stop Cluster');
     const start = page.locator('.monaco-button', { hasText: 'Start Cluster' }).first();
     await start.waitFor();
-    await palette('Refresh');
     await picture('01-welcome');
     await start.click();
     await row('node-3').waitFor();

@@ -14,7 +14,7 @@ it('a value is checked while it is typed, and a live field leads back to it', as
   const { context, problems } = await createVisitor(browser, site, { locale: 'ko-KR', viewport });
   const page = await context.newPage();
   const { keyboard } = page;
-  const { picture } = partsOf(page);
+  const { picture, row } = partsOf(page);
   const squiggle = page.locator('.squiggly-error').first();
   const select = async (text: string): Promise<void> => {
     await keyboard.press('ControlOrMeta+F');
@@ -50,10 +50,10 @@ it('a value is checked while it is typed, and a live field leads back to it', as
     await squiggle.waitFor({ state: 'detached' });
   });
   await step('a live field names the line of its value, and F12 opens it', async () => {
-    await runCommand(page, 'YAML 열기');
-    for (const choice of ['Deployment', 'shop']) {
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: choice }).first().click();
-    }
+    await runCommand(page, 'Focus on 클러스터 View');
+    await row(t('Nodes')).click(); // makes room
+    await row(/^Deployments/).click();
+    await row(/^shop.*1\/1/).click();
     await page.locator('.tab.active', { hasText: 'shop.yaml' }).waitFor();
     await select('IfNotPresent');
     await expectHover('shop/values.yaml:');

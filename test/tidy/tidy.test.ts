@@ -81,7 +81,7 @@ const banned: readonly { readonly call: RegExp; readonly allowed: readonly strin
     instead: 'splitApiVersion',
   },
   {
-    call: /\.globalState\b(?!\.get\()/,
+    call: /\.globalState\b(?!\.(get|keys)\()/,
     allowed: [],
     instead: 'globalStateOf, which loses no write,',
   },

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import { commandIds } from './command-ids.ts';
 import { ownLayoutKey } from './course/layout/layout-key.ts';
+import { setProgressContext, setTeacherContext } from './course/library/course-context.ts';
 import type { LessonEntry } from './course/map/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
 import { looksLikeManifest } from './editing/documents/looks-like-manifest.ts';
@@ -127,6 +128,8 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
   setTimeout(() => {
     vscode.workspace.textDocuments.forEach(startHelpFor);
     look(vscode.window.activeTextEditor);
+    setProgressContext(context.globalState.keys());
+    void setTeacherContext();
     if (context.workspaceState.get(ownLayoutKey) !== undefined) load(); // it gives the layout back after the lesson
     if (context.workspaceState.get(panelTerminalKey) !== undefined) void load().terminal.restore();
     if (context.globalState.get(handedOverKey) !== undefined && vscode.workspace.workspaceFolders === undefined)

@@ -5,6 +5,7 @@ import type { CommandId } from './command-ids.ts';
 import { createCommands } from './commands/commands.ts';
 import { createReportTool, followExam } from './commands/help-commands.ts';
 import type { LabSession } from './cluster/connection/session.ts';
+import { hasProgress, setProgressContext, setTeacherContext } from './course/library/course-context.ts';
 import { globalStateOf } from './global-state.ts';
 import { applyPlanesSetting } from './cluster/lab/control-planes-setting.ts';
 import { offerUndoOfNodeRestores } from './cluster/lab/undo-restore.ts';
@@ -113,6 +114,7 @@ function startWatchers(parts: Parts): void {
   keep(
     library.onDidChangeLessons(() => {
       void lessonPanel.retell();
+      void setTeacherContext();
       registered.lessonsChanged.fire(undefined);
     }),
   );
@@ -124,7 +126,8 @@ function startWatchers(parts: Parts): void {
   keep(onTabsTimeout((line) => parts.log.warn(line)));
   keep(watchMilestones(cluster));
   const globalState = globalStateOf(context);
-  if (globalState.keys().some((key) => key.startsWith('lesson.'))) reach('hasLesson');
+  if (hasProgress(globalState.keys())) reach('hasLesson');
+  keep(library.onDidChangeProgress(() => setProgressContext(globalState.keys())));
   keep(tellOfLab(cluster));
   keep(offerUndoOfNodeRestores(cluster));
   keep(explainRestarts(cluster, globalState));

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import manifest from '../../../package.json' with { type: 'json' };
 import { plainFiles } from '../../../scripts/browser.ts';
 import { type CodeServer, ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
@@ -142,9 +142,33 @@ export const partsOf = (page: Page) => ({
 
 /** Applies a file or a folder with its context menu in the Explorer. It stays closed. */
 export async function applyInExplorer(page: Page, name: string): Promise<void> {
-  await page.locator(`.explorer-folders-view .monaco-list-row[aria-label="${name}"]`).click({ button: 'right' });
-  await page.locator('.monaco-menu .action-item', { hasText: 'Apply' }).hover();
+  await chooseInMenu(page, page.locator(`.explorer-folders-view .monaco-list-row[aria-label="${name}"]`), 'Apply');
+}
+
+/** Chooses an item of the right-click menu of a line. */
+export async function chooseInMenu(page: Page, line: Locator, item: string): Promise<void> {
+  await line.click({ button: 'right' });
+  await page.locator('.monaco-menu .action-item', { hasText: item }).hover();
   await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
+}
+
+/** The titles of the commands that the palette has now under `Drydock:`. */
+export async function listCommands(page: Page): Promise<readonly string[]> {
+  const prefix = 'Drydock: ';
+  await page.keyboard.press('F1');
+  await page.locator('.quick-input-widget input').first().fill(`>${prefix}`);
+  const focused = page.locator('.quick-input-list .monaco-list-row.focused');
+  await focused.filter({ hasText: prefix }).waitFor();
+  // Only the lines in sight have elements. After the last one, the focus goes to the first.
+  const labels = new Map<string | null, string>();
+  for (;;) {
+    const index = await focused.getAttribute('data-index');
+    if (labels.has(index)) break;
+    labels.set(index, await focused.locator('.label-name').first().innerText());
+    await page.keyboard.press('ArrowDown');
+  }
+  await page.keyboard.press('Escape');
+  return [...labels.values()].filter((label) => label.startsWith(prefix)).map((label) => label.slice(prefix.length));
 }
 
 /** By the label that the picker shows. */

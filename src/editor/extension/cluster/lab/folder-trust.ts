@@ -66,6 +66,7 @@ export function watchMissingTrust(cluster: Pick<Cluster, 'session' | 'onDidChang
     for (const key of keys) asked.add(key);
     if (isHeld === keys.length > 0) return;
     isHeld = !isHeld;
+    void vscode.commands.executeCommand('setContext', 'drydock.waitsForTrust', isHeld);
     changes.fire();
   };
   disposables.add(followResources(cluster, [resourceRefs.Restore], () => void look()));

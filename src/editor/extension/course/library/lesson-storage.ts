@@ -3,8 +3,7 @@ import type * as vscode from 'vscode';
 import { type LessonProgress, parseProgress, type ProgressById } from '../../../lessons/index.ts';
 import { isExercise } from './exercise-shelf.ts';
 import { LessonClaims } from './migrations/lesson-claims.ts';
-
-const keyPrefix = 'lesson.';
+import { progressKeyPrefix as keyPrefix } from './progress-key.ts';
 
 /** Where a lesson's progress, files and scene are stored. Call `migrateStorage` before you use it. */
 export class LessonStorage {

@@ -10,6 +10,7 @@ import { askText } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
 import { requireTrust } from '../../ui/require-trust.ts';
+import { ownLessonsPath } from './course-context.ts';
 
 /** Files that are saved together are read once. */
 const quietMs = 150;
@@ -18,7 +19,7 @@ const templateName = 'my-lesson';
 /** The folders that may have a folder for each lesson. */
 export function workspaceLessonFolders(): readonly string[] {
   const folders = vscode.workspace.isTrusted ? (vscode.workspace.workspaceFolders ?? []) : [];
-  return folders.map(({ uri }) => path.join(uri.fsPath, '.drydock', 'lessons'));
+  return folders.map(({ uri }) => path.join(uri.fsPath, ...ownLessonsPath));
 }
 
 /** Calls `changed` when the workspace may have other lessons than before. */

@@ -46,6 +46,7 @@ export function createForwards(log: vscode.LogOutputChannel): Forwards {
   /** Shows in the status bar what is forwarded. A click there lists the port-forwards. */
   const show = () => {
     const [first] = running;
+    void vscode.commands.executeCommand('setContext', 'drydock.hasForwards', first !== undefined);
     if (first === undefined) {
       status?.dispose();
       status = undefined;
