@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connectTo } from '../support/load-client.ts';
 import { buildProgram } from '../support/program.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
@@ -15,4 +16,22 @@ export async function startLab() {
   const client = await connectTo(cluster.kubeconfig);
   onFileFinished(client.close);
   return { program, folder, kubeconfig: cluster.kubeconfig, client };
+}
+
+/** In MiB. */
+interface Memory {
+  readonly resident: number;
+  readonly heap: number;
+}
+
+/** The smallest sizes during a rest, which have the least garbage. */
+export async function rest(lab: LongLab, name: string, seconds: number): Promise<Memory> {
+  let [resident, heap] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
+  for (let passed = 0; passed < seconds; passed += 5) {
+    await sleep(5_000);
+    resident = Math.min(resident, await lab.client.residentMebibytes());
+    heap = Math.min(heap, await lab.client.heapMebibytes());
+  }
+  console.log(`${name}: ${resident.toFixed(1)} MiB resident, ${heap.toFixed(1)} MiB of heap`);
+  return { resident, heap };
 }

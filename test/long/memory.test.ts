@@ -1,17 +1,10 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, mergePatch } from '../support/load-client.ts';
-import { type LongLab, startLab } from './lab.ts';
+import { type LongLab, rest, startLab } from './lab.ts';
 
 interface Load {
   readonly deployments: number;
   readonly patches: number;
-}
-
-/** In MiB. */
-interface Memory {
-  readonly resident: number;
-  readonly heap: number;
 }
 
 /** DEPLOYMENTS=400 PATCHES=500 npm run test:long long/memory */
@@ -40,25 +33,13 @@ async function run(name: string, { deployments, patches }: Load): Promise<void> 
   await client.send('DELETE', `${configMaps}/${name}`);
 }
 
-/** The smallest sizes during a rest, which have the least garbage. */
-async function rest(name: string, seconds: number): Promise<Memory> {
-  let [resident, heap] = [Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
-  for (let passed = 0; passed < seconds; passed += 5) {
-    await sleep(5_000);
-    resident = Math.min(resident, await lab.client.residentMebibytes());
-    heap = Math.min(heap, await lab.client.heapMebibytes());
-  }
-  console.log(`${name}: ${resident.toFixed(1)} MiB resident, ${heap.toFixed(1)} MiB of heap`);
-  return { resident, heap };
-}
-
 it(`stops growing once its histories are full: ${load.deployments} Deployments, ${load.patches} large patches`, async () => {
   await comeAndGo(lab.client, 'first');
-  const fresh = await rest('fresh', 5);
+  const fresh = await rest(lab, 'fresh', 5);
   await run('warm-up', warmUp);
-  const warm = await rest('after the warm-up', restSeconds);
+  const warm = await rest(lab, 'after the warm-up', restSeconds);
   await run('load', load);
-  const after = await rest('after the load', restSeconds);
+  const after = await rest(lab, 'after the load', restSeconds);
   expect.soft(warm.heap - fresh.heap, 'MiB of heap for full histories').toBeLessThan(25);
   // The timeline is still filling, and a deleted Deployment leaves a timer until its progress deadline.
   const leftMax = 3 + load.deployments / 500;

@@ -106,7 +106,7 @@ export class RunBuilds {
     }
   }
 
-  /** Deletes the steps that only Run has used, and that none of its builds needs. While a build runs, that waits for the next sweep. */
+  /** Deletes the steps that only Run has used, and that none of its builds needs. During a build it does nothing. */
   private async sweep(): Promise<void> {
     if (this.buildCount > 0) return;
     const { images, containers, format, collectGarbage } = this.engine();
@@ -129,10 +129,11 @@ export class RunBuilds {
     await collectGarbage();
   }
 
+  /** After a rebuild, the nodes may still have an earlier image under the name. */
   private imageOf(name: string): LocalImage | undefined {
-    return [...this.engine().images.byId.values()].find((image) =>
-      buildsOf(image).some((build) => build.name === name),
-    );
+    const all = [...this.engine().images.byId.values()];
+    const named = all.filter((image) => buildsOf(image).some((build) => build.name === name));
+    return named.find(({ names }) => names.includes(longName(name))) ?? named[0];
   }
 }
 

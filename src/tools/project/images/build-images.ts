@@ -106,7 +106,7 @@ async function sendBuild(
     dockerfile,
     folder = '',
     ...context
-  } = await listContextOf(host, recipe, (line) => warnings.push(`${line}\n`));
+  } = await listContextOf(host.machine, recipe, (line) => warnings.push(`${line}\n`));
   const entries = await readEntries(host.machine.files, context.entries);
   // A file may have changed since the plan, and the name must be that of the bytes that are sent.
   const fingerprint = fingerprintOf(await digestOfContext(host.digests, entries), dockerfile, settings);

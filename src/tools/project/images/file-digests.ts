@@ -34,7 +34,7 @@ export class FileDigests {
     }
 
     // A second edit in the tick of the first would have the same stamp.
-    const isSettled = this.machine.clock.nowMs() - changedMs > tickMs;
+    const isSettled = this.machine.clock.nowMs() - Math.max(modifiedMs, changedMs) > tickMs;
     const digest = sha256(await this.machine.files.read(path));
     if (isSettled) this.known.set(path, { stamp, digest });
     return digest;

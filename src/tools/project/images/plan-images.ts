@@ -2,7 +2,7 @@ import { type Message, message, MessageError, messageOf } from '../../../base/in
 import { builtImageName, dockerNameOf, isValidImageName, type LabBuilds } from '../../../formats/index.ts';
 import type { ImageChoice, RunOutcome, RunQuestion } from '../../../formats/messages/index.ts';
 import { listContext, type ListedContext } from '../../docker/index.ts';
-import { UserFiles } from '../../shared/index.ts';
+import { type Files, type Machine, UserFiles } from '../../shared/index.ts';
 import { relativePath } from '../paths.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { startOf } from '../rendering.ts';
@@ -84,9 +84,10 @@ export async function planImages(
   host.digests.nextRound();
   const images: PlannedImage[] = [];
   const notes = [...pairing.notes];
+  const machine = { ...host.machine, files: withCachedListings(host.machine.files) };
   for (const { image, recipe } of pairing.pairs) {
     try {
-      const context = await listContextOf(host, recipe);
+      const context = await listContextOf(machine, recipe);
       const settings = settingsOf(recipe, lab.userImages);
       const contextDigest = await digestOfContext(host.digests, context.entries);
       const fingerprint = fingerprintOf(contextDigest, context.dockerfile, settings);
@@ -102,12 +103,21 @@ export async function planImages(
 
 /** Lists what a build sends. `warn` gets docker's warnings. */
 export function listContextOf(
-  { machine }: ImageHost,
+  machine: Machine,
   { context, dockerfile }: Recipe,
   warn: (...lines: readonly string[]) => void = () => undefined,
 ): Promise<ListedContext> {
   const docker = { machine, userFiles: new UserFiles(machine.files), warn: async (line = '') => warn(line) };
   return listContext(docker, context, dockerfile);
+}
+
+/** Several images often share one context, which is then walked on the disk only once. */
+function withCachedListings(files: Files): Files {
+  const cached = <T>(call: (path: string) => T): ((path: string) => T) => {
+    const results = new Map<string, T>();
+    return (path) => results.get(path) ?? (results.set(path, call(path)).get(path) as T);
+  };
+  return { ...files, list: cached(files.list), stat: cached(files.stat), linkTarget: cached(files.linkTarget) };
 }
 
 /** The end of a run whose image can't be built. Without a line, it leads to the start of the Dockerfile. */

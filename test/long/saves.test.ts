@@ -1,0 +1,45 @@
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { bytesBelow, createSavedProject } from '../tools/project/images/many-saves.ts';
+import { rest, startLab } from './lab.ts';
+
+const saves = 200;
+/** Fills the histories of rollbacks, and most of those of Events, watches and scheduling decisions. */
+const warmUpSaves = 100;
+const paddingBytes = 200_000;
+const restSeconds = 30;
+const app = 'FROM node:24\nCOPY --from=check /version /\nCMD ["node", "/version"]';
+
+it(`keeps memory and disk level over ${saves} saves`, async () => {
+  const lab = await startLab();
+  const { save, counts } = createSavedProject(lab.kubeconfig, app);
+  const mebibytes = (...names: readonly string[]) => bytesBelow(path.join(lab.folder, ...names)) / 2 ** 20;
+
+  async function saveAndMeasure(first: number, last: number) {
+    for (let version = first; version <= last; version++) {
+      if (version % 10 === 5) await save(version, { paddingBytes, hasMistake: true });
+      await save(version, { paddingBytes });
+    }
+    const memory = await rest(lab, `after ${last} saves`, restSeconds);
+    const [docker, etcd] = [mebibytes('data', 'docker'), mebibytes('data', 'etcd')];
+    const timeline = mebibytes('data', 'etcd', 'past');
+    const disk = { docker, store: etcd - timeline, timeline, other: mebibytes() - docker - etcd };
+    const measured = { ...memory, disk, counts: await counts() };
+    console.log(JSON.stringify(measured));
+    return measured;
+  }
+  const warm = await saveAndMeasure(1, warmUpSaves);
+  const after = await saveAndMeasure(warmUpSaves + 1, saves);
+
+  // Each of the two images has a build for its present revision, and for ten old ones.
+  expect.soft(warm.counts).toMatchObject({ builds: 22, buildsOnNodes: 22, revisions: 10 });
+  expect.soft(after.counts).toEqual(warm.counts);
+  // Builds that stayed would add 60 MiB to Docker's folder, and 40 MiB to the nodes' memory.
+  expect.soft(after.disk.docker - warm.disk.docker, "MiB in Docker's folder").toBeLessThan(0.5);
+  expect.soft(after.disk.other - warm.disk.other, 'MiB in other folders').toBeLessThan(2);
+  // Two logs of 4 MiB, and two snapshots. The timeline keeps the replaced ones, up to a limit of its own.
+  expect.soft(after.disk.store, 'MiB of the store').toBeLessThan(16);
+  expect.soft(after.disk.timeline - warm.disk.timeline, 'MiB of the timeline').toBeLessThan(25);
+  expect.soft(after.heap - warm.heap, 'MiB of heap').toBeLessThan(10);
+  expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.2);
+});
