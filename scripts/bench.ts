@@ -17,6 +17,7 @@ import { measureNetwork } from './bench/network.ts';
 import { measurePrometheus } from './bench/prometheus.ts';
 import { measurePython } from './bench/python.ts';
 import { measureReplay } from './bench/replay.ts';
+import { measureRun } from './bench/run/suite.ts';
 import { measureSite } from './bench/site.ts';
 import { measureLoops, measureSoak } from './bench/soak/suite.ts';
 import { measureTerminal } from './bench/terminal.ts';
@@ -39,6 +40,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   terminal: () => measureTerminal(folder),
   helm: () => measureHelm(folder),
   release: () => measureRelease(folder),
+  run: () => measureRun(folder),
   python: () => measurePython(folder),
   builds: () => measureBuilds(folder),
   network: () => measureNetwork(folder),
