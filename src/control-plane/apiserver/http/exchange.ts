@@ -155,8 +155,9 @@ export class Http1Exchange implements Exchange {
     if (response.headersSent || response.destroyed) return;
     this.answer.begin(code, headers, body);
     if (body !== undefined) headers['content-length'] = String(body.length);
-    // Otherwise an unread body would be read as the next request.
-    if (!this.body.complete) headers['connection'] = 'close';
+    // Otherwise an unread body would be read as the next request. One without a body is not complete at once either.
+    const hasBody = this.headers['transfer-encoding'] !== undefined || Number(this.headers['content-length']) > 0;
+    if (hasBody && !this.body.complete) headers['connection'] = 'close';
     response.writeHead(code, headers);
     response.end(body);
   }

@@ -500,3 +500,13 @@ describe('paths that are no resources', () => {
     });
   });
 });
+
+it.each([
+  ['keep-alive', 'no body', {}],
+  ['keep-alive', 'an empty body', { body: '' }],
+  ['close', 'a body', { body: 'unread' }],
+  ['close', 'a chunked body', { body: 'unread', chunked: true }],
+])('says %s in a prompt answer to a request with %s', async (connection, _, options) => {
+  const answer = await door.call('GET', '/version', { ...options, headers: { connection: 'keep-alive' } });
+  expect([answer.code, answer.headers.connection]).toEqual([200, connection]);
+});
