@@ -54,9 +54,9 @@ const nameBytesMax = fields.name[1];
 
 /** Reads a header block. Returns undefined if a number or the checksum is wrong. */
 export function readTarHeader(block: Uint8Array): TarHeader | undefined {
-  const text = (field: Field): string => untilNul(fieldBytes(block, field));
+  const text = (field: Field): string => readText(block, field);
   const number = (field: Field, ifEmpty = '0'): number =>
-    readBase256(fieldBytes(block, field)) ?? Number.parseInt(text(field).trim() || ifEmpty, 8);
+    readBase256(block, field) ?? Number.parseInt(text(field).trim() || ifEmpty, 8);
   const flag = text('flag') || '0';
   const sizeBytes = flag === '5' ? 0 : number('size'); // a folder has no data, whatever its size
   if (!(sizeBytes >= 0) || number('checksum') !== checksumOf(block)) return undefined;
@@ -191,9 +191,24 @@ function fieldBytes(block: Uint8Array, field: Field): Uint8Array {
 }
 
 /** Reads GNU's form of a number that is negative or too large for octal digits. Undefined for any other form. */
-function readBase256(bytes: Uint8Array): number | undefined {
-  if (bytes[0] !== 0x80 && bytes[0] !== 0xff) return undefined;
-  return bytes.subarray(1).reduce((sum, byte) => sum * 256 + byte, bytes[0] === 0xff ? -1 : 0);
+function readBase256(block: Uint8Array, field: Field): number | undefined {
+  const first = block[fields[field][0]];
+  if (first !== 0x80 && first !== 0xff) return undefined;
+  const digits = fieldBytes(block, field).subarray(1);
+  return digits.reduce((sum, byte) => sum * 256 + byte, first === 0xff ? -1 : 0);
+}
+
+/** The decoder is slow for short texts, so ASCII is copied. */
+function readText(block: Uint8Array, field: Field): string {
+  const [offset, length] = fields[field];
+  let text = '';
+  for (let at = offset; at < offset + length; at++) {
+    const byte = block[at] ?? 0;
+    if (byte === 0) break;
+    if (byte > 0x7f) return untilNul(fieldBytes(block, field));
+    text += String.fromCharCode(byte);
+  }
+  return text;
 }
 
 function writeBase256(bytes: Uint8Array, value: number): void {
@@ -205,7 +220,8 @@ function writeBase256(bytes: Uint8Array, value: number): void {
 function checksumOf(block: Uint8Array): number {
   const [offset, length] = fields.checksum;
   let sum = length * 0x20;
-  for (let at = 0; at < tarBlockBytes; at++) if (at < offset || at >= offset + length) sum += block[at] as number;
+  for (let at = 0; at < offset; at++) sum += block[at] as number;
+  for (let at = offset + length; at < tarBlockBytes; at++) sum += block[at] as number;
   return sum;
 }
 

@@ -128,7 +128,7 @@ const pieceBytes = 64 * 1024;
  */
 async function sendBody(request: ClientRequest, body: string | Uint8Array = ''): Promise<void> {
   if (body.length <= pieceBytes) return void request.end(body);
-  const bytes = Buffer.from(body);
+  const bytes = typeof body === 'string' ? Buffer.from(body) : body;
   let isAnswered = false;
   request.once('response', () => (isAnswered = true));
   for (let start = 0; start < bytes.length && !isAnswered && !request.destroyed; start += pieceBytes)
