@@ -13,7 +13,7 @@ export interface Side {
 }
 
 /** Lets the previous tool end its run, and the old pod stop. */
-const pauseMs = 700;
+const pauseMs = 1000;
 /** These rounds load code, and are not counted. */
 const warmUpRounds = 2;
 

@@ -48,7 +48,11 @@ async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesO
 
 /** The objects of a release, with the label and the annotations that say whose they are. */
 export async function ownItems(cluster: Cluster, release: Release, whose: string): Promise<readonly Item[]> {
-  const items = await plainItems(cluster, release, whose);
+  return withMarks(await plainItems(cluster, release, whose), release);
+}
+
+/** Adds the labels and annotations that name the items' release. */
+export function withMarks(items: readonly Item[], release: Release): readonly Item[] {
   const marks = marksOf(release);
   return items.map(({ object: { metadata, ...object }, ...place }) => ({
     ...place,

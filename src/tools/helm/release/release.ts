@@ -88,6 +88,12 @@ export interface Cluster extends Kubectl {
   readonly requestsMax: number;
   /** An object that will exist by the time of the write. `lookup` takes it in place of the live one. */
   readonly lookUp?: (mapping: Mapping, namespace: string, name: string) => JsonObject | undefined;
+  /** True if the caller has just found that an apply would not change this object. An upgrade may then skip it, also in its wait. */
+  readonly isUpToDate?: (place: {
+    readonly mapping: Mapping;
+    readonly namespace: string;
+    readonly name: string;
+  }) => boolean;
   /** The machine's time, in RFC 3339 with the offset of its zone. */
   now(): string;
   /** Rejects if the user has pressed Ctrl-C, but only once: what follows may clean up. */

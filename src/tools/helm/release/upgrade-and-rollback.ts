@@ -1,10 +1,10 @@
 /** Upgrades and rollbacks: both make a new revision. Helm: pkg/action/upgrade.go, rollback.go. */
-import { message } from '../../../base/index.ts';
+import { jsonEqual, message } from '../../../base/index.ts';
 import { textInside } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { deleteItems, updateItems } from './apply.ts';
 import { runHooks } from './hooks.ts';
-import { adoptable, type Item, keyOf, newItems, ownItems, plainItems } from './objects.ts';
+import { adoptable, type Item, keyOf, newItems, ownItems, plainItems, withMarks } from './objects.ts';
 import type { Cluster, Manner, Release } from './release.ts';
 import { addRevision, historyOf, saveRevision, supersedeOthers } from './secret-storage.ts';
 import { waitAsAsked } from './wait.ts';
@@ -40,6 +40,17 @@ export function baseOfUpgrade(name: string, history: readonly Release[]): Releas
 export const methodAfter = (before: Release, { isServerSide }: Manner) =>
   (isServerSide ?? before.apply_method === 'ssa') ? 'ssa' : 'csa';
 
+/** Leaves out the objects that are equal in both revisions, if the caller knows that the cluster has them so. */
+function withoutUpToDate({ isUpToDate }: Cluster, base: Release, before: readonly Item[], after: readonly Item[]) {
+  if (isUpToDate === undefined) return { before, after };
+  const old = new Map(withMarks(before, base).map((item) => [keyOf(item), item.object]));
+  const skipped = new Set(
+    after.filter((item) => isUpToDate(item) && jsonEqual(old.get(keyOf(item)), item.object)).map(keyOf),
+  );
+  const isNeeded = (item: Item): boolean => !skipped.has(keyOf(item));
+  return { before: before.filter(isNeeded), after: after.filter(isNeeded) };
+}
+
 /** Replaces the revision `base` by a rendered one, and leaves its outcome in it. */
 export async function upgrade(cluster: Cluster, base: Release, release: Release, manner: Manner): Promise<void> {
   const before = await plainItems(cluster, base, 'current release');
@@ -50,7 +61,7 @@ export async function upgrade(cluster: Cluster, base: Release, release: Release,
   if (manner.isDryRun) return;
   await addRevision(cluster, release, manner.revisionsMax);
   try {
-    await roll(cluster, release, { before, after }, 'upgrade', manner);
+    await roll(cluster, release, withoutUpToDate(cluster, base, before, after), 'upgrade', manner);
   } catch (error) {
     throw manner.undoesFailure ? await undo(cluster, release, manner, error) : error;
   }

@@ -1,6 +1,7 @@
 import { fieldsOf, gatewayApiLabel, jsonEqual, message } from '../../../../base/index.ts';
-import type { KubernetesObject, ObjectRef } from '../../../../kubernetes/api/index.ts';
+import { apiVersionOf, type KubernetesObject, type ObjectRef, refKey } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
+import type { Cluster } from '../../../helm/index.ts';
 import { awaitKind, installAddOn, type Step, titleOfRef, writePlan } from '../../apply/index.ts';
 import { createNamespace } from '../../apply/send/index.ts';
 import type { PreparedRelease } from '../../release/prepare-release.ts';
@@ -168,6 +169,16 @@ async function writeSteps(writing: Writing, steps: readonly Step<RunItem>[], ann
   for (const written of all) if (written.result === 'failed') await failWrite(run, written.step.item, written.error);
 }
 
+/** The objects of a chart for which the plan has no step. A hook may change any object, so then none counts. */
+function upToDateAmong(items: readonly RunItem[], { apply }: RunPlan): NonNullable<Cluster['isUpToDate']> {
+  const changing = new Set(apply.steps.map(({ item }) => item));
+  const hasHooks = [...changing].some(({ role }) => role === 'hook');
+  const unchanged = hasHooks ? [] : items.filter((item) => !changing.has(item));
+  const keys = new Set(unchanged.map(({ ref }) => refKey(ref)));
+  return ({ mapping, namespace, name }) =>
+    keys.has(refKey({ apiVersion: apiVersionOf(mapping), kind: mapping.kind, namespace, name }));
+}
+
 async function writeChart(
   writing: Writing,
   part: Part,
@@ -201,8 +212,14 @@ async function writeChart(
   const stamped = { ...release, hooks, info: { ...release.info, last_deployed: lab.helm(namespace).now() } };
   const hookMsMax = (timeoutOf(run) || Infinity) + helmMarginMs;
   const command = base === undefined ? 'helm install' : 'helm upgrade';
+  const isUpToDate = upToDateAmong(own, plan);
   await watchHooks(run, plan, writing, part, (signal) =>
-    writeRelease(lab.helm(namespace, command, signal), { ...draft, release: stamped }, forcesConflicts, hookMsMax),
+    writeRelease(
+      { ...lab.helm(namespace, command, signal), isUpToDate },
+      { ...draft, release: stamped },
+      forcesConflicts,
+      hookMsMax,
+    ),
   ).catch((error: unknown) =>
     failWrite(run, own.find(({ role }) => role === 'hook') ?? steps[0]?.item ?? own[0], error),
   );

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { chart, configMap, documents, job, startRunLab } from './run-fixture.ts';
+
+const createProject = await startRunLab();
+const maps = [configMap('edited', '{{ .Values.word }}'), configMap('same'), configMap('deleted')];
+const mapsAmong = (writes: readonly string[]) => writes.filter((line) => /configmaps\/\w+$/.test(line)).sort();
+
+it.concurrent('writes only the objects of a chart that differ from the lab', async () => {
+  const { run, write, tool } = createProject('few-writes', chart('shop', documents(...maps), 'word: one'));
+  await run(['shop']);
+  await tool('kubectl delete configmap deleted');
+  write('shop/values.yaml', 'word: two');
+  expect(mapsAmong((await run(['shop'])).writes)).toEqual(['PATCH configmaps/deleted', 'PATCH configmaps/edited']);
+  expect(await tool('kubectl get configmap deleted edited same -o jsonpath={..value}')).toBe('one two one');
+});
+
+it.concurrent('writes all objects of a chart with a hook, which may have changed them', async () => {
+  const hook = job('hook', 'true', { metadata: ', annotations: { helm.sh/hook: pre-upgrade }' });
+  const { run, write } = createProject('all-writes', chart('shop', documents(...maps, hook), 'word: one'));
+  await run(['shop']);
+  write('shop/values.yaml', 'word: two');
+  expect(mapsAmong((await run(['shop'])).writes)).toContain('PATCH configmaps/same');
+});
