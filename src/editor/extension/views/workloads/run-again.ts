@@ -7,7 +7,7 @@ import {
   type ObjectRef,
   resourceRefs,
 } from '../../../../kubernetes/api/index.ts';
-import { ignoring } from '../../../../kubernetes/client/index.ts';
+import { ignoring, unlessGone } from '../../../../kubernetes/client/index.ts';
 import { manualJobOf } from '../../../../tools/kubectl/index.ts';
 import { checkReplacement, type Recreation } from '../../../../tools/project/apply/send/index.ts';
 import { asNew } from '../../../../why/index.ts';
@@ -92,7 +92,17 @@ async function recreateJob(recreations: Pick<Recreations, 'run'>, session: Clust
   const action = { message: t('Run {0} again?', title), detail: `${loss}\n\n${command}`, yes: t('Run Again') };
   await afterAsking(session, action, async (allowed) => {
     // An owner such as Argo CD may create it first. It then runs again too.
-    await ignoring(['AlreadyExists'], recreations.run(allowed, recreation));
+    await ignoring(
+      ['AlreadyExists'],
+      recreations.run(allowed, recreation).then(() => restoreManagers(allowed, job)),
+    );
     tell(`${t('{0} runs again', title)} · ${command}`);
   });
+}
+
+/** Gives the fields back to those who have applied them on the server. Otherwise Helm's next upgrade has a conflict. */
+async function restoreManagers({ client }: ClusterSession, { metadata }: Job): Promise<void> {
+  const managedFields = metadata.managedFields?.filter(({ subresource }) => !subresource) ?? [];
+  if (managedFields.some(({ operation }) => operation === 'Apply'))
+    await unlessGone(client.resource(resourceRefs.Job).patch(metadata, { metadata: { managedFields } }));
 }

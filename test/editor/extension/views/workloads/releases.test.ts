@@ -10,7 +10,9 @@ import type { TreeSource, TreeTarget } from '../../../../../src/editor/extension
 import { treeChildren } from '../../../../../src/editor/extension/views/tree/tree-lines.ts';
 import { readReleaseHistory } from '../../../../../src/editor/extension/views/workloads/release-history.ts';
 import { showValues } from '../../../../../src/editor/extension/views/workloads/release-values.ts';
+import { runAgain } from '../../../../../src/editor/extension/views/workloads/run-again.ts';
 import { showHistory } from '../../../../../src/editor/extension/views/workloads/show-history.ts';
+import { recreate } from '../../../../../src/tools/project/apply/send/index.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { open } from '../../cluster/other-cluster/any-server.ts';
 import { runJob } from '../../editing/releases/run-job.ts';
@@ -37,6 +39,13 @@ metadata: {name: login}
 data:
   a: {{ .Values.password | b64enc }}
   b: {{ .Values.phrase | b64enc }}
+{{- if .Values.job }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: once, labels: {color: "{{ .Values.color }}"}}
+spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox}]}}}
+{{- end }}
 {{- if .Values.extra }}
 ---
 apiVersion: v1
@@ -229,6 +238,16 @@ describe('the history of a release', () => {
     expect(seen.told).toEqual([expect.stringContaining(`helm rollback web 1 -n ${namespace} --kube-context admin`)]);
     expect([asked, seen.opened.length, await color()]).toEqual([[], 1, 'blue']);
   });
+});
+
+it('a Job that has run again still belongs to Helm, whose next upgrade has no conflict', async () => {
+  const { namespace, run, upgrade } = await install();
+  await upgrade('password=a,job=true');
+  await asUser(() =>
+    runAgain({ run: recreate }, lab, { apiVersion: 'batch/v1', kind: 'Job', name: 'once', namespace }),
+  );
+  await upgrade('password=a,job=true,color=pink');
+  expect(await run('kubectl get job/once -o jsonpath={.metadata.labels.color}')).toBe('pink');
 });
 
 it('the palette offers the releases and workloads that exist, though Argo CD is not installed', async () => {
