@@ -68,9 +68,15 @@ describe('the first run', () => {
     const { at, click, live, user } = await createWorkspace(notes);
     user.pick = () => undefined;
     const stored = gzipSync(JSON.stringify({ chart: { metadata: { name: 'redis' } }, info: {} })).toString('base64');
-    const labels = { name: 'cache', version: '1', status: 'deployed' };
+    const labels = { owner: 'helm', name: 'cache', version: '1', status: 'deployed' };
     live['deployments'] = [{ metadata: { name: 'api', namespace: 'prod' } }];
-    live['secrets'] = [{ metadata: { namespace: 'db', labels }, data: { release: btoa(stored) } }];
+    live['secrets'] = [
+      {
+        type: 'helm.sh/release.v1',
+        metadata: { name: 'sh.helm.release.v1.cache.v1', namespace: 'db', labels },
+        data: { release: btoa(stored) },
+      },
+    ];
     expect(checked(await click('.'))).toEqual(['k8s/overlays/prod', 'cache=charts/redis -n db']);
     const targets = [{ type: 'kustomization', folder: at('k8s/overlays/dev') }] as const;
     expect(checked(await click('.', { targets }))).toEqual(['k8s/overlays/dev', 'cache=charts/redis -n db']);
