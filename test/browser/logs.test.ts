@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
+import { parse } from 'yaml';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { root } from '../../scripts/root.ts';
+import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
+import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
+import { addRestrictedUser } from '../editor/extension/cluster/other-cluster/restricted-user.ts';
 import { runHere } from '../support/run-here.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
@@ -13,7 +20,10 @@ const serve = (version: string) =>
 /** A learner who reads Korean, on a small screen, follows an app through all that can happen to it. */
 it('one tab has the logs of a workload', async ({ walk }) => {
   const { step, scratch } = walk;
-  const code = await startVsCode(walk, 'logs', { settings: { 'drydock.language': 'ko' } });
+  const code = await startVsCode(walk, 'logs', {
+    settings: { 'drydock.language': 'ko' },
+    environment: { KUBECONFIG: '' },
+  });
   const page = await code.open(path.join(scratch, 'workspace'));
   await page.setViewportSize({ width: 1366, height: 650 });
   const { picture } = partsOf(page);
@@ -29,9 +39,12 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     const patch = [{ op: 'replace', path: '/spec/template/spec/containers/0/command/2', value: script }];
     return kubectl('patch', 'deployment', 'api', '--type=json', '-p', JSON.stringify(patch));
   };
+  const command = async (title: string): Promise<void> => {
+    await page.locator('.statusbar').click({ position: { x: 900, y: 10 } }); // a page would keep the keys
+    await runCommand(page, title);
+  };
   const openLogs = async (name: string): Promise<void> => {
-    await page.locator('.statusbar').click({ position: { x: 700, y: 10 } });
-    await runCommand(page, 'Drydock: Logs');
+    await command('Drydock: Logs');
     await page.getByPlaceholder(t('Choose by name')).fill(name);
     await page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
   };
@@ -43,7 +56,7 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     await page.locator('.statusbar-item', { hasText: t('{0} nodes', 3) }).waitFor({ timeout: 2 * waitMsMax });
     await deploy('api', serve('one'));
     await openLogs('api');
-    logs = await webviewWith(page, '.log');
+    logs = await webviewWith(page, '.log .rows');
     await rows('listening one').nth(1).waitFor();
     await change(serve('two'));
     await rows(t('The pod is gone.')).nth(1).waitFor();
@@ -76,8 +89,7 @@ it('one tab has the logs of a workload', async ({ walk }) => {
   await step('it goes on after a restart of the lab', async () => {
     await change(serve('three'));
     await kubectl('rollout', 'status', 'deployment/api');
-    await page.locator('.statusbar').click({ position: { x: 700, y: 10 } });
-    await runCommand(page, 'Drydock: Restart Cluster');
+    await command('Drydock: Restart Cluster');
     await rows(t('The cluster answers again.')).waitFor();
     await rows('listening three').nth(3).waitFor();
     assert.equal(await rows('listening three').count(), 4);
@@ -98,6 +110,8 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     await rows('tick 450.').nth(1).waitFor({ state: 'attached' });
     assert.ok(Math.abs(((await row.boundingBox())?.y ?? 0) - (before?.y ?? Number.NaN)) < 20);
     await logs.locator('.log').press('End');
+    await rows('tick 600.').nth(1).waitFor({ state: 'attached' });
+    assert.equal(await logs.locator('.log').evaluate(({ scrollTop }) => scrollTop), 0);
   });
 
   await step('a flood is thinned out, and the tab shows its end', async () => {
@@ -116,5 +130,39 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     await openLogs('web');
     await tabs.filter({ hasText: 'web' }).waitFor();
     await tabs.filter({ hasText: 'api' }).waitFor({ state: 'detached' });
+  });
+
+  await step('it works for a guest of another cluster, and closes when the window leaves that', async () => {
+    const folder = path.join(scratch, 'other');
+    mkdirSync(folder);
+    const { kubeconfig } = await spawnLab({ cliPath: path.join(root, 'dist', 'cli.js') }, folder);
+    const admin = await connectSession(kubeconfig, waitMsMax, () => undefined);
+    const token = await addRestrictedUser(admin).finally(() => admin.dispose());
+    const [{ cluster }] = parse(readFileSync(kubeconfig, 'utf8')).clusters;
+    createHome(scratch).setContexts({ guest: { cluster, user: { token }, namespace: 'team' } });
+    const create = [
+      'create',
+      'deployment',
+      'shop',
+      '-n',
+      'team',
+      '--image=busybox',
+      '--',
+      'sh',
+      '-c',
+      serve('far away'),
+    ];
+    await kubectl('--kubeconfig', kubeconfig, ...create);
+
+    await command('Drydock: Choose Cluster');
+    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'guest' }).click();
+    await page.locator('.statusbar-item.warning-kind', { hasText: 'guest' }).waitFor();
+    await openLogs('shop');
+    await webviewWith(page, '.entry:has-text("listening far away")');
+    await picture('logs-6-other-cluster');
+    await command('Drydock: Choose Cluster');
+    await page.locator('.quick-input-list .monaco-list-row').first().click();
+    await tabs.filter({ hasText: 'shop' }).waitFor({ state: 'detached' });
+    assert.equal(await tabs.count(), 1);
   });
 });

@@ -37,7 +37,12 @@ function onFilter(next: LogFilter): void {
   filter = next;
   post({ type: 'scope', pod: next.pod, container: next.container });
   draw();
-  document.querySelector('.log')?.scrollTo(0, 0); // the end
+  scrollToEnd();
+}
+
+/** In the reversed column that is position 0, which stays the end while lines come. */
+function scrollToEnd(): void {
+  document.querySelector('.log')?.scrollTo(0, 0);
 }
 
 /** When VS Code gives the page the focus, it goes to the body. */
@@ -50,6 +55,16 @@ addEventListener('keydown', (event) => {
   if (event.code !== 'KeyF' || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) return;
   event.preventDefault();
   focusFilter();
+});
+// The browser's smooth scrolling would stop where the end was when it began.
+addEventListener('keydown', (event) => {
+  if (event.key !== 'End' || !document.activeElement?.matches('.log')) return;
+  event.preventDefault();
+  scrollToEnd();
+});
+addEventListener('wheel', ({ deltaY }) => {
+  const scrollTop = document.querySelector('.log')?.scrollTop ?? 0;
+  if (deltaY > 0 && scrollTop + deltaY >= 0) scrollToEnd();
 });
 document.body.replaceChildren();
 post({ type: 'ready' });

@@ -51,7 +51,7 @@ class RunWatch {
   private request: RunRequest;
   private inputs: readonly string[] = [];
   private logs: LogFollower | undefined;
-  /** The first change that no run has begun with. */
+  /** The newest change that no run has begun with. An editor's temporary file comes before the saved one. */
   private changed: string | undefined;
   private saveTimer: Disposable | undefined;
   /** Logs wait for it, because they would bury the question. */
@@ -79,7 +79,7 @@ class RunWatch {
   }
 
   private onChange(path: string): void {
-    this.changed ??= path;
+    this.changed = path;
     this.saveTimer ??= this.host.machine.clock.schedule(saveMs, () => {
       this.saveTimer = undefined;
       this.runs.trigger().catch(this.ended.reject);
