@@ -86,6 +86,7 @@ export const bundles: readonly BuildOptions[] = [
     outdir: 'dist',
   },
   { ...node, entryPoints: { 'release-worker': 'src/editor/extension/editing/releases/worker.ts' }, outdir: 'dist' },
+  { ...withKubectl, entryPoints: { 'run-worker': 'src/editor/extension/views/run/worker.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'language-server': 'src/editor/language/server.ts' }, outdir: 'dist' },
   { ...node, entryPoints: { 'chart-language': 'src/editor/language/chart/main.ts' }, outdir: 'dist' },
   {

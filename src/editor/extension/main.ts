@@ -30,6 +30,7 @@ import { initialiseLanguage } from './ui/l10n.ts';
 import { reach, watchMilestones } from './cluster/lab/walkthrough.ts';
 import { createWorkflowLenses } from './commands/workflow-commands.ts';
 import { createImageNotes } from './views/real-cluster/image-notes.ts';
+import { createDockerfileLenses } from './views/run/run-links.ts';
 import { runIfAvailable } from './ui/desktop-only.ts';
 import { openHandedOver } from './course/panel/trusted-window.ts';
 
@@ -121,6 +122,7 @@ function startWatchers(parts: Parts): void {
   keep(createGlossaryHover(library));
   keep(followExam(parts));
   keep(createWorkflowLenses());
+  keep(createDockerfileLenses(parts.lessonMode));
   keep(createStatusBar(chosen, reasons, registered.status));
   keep(showTreeHeaders(parts));
   keep(onTabsTimeout((line) => parts.log.warn(line)));

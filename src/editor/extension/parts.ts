@@ -17,6 +17,7 @@ import { createLanguageAnswers } from './editing/language/language-answers.ts';
 import { createLanguageService } from './editing/language/language-service.ts';
 import { type CoursePanel, createCoursePanel } from './course/map/course-panel.ts';
 import { createLessonLibrary } from './course/library/lesson-library.ts';
+import { createLessonMode } from './course/panel/lesson-mode.ts';
 import { createLessonPanel } from './course/panel/lesson-panel.ts';
 import { createLessonTree, type LessonEntry } from './course/map/lesson-tree.ts';
 import { createLiveFiles } from './editing/live-files/live-files.ts';
@@ -262,5 +263,6 @@ function createTeaching(parts: Core & Actions & Views) {
   const course: CoursePanel = keep(createCoursePanel({ ...parts, lessonPanel, practice }, realClock));
   const welcome = keep(createWelcomePanel({ ...parts, lessonPanel, practice }, realClock));
   const reader = keep(createReadPanel(parts));
-  return { lessonPanel, practice, course, welcome, reader };
+  const lessonMode = keep(createLessonMode(lessonPanel, parts.practiceStore));
+  return { lessonPanel, lessonMode, practice, course, welcome, reader };
 }

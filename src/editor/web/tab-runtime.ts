@@ -8,6 +8,7 @@ import { startTabLab } from './lab/tab-labs.ts';
 import { onDownloadNews } from './offline/downloads.ts';
 import { stopWaitingCommands, type WaitWatch } from './offline/stop-waiting-command.ts';
 import { panelFolder, tabScheme } from './page/page-commands.ts';
+import { serveRunsInThread } from './runs-in-thread.ts';
 import { startTabShell } from './tab-shell.ts';
 import { uploadFile, uploadFiles } from './upload.ts';
 
@@ -33,6 +34,7 @@ export function createTabRuntime(saveWork: () => Promise<void>, site: HostingSit
     connectToLab: createHttp2Client,
     runTool: async (...args) => (await import('./run-tool.ts')).runToolInThread(...args),
     startShell: (options) => stopWaitingCommands(options, (own) => startTabShell(own, loadShell, saveWork), waitWatch),
+    startRunThread: (_, variables, listener) => serveRunsInThread(variables, listener),
     createLanguageClient: async (_, options) => (await import('./language/client.ts')).createWorkerClient(options),
   };
 }

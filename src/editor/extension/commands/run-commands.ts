@@ -1,16 +1,13 @@
+import { lazyLoad } from '../../../base/index.ts';
 import type { Commands } from '../command-ids.ts';
 import type { Parts } from '../parts.ts';
-import { requireTrust } from '../ui/require-trust.ts';
 
 /** Run in the Lab. The argument of each command is the URI of a file or folder. */
-export function runCommands({ cluster }: Parts) {
-  const prepare = async () => {
-    requireTrust();
-    await cluster.own.start();
-  };
+export function runCommands(parts: Parts) {
+  const loadRuns = lazyLoad(async () => parts.keep(new (await import('../views/run/lab-runs.ts')).LabRuns(parts)));
   return {
-    'drydock.run': prepare,
-    'drydock.chooseWhatToRun': prepare,
-    'drydock.runOnSave': prepare,
+    'drydock.run': async ([given]) => (await loadRuns()).run(given),
+    'drydock.chooseWhatToRun': async ([given]) => (await loadRuns()).run(given, true),
+    'drydock.runOnSave': async ([given]) => (await loadRuns()).runOnSave(given),
   } satisfies Partial<Commands>;
 }

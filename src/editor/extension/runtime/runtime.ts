@@ -4,6 +4,7 @@ import { allNeeds, type Need } from '../needs.ts';
 import { runDrydock, startClusterProcess } from './cluster-process.ts';
 import { createHttp2Client } from './http2-client.ts';
 import { createLanguageClient } from './language-process.ts';
+import { startRunWorker } from './run-thread.ts';
 import { startShellProcess } from './shell-process.ts';
 
 /** The static site that serves the extension. */
@@ -44,6 +45,7 @@ export interface Runtime {
   readonly connectToLab: typeof createHttp2Client;
   readonly runTool: typeof runDrydock;
   readonly startShell: typeof startShellProcess;
+  readonly startRunThread: typeof startRunWorker;
   /** Resolves with a client that starts the language server when it is started itself. */
   createLanguageClient(extensionPath: string, options: LanguageClientOptions): Promise<BaseLanguageClient>;
 }
@@ -74,6 +76,7 @@ const desktop: Runtime = {
   connectToLab: createHttp2Client,
   runTool: runDrydock,
   startShell: startShellProcess,
+  startRunThread: startRunWorker,
   createLanguageClient,
 };
 

@@ -227,6 +227,7 @@ function openWindow(answer?: string, lessonCommands: readonly string[] = []) {
     reasons: { of: () => undefined, onDidChange: never },
     charts: { applyChart: vi.fn(), deleteChart: vi.fn() },
     graph: { showNow: () => undefined },
+    lessonMode: { isOn: false, onDidChange: new Emitter<void>().event },
     withSession: (run: (given: typeof session) => unknown) => run(session),
   };
   const lenses = createManifestLenses(parts as never);

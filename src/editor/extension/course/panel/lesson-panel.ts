@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { createMutex, type Disposable, lazyLoad, messageOf } from '../../../../base/index.ts';
+import { createMutex, type Disposable, Emitter, type Listen, lazyLoad, messageOf } from '../../../../base/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import { type Lesson, lessonNameOf, lessonReferenceOf, withNextHint } from '../../../lessons/index.ts';
 import { labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
@@ -29,6 +29,8 @@ const openLessonKey = 'drydock.openLesson';
 export interface LessonPanel extends Disposable {
   /** The lesson that it shows. */
   readonly lessonId: string | undefined;
+  /** Fires when `lessonId` has become defined or undefined. */
+  readonly onDidOpenOrClose: Listen<void>;
   /** True after a reload, until the lesson in sight has chosen its lab. */
   readonly isBeingRestored: boolean;
   /** Opens a lesson, and offers to rebuild its lab up to a step. */
@@ -66,12 +68,14 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   );
   let host: LessonHost | undefined;
   let shownMistake: string | undefined;
+  const openings = new Emitter<void>();
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
     graph.guide('lesson', true);
     reach('hasLesson');
     void deleteUnusedLabsOnce();
     host = new LessonHost(tools, runs, panel, lesson);
+    openings.fire();
     panel.onDidDispose(() => {
       if (host?.panel !== panel) return; // a new panel has replaced a restored one
       host = undefined;
@@ -81,20 +85,12 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       tools.disclosureSource.setStep(undefined);
       tools.shownTask.set(undefined);
       runs.close();
+      openings.fire();
       terminal.leaveClosedLesson(() => host === undefined, layout.untilGivenBack());
     });
   };
   const find = async (lessonId: string | undefined) => (lessonId === undefined ? undefined : library.find(lessonId));
   const close = () => host?.panel.dispose();
-  /** Only an exercise or a broken cluster has a cover, so there is one step. A second click opens no second hint. */
-  const takeFirstHint = async (lessonId: string) => {
-    const [step] = (await library.find(lessonId))?.steps ?? [];
-    const progress = library.progressOf(lessonId);
-    if (step === undefined || (progress.hints[step.id] ?? 0) > 0) return;
-    const session = host?.lesson.id === lessonId ? host.run.live?.session : undefined;
-    if (session === undefined) library.saveProgress(lessonId, withNextHint(progress, step));
-    else session.revealHint();
-  };
   const create = (lesson: Lesson, column: vscode.ViewColumn) =>
     adopt(createPanel(tools, 'lesson', lesson.title, column), lesson);
   /** Shows a lesson in the open panel. Without one, it calls `createFor`. */
@@ -131,10 +127,11 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
     graph.showBeside(vscode.ViewColumn.One);
   };
   return {
-    takeFirstHint: (lessonId) => mutex(() => takeFirstHint(lessonId)),
+    takeFirstHint: (lessonId) => mutex(() => takeFirstHint(library, host, lessonId)),
     get lessonId() {
       return host?.lesson.id;
     },
+    onDidOpenOrClose: openings.event,
     get isBeingRestored() {
       const isLesson = (input: unknown) =>
         input instanceof vscode.TabInputWebview && input.viewType.endsWith('drydock.lesson');
@@ -201,6 +198,16 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       close();
     },
   };
+}
+
+/** Only an exercise or a broken cluster has a cover, so there is one step. A second click opens no second hint. */
+async function takeFirstHint(library: LessonTools['library'], host: LessonHost | undefined, lessonId: string) {
+  const [step] = (await library.find(lessonId))?.steps ?? [];
+  const progress = library.progressOf(lessonId);
+  if (step === undefined || (progress.hints[step.id] ?? 0) > 0) return;
+  const session = host?.lesson.id === lessonId ? host.run.live?.session : undefined;
+  if (session === undefined) library.saveProgress(lessonId, withNextHint(progress, step));
+  else session.revealHint();
 }
 
 /** Why a teacher's lesson could not be read. Undefined if there is no such lesson. */

@@ -33,8 +33,9 @@ export async function pickTarget(
   });
   const isOneChart = new Set(target.choices.map(({ folder }) => folder)).size === 1;
   const changed = current ?? (isOneChart ? target.choices[0] : undefined);
+  const separator: Item = { label: '', kind: vscode.QuickPickItemKind.Separator };
   const picked = await vscode.window.showQuickPick(
-    [...items, ...(changed?.type === 'chart' ? settingsOf(changed, target.choices) : [])],
+    [...items, ...(changed?.type === 'chart' ? [separator, ...settingsOf(changed, target.choices)] : [])],
     {
       title: t('Which target is {0} for?', name),
       placeHolder: t('Drydock remembers your answer for this folder and cluster.'),
@@ -45,10 +46,19 @@ export async function pickTarget(
   return picked?.pick?.();
 }
 
+/** Asks for a change of a source's namespace, or of a chart's release name or values. Undefined if the user cancels. */
+export async function pickSettings(
+  source: ProjectSource,
+  choices: readonly ProjectSource[],
+): Promise<ProjectSource | undefined> {
+  if (source.type !== 'chart') return askNamespace(t('Namespace for objects that name none'), source);
+  const options = { title: describeTarget(source), ignoreFocusOut: true };
+  return (await vscode.window.showQuickPick(settingsOf(source, choices), options))?.pick?.();
+}
+
 /** The supplied values of one release must not go to another one. */
 function settingsOf({ values: _, ...chart }: ChartSource, choices: readonly ProjectSource[]): readonly Item[] {
   return [
-    { label: '', kind: vscode.QuickPickItemKind.Separator },
     {
       label: t('Change the Release Name…'),
       description: chart.release,
@@ -60,10 +70,7 @@ function settingsOf({ values: _, ...chart }: ChartSource, choices: readonly Proj
     {
       label: t('Change the Namespace…'),
       description: chart.namespace ?? t('that of the context'),
-      async pick() {
-        const namespace = await askName(t('Namespace of the release'), chart.namespace ?? '', namespaceName, 63);
-        return namespace === undefined ? undefined : { ...chart, namespace };
-      },
+      pick: () => askNamespace(t('Namespace of the release'), chart),
     },
     {
       label: t('Change the Values Files…'),
@@ -74,6 +81,11 @@ function settingsOf({ values: _, ...chart }: ChartSource, choices: readonly Proj
       },
     },
   ];
+}
+
+async function askNamespace(title: string, source: ProjectSource): Promise<ProjectSource | undefined> {
+  const namespace = await askName(title, source.namespace ?? '', namespaceName, 63);
+  return namespace === undefined ? undefined : { ...source, namespace };
 }
 
 function askName(title: string, value: string, pattern: RegExp, lengthMax: number): Promise<string | undefined> {

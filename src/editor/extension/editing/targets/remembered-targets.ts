@@ -25,6 +25,14 @@ export function rememberedTargets(state: vscode.Memento, cluster: Cluster, place
     .map(({ source }) => source);
 }
 
+/** The answers for all folders below one, in the user's own lab. */
+export function ownLabTargetsBelow(state: vscode.Memento, root: string): readonly ProjectSource[] {
+  const ownLab = clusterKey({ other: undefined, labId: undefined });
+  return answersIn(state).flatMap(({ cluster, folder, source }) =>
+    cluster === ownLab && isIn(root, folder) ? source : [],
+  );
+}
+
 /** Stores an answer in place of the folder's last one. */
 export async function rememberTarget(
   state: vscode.Memento,

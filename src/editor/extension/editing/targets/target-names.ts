@@ -7,8 +7,9 @@ import { fileUri } from '../../ui/local-files.ts';
 /** A target in full: its tool, its folder, and a chart's settings. */
 export function describeTarget(source: ProjectSource): string {
   const folder = shownPath(source.folder);
-  if (source.type !== 'chart') return `${source.type === 'manifests' ? t('Manifests') : 'Kustomize'} · ${folder}`;
   const namespace = source.namespace === undefined ? [] : [t('Namespace {0}', source.namespace)];
+  if (source.type !== 'chart')
+    return [source.type === 'manifests' ? t('Manifests') : 'Kustomize', folder, ...namespace].join(' · ');
   return ['Helm', folder, t('Release {0}', source.release), ...namespace, ...source.valuesFiles.map(shownPath)].join(
     ' · ',
   );

@@ -32,7 +32,9 @@ export interface GraphPanel extends Disposable {
   setLessonStart(timeMs: number): void;
   /** Opens a tab of the panel, if the panel is open. */
   showView(view: GraphView): void;
-  /** Returns to the present, if the panel shows the past. */
+  /** Shows the panel beside the active editor, and folds the apps of all other namespaces. The focus stays. */
+  showNamespaces(namespaces: readonly string[]): void;
+  /** Returns to the present, if the panel shows the past. It also unfolds what `showNamespaces` has folded. */
   showNow(): void;
   /** Brings an open panel to the front, unless it would cover this column. */
   uncover(besides: vscode.ViewColumn | undefined): void;
@@ -48,11 +50,14 @@ export interface GraphPanel extends Disposable {
   restore(panel: vscode.WebviewPanel): void;
 }
 
+const wholeLab: GraphPoint = { type: 'point', marks: [], apps: [] };
+
 /** Creates the panel's manager. No panel is open yet. */
 export function createGraphPanel(tools: GraphTools): GraphPanel {
   let host: GraphHost | undefined;
   const guides = new Set<string>();
   let pointed: GraphPoint | undefined;
+  let isNarrowed = false;
   let lessonStartMs = 0;
   const points = new Emitter<GraphPoint>();
   const lifts = new Emitter<string>();
@@ -72,16 +77,17 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
     if (host === undefined) adopt(createPanel(tools, 'graph', t('Cluster Graph'), column, preserveFocus));
     else host.panel.reveal(undefined, preserveFocus);
   };
+  const showBeside = (column: vscode.ViewColumn | undefined) => {
+    // A panel that is moved becomes a preview, which the next file would replace.
+    if (column !== undefined && host?.panel.viewColumn === column) host.panel.dispose();
+    reveal(columnBeside(column), true);
+  };
   return {
     show(ref, preserveFocus) {
       reveal(undefined, preserveFocus);
       if (ref !== undefined) host?.postWhenReady({ type: 'select', ref });
     },
-    showBeside(column) {
-      // A panel that is moved becomes a preview, which the next file would replace.
-      if (column !== undefined && host?.panel.viewColumn === column) host.panel.dispose();
-      reveal(columnBeside(column), true);
-    },
+    showBeside,
     showIn(column) {
       if (host?.panel.viewColumn !== column) host?.panel.dispose();
       reveal(column, true);
@@ -95,6 +101,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
     },
     point(point) {
       pointed = point;
+      isNarrowed = false;
       if (!showsLab()) return;
       host?.post(point);
       points.fire(point);
@@ -106,7 +113,19 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       host?.setLessonStart(timeMs);
     },
     showView: (view) => host?.postWhenReady({ type: 'showView', view }),
-    showNow: () => host?.post({ type: 'showNow' }),
+    showNamespaces([namespace, ...moreNamespaces]) {
+      showBeside(vscode.window.activeTextEditor?.viewColumn);
+      const point: GraphPoint = { ...wholeLab, ...(namespace !== undefined && { namespace, moreNamespaces }) };
+      isNarrowed = true;
+      host?.post({ type: 'showNow' });
+      host?.postWhenReady(point);
+      points.fire(point);
+    },
+    showNow() {
+      host?.post({ type: 'showNow' });
+      if (isNarrowed) host?.post(wholeLab);
+      isNarrowed = false;
+    },
     uncover(besides) {
       const column = columnOfPanel('graph'); // after a reload, a hidden tab has no host
       if (host === undefined && column !== undefined && column !== besides) reveal(column, true);

@@ -5,6 +5,8 @@ import { followSession } from '../../cluster/connection/follow-session.ts';
 import type { LanguageService } from '../../editing/language/language-service.ts';
 import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.ts';
 import { realClusterLink } from '../real-cluster/image-lenses.ts';
+import { offersRun } from '../run/run-links.ts';
+import type { LessonMode } from '../run/run-tools.ts';
 import { readSettings } from '../../settings.ts';
 import { afterPause } from '../../ui/after-pause.ts';
 import { t } from '../../ui/l10n.ts';
@@ -45,6 +47,7 @@ interface LensTools {
   readonly reasons: Reasons;
   readonly targets: ProjectTargets;
   readonly shownTask: ShownTask;
+  readonly lessonMode: LessonMode;
 }
 
 /** If VS Code has not asked for new lenses after this time, the event is sent again, later each time. */
@@ -55,7 +58,7 @@ const projectPauseMs = 500;
 
 /** The row of links above each manifest, with the state of its live object. */
 export function createManifestLenses(tools: LensTools): Disposable {
-  const { chosen: cluster, language, reasons, targets, shownTask } = tools;
+  const { chosen: cluster, language, reasons, targets, shownTask, lessonMode } = tools;
   const disposables = new DisposableStore();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   /** What the lenses of each document showed last. They are drawn again only if this changes. */
@@ -101,6 +104,7 @@ export function createManifestLenses(tools: LensTools): Disposable {
   disposables.add(onDidChangeFixable(() => changed.fire()));
   disposables.add(onDidChangePatches(() => changed.fire()));
   disposables.add(targets.onDidChange(() => changed.fire()));
+  disposables.add(lessonMode.onDidChange(() => changed.fire()));
   disposables.add(followProjects(tools, said, () => changed.fire()));
   const edited = disposables.add(afterPause(askAgainMs, look));
   disposables.add(
@@ -163,7 +167,8 @@ export function createManifestLenses(tools: LensTools): Disposable {
           const context = cluster.other?.choice.context;
           if (project === undefined) return lensesOf(document, shown, errorLines, context);
           const fixAll = errorLines.length > 0 ? fixAllLink(uri) : undefined;
-          const facts = { uri, rows, states, context, fixAll, lessonCommands: shownTask.commands };
+          const canRun = offersRun(lessonMode, uri);
+          const facts = { uri, rows, states, context, fixAll, canRun, lessonCommands: shownTask.commands };
           return projectRows(project, facts).flatMap(([line, links]) => rowOf(line, links));
         },
       },

@@ -7,6 +7,7 @@ import { commandForSources } from '../../editing/targets/lesson-command.ts';
 import { describeTarget } from '../../editing/targets/target-names.ts';
 import { t } from '../../ui/l10n.ts';
 import { fileUri } from '../../ui/local-files.ts';
+import { moreRunLinks, runLink } from '../run/run-links.ts';
 import { cutTitle, fitLinks, type Link } from './fit-links.ts';
 import { applyAllKey, applyAllTitle, applyTitle, healthIcons, type LiveState } from './manifest-links.ts';
 
@@ -22,10 +23,14 @@ export interface TargetFacts {
   readonly first: Link | undefined;
   /** There, a plain Apply would seem to send only that manifest. */
   readonly isAboveManifest: boolean;
+  /** True if Run in the Lab is offered. */
+  readonly canRun: boolean;
   readonly status: Link | undefined;
   readonly fixAll: Link | undefined;
 }
 
+/** The files whose row has Run. The other files of a source have it in their menu. */
+const definesSource = /\/(kustomization\.ya?ml|Kustomization|Chart\.yaml)$/;
 const space = '\u00a0';
 const targetPixelsMax = 150;
 const shortTargetPixelsMax = 125;
@@ -58,10 +63,11 @@ export const renderedLink = (uri: vscode.Uri, at?: number): Link => ({
 
 /** The row for all of a target: Apply, how it is doing, and a menu. */
 export function wholeTargetLinks(facts: TargetFacts, isView: boolean): readonly Link[] {
-  const { uri, target, context, first, status, fixAll } = facts;
+  const { uri, target, context, first, status, fixAll, canRun } = facts;
   const link = (title: string, command: string, tooltip = ''): Link => ({ title, command, tooltip, arguments: [uri] });
   const diff = link(t('Diff'), 'drydock.diff', t('Shows what Apply would change.'));
   const menu = [
+    ...(canRun ? runMenu(uri) : []),
     diff,
     ...(isView ? [] : [renderedLink(uri)]),
     link(t('Preview This File'), 'drydock.showPicture', t('Draws its objects while you type, without a cluster.')),
@@ -74,6 +80,7 @@ export function wholeTargetLinks(facts: TargetFacts, isView: boolean): readonly 
       ...first,
       fallback: { rank: 5, link: { ...first, title: cutTitle(first.title, shortTargetPixelsMax) } },
     },
+    canRun && definesSource.test(uri.path) ? shortRunLink(uri, context) : undefined,
     link(
       facts.isAboveManifest ? applyAllTitle(0, t) : applyTitle(context, t),
       'drydock.applyAll',
@@ -96,6 +103,18 @@ export const sayApplyAll = (target: ProjectTarget): string =>
   target.type === 'decided'
     ? t('Applies all objects of {0}.', targetName(target.source))
     : t('Asks for the target, and applies all its objects.');
+
+/** The commands of a run, for the menu of a row. */
+export const runMenu = (uri: vscode.Uri): readonly Link[] => [
+  { ...runLink(uri), title: t('Run in the Lab') },
+  ...moreRunLinks(uri),
+];
+
+/** Beside an Apply that names another cluster, Run names the lab as long as it can. */
+function shortRunLink(uri: vscode.Uri, context: string | undefined): Link {
+  const short = { ...runLink(uri, t('Run')), fallback: { rank: 8, link: runLink(uri, '') } };
+  return { ...runLink(uri), fallback: { rank: context === undefined ? 3.5 : 7, link: short } };
+}
 
 /** ofIcon: how its icon makes room. */
 function shortRenderedLink(uri: vscode.Uri, ofIcon: Pick<Link, 'fallback'> = {}): Link {

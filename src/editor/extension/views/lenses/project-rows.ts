@@ -17,6 +17,7 @@ import {
   lessonLinks,
   type ProjectTarget,
   renderedLink,
+  runMenu,
   sayApplyAll,
   summaryLink,
   targetLink,
@@ -42,6 +43,7 @@ export interface RowsFacts {
   readonly states: readonly (LiveState | undefined)[];
   readonly context: string | undefined;
   readonly fixAll: Link | undefined;
+  readonly canRun: boolean;
   /** Those of the step that the lesson's page shows. */
   readonly lessonCommands: readonly string[];
 }
@@ -79,7 +81,7 @@ export function watchedRows(uri: vscode.Uri, project: FileProject, rows: readonl
 /** The links of each row, by its line. The first line always has a row, which names the target. */
 export function projectRows(project: FileProject, facts: RowsFacts): readonly (readonly [number, readonly Link[]])[] {
   const { target, failure, all, own } = project;
-  const { uri, rows, states, context, fixAll } = facts;
+  const { uri, rows, states, context, fixAll, canRun } = facts;
   const isView = sourceOfView(uri) !== undefined;
   const first = targetLink(uri, target, !isView);
   if (project.isInLesson) return [[0, isView ? [first] : lessonLinks(uri, facts.lessonCommands, target, fixAll)]];
@@ -94,6 +96,7 @@ export function projectRows(project: FileProject, facts: RowsFacts): readonly (r
         context,
         status,
         isAboveManifest,
+        canRun,
         ...(isFirst ? { first, fixAll } : { first: undefined, fixAll: undefined }),
       },
       isView,
@@ -112,7 +115,9 @@ export function projectRows(project: FileProject, facts: RowsFacts): readonly (r
       first: isFirst ? first : undefined,
       appliesWhole: isChart,
       applyAllTooltip: sayApplyAll(target),
-      menu: isView ? [] : [renderedLink(uri, at), { ...first, title: t('Change the Target…') }],
+      menu: isView
+        ? []
+        : [renderedLink(uri, at), { ...first, title: t('Change the Target…') }, ...(canRun ? runMenu(uri) : [])],
     };
     const shown = {
       uri,

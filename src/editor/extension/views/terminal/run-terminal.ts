@@ -1,11 +1,11 @@
 import * as vscode from 'vscode';
-import { type Disposable, withoutControls } from '../../../../base/index.ts';
+import { type Disposable, withoutColours, withoutControls } from '../../../../base/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
 import { quoteCommand } from './quote-command.ts';
 
 const controlC = '\x03';
 
-/** A terminal without a shell, in which a run prints its steps. It opens at its first use, and again if it was closed. */
+/** A terminal without a shell, in which a run prints its steps. */
 export class RunTerminal implements Disposable {
   private readonly name: string;
   private readonly onInterrupt: () => void;
@@ -17,7 +17,7 @@ export class RunTerminal implements Disposable {
     this.onInterrupt = onInterrupt;
   }
 
-  /** Opens the terminal again if the user has closed it. Until then, all that is printed is dropped. */
+  /** Creates the terminal out of sight, also after the user has closed it. Without one, all that is printed is dropped. */
   open(): void {
     if (this.opened !== undefined) return;
     this.opened = openTerminal(this.name, this.onInterrupt, () => {
@@ -38,6 +38,16 @@ export class RunTerminal implements Disposable {
 
   print(line: string): void {
     this.write(`${withoutControls(line)}\n`);
+  }
+
+  /** Prints a piece of a program's output as plain text. */
+  printOutput(text: string): void {
+    this.write(withoutColours(text).split(/\r?\n/).map(withoutControls).join('\n'));
+  }
+
+  /** Sets a run off from the one before it. */
+  printHeading(line: string): void {
+    this.write(`\n\x1b[36m${withoutControls(line)}\x1b[0m\n`);
   }
 
   printCommand(command: readonly string[]): void {

@@ -56,6 +56,7 @@ async function applied(token = {}, isDrawn = true) {
     reasons: { of: () => undefined, onDidChange: never },
     targets: { of: async () => ({ type: 'plain' }), onDidChange: never },
     shownTask: { onDidChange: never },
+    lessonMode: { onDidChange: never },
   } as never);
   onTestFinished(() => lenses.dispose());
   const provider = vi.mocked(vscode.languages.registerCodeLensProvider).mock.lastCall![1];

@@ -9,7 +9,7 @@ vi.mock('vscode', () => import('../../../../support/fake-vscode.ts'));
 /** From the first column to the minimap, beside the Explorer and the graph in a window of 1366 pixels. */
 const visiblePixels = 337;
 
-const rowOf = (target: string, status: string) =>
+const rowOf = (target: string, status: string, canRun = false) =>
   wholeTargetLinks(
     {
       uri: vscode.Uri.file('/dev/kustomization.yaml'),
@@ -17,6 +17,7 @@ const rowOf = (target: string, status: string) =>
       context: undefined,
       first: { title: `$(target) ${target}`, command: '' },
       isAboveManifest: false,
+      canRun,
       status: { title: status, command: '', canBeCut: true },
       fixAll: undefined,
     },
@@ -25,10 +26,23 @@ const rowOf = (target: string, status: string) =>
 
 it('keeps the menu of a target’s row left of the minimap, whatever its state says', () => {
   for (let length = 1; length < 30; length++) {
-    const links = rowOf('dev', '가'.repeat(length));
+    const links = rowOf('dev', '가'.repeat(length), true);
+    expect(links[1]?.command).toBe('drydock.run');
     expect(links.at(-1)?.command).toBe('drydock.manifestMenu');
     expect(rowPixels(links)).toBeLessThanOrEqual(visiblePixels);
   }
+});
+
+it('gives Run a word before it gives the state less room', () => {
+  const status = '$(pass) 4 of 4 live';
+  expect(rowOf('dev', status, true).map(({ title }) => title)).toEqual([
+    '$(target) dev',
+    '$(play)\u00a0Run',
+    'Apply',
+    status,
+    '$(open-preview)',
+    '$(ellipsis)',
+  ]);
 });
 
 it('shortens a long target before the state', () => {

@@ -1,0 +1,123 @@
+import path from 'node:path';
+import * as vscode from 'vscode';
+import { type Disposable, DisposableStore } from '../../../../base/index.ts';
+import type { RunRequest } from '../../../../formats/messages/index.ts';
+import { realClock } from '../../../../platform/real/index.ts';
+import { repeatRuns } from '../../../../tools/project/run/index.ts';
+import { runtime } from '../../runtime/runtime.ts';
+import { t } from '../../ui/l10n.ts';
+import { RunTerminal } from '../terminal/run-terminal.ts';
+import { requestFor } from './run-request.ts';
+import { RunOnSave } from './run-on-save.ts';
+import { runOnce } from './run-once.ts';
+import type { LabRunTools } from './run-tools.ts';
+import { showOutcome } from './show-outcome.ts';
+import { WarmRunner } from './warm-runner.ts';
+
+interface WantedRun {
+  readonly request: RunRequest;
+  /** False for a run after a save. */
+  readonly isManual: boolean;
+}
+
+/** The runs of a window, one at a time. They share a terminal, a thread and the marks in Problems. */
+export class LabRuns implements Disposable {
+  private readonly tools: LabRunTools;
+  private readonly disposables = new DisposableStore();
+  private readonly terminal: RunTerminal;
+  private readonly runner: WarmRunner;
+  private readonly problems = this.disposables.add(vscode.languages.createDiagnosticCollection('drydock-run'));
+  /** By the project's folder. */
+  private readonly wanted = new Map<string, WantedRun>();
+  private readonly repeated = this.disposables.add(repeatRuns(({ outdated }) => this.runAllWanted(outdated)));
+  private current: AbortController | undefined;
+  private onSave: RunOnSave | undefined;
+  /** The window's last run, if it has succeeded. */
+  private ready: RunRequest | undefined;
+
+  constructor(tools: LabRunTools) {
+    this.tools = tools;
+    this.terminal = this.disposables.add(new RunTerminal(t('Run in the Lab'), () => this.current?.abort()));
+    const bundles = path.join(tools.context.extensionPath, 'dist');
+    this.runner = this.disposables.add(
+      new WarmRunner((...args) => runtime().startRunThread(bundles, ...args), realClock),
+    );
+  }
+
+  /** Runs the project of a file or folder, or else that of the window. Resolves when the outcome is shown. */
+  async run(given: unknown, choosesAgain = false): Promise<void> {
+    const request = await requestFor(this.tools, given);
+    await this.want({ request: { ...request, choosesAgain }, isManual: true });
+  }
+
+  /** Turns Run on Save on, with a first run. If it is on already, offers to stop it. */
+  async runOnSave(given: unknown): Promise<void> {
+    const isOn = given instanceof vscode.Uri ? this.onSave?.follows(given) : this.onSave !== undefined;
+    if (isOn) return this.showOnSaveMenu();
+
+    const request = await requestFor(this.tools, given);
+    this.stopOnSave();
+    this.onSave = new RunOnSave(this.tools, request, (again) => void this.want({ request: again, isManual: false }));
+    // The user has just seen this project's run, and needs no second notification.
+    const isShown = this.ready?.root === request.root && this.ready.start === request.start && !this.onSave.isPaused;
+    await this.want({ request, isManual: !isShown });
+  }
+
+  dispose(): void {
+    this.stopOnSave();
+    this.wanted.clear();
+    this.current?.abort();
+    this.disposables.dispose();
+  }
+
+  private async showOnSaveMenu(): Promise<void> {
+    const items = [
+      { label: `$(terminal) ${t('Show Output')}`, act: () => this.terminal.show() },
+      { label: `$(debug-stop) ${t('Stop Run on Save')}`, act: () => this.stopOnSave() },
+      ...(this.current ? [{ label: `$(close) ${t('Cancel This Run')}`, act: () => this.current?.abort() }] : []),
+    ];
+    (await vscode.window.showQuickPick(items, { title: t('Run on Save') }))?.act();
+  }
+
+  private stopOnSave(): void {
+    this.onSave?.dispose();
+    this.onSave = undefined;
+  }
+
+  private want(run: WantedRun): Promise<void> {
+    const { root } = run.request;
+    if (run.isManual || !this.wanted.has(root)) this.wanted.set(root, run);
+    if (run.isManual) this.terminal.show(true);
+    return this.repeated.trigger();
+  }
+
+  private async runAllWanted(outdated: AbortSignal): Promise<void> {
+    const runs = [...this.wanted.values()];
+    this.wanted.clear();
+    for (const run of runs) await this.runAndShow(run, outdated).catch(this.tools.complain);
+  }
+
+  private async runAndShow({ request, isManual }: WantedRun, outdated: AbortSignal): Promise<void> {
+    const { tools, terminal, runner, problems } = this;
+    const { root } = request;
+    const onSave = this.onSave?.root === root ? this.onSave : undefined;
+    if (tools.lessonMode.isOn || (!isManual && (onSave === undefined || onSave.isPaused))) return;
+    const notifiesOfFailure = isManual || onSave?.hasFailed !== true;
+
+    const stopping = new AbortController();
+    this.current = stopping;
+    problems.clear();
+    onSave?.beginRun();
+    const result = await runOnce({ tools, terminal, runner, request, isManual, stopping, outdated });
+    onSave?.endRun(request, result);
+    this.current = undefined;
+    this.ready = result.outcome.type === 'ready' ? request : undefined;
+    if (result.outcome.type === 'cancelled') {
+      if (outdated.aborted && !stopping.signal.aborted) return; // the next run follows at once
+      if (onSave === this.onSave && onSave?.hasRun === false) this.stopOnSave();
+    }
+
+    const offersRunOnSave = this.onSave?.root !== root;
+    await showOutcome(result, { tools, request, terminal, problems, isManual, notifiesOfFailure, offersRunOnSave });
+  }
+}
