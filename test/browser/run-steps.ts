@@ -69,7 +69,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
   const undo = () => page.keyboard.press('ControlOrMeta+Z');
   const save = () => page.keyboard.press('ControlOrMeta+S');
 
-  await step('the first Run offers the sources, and the keyboard changes a release’s name', async () => {
+  await step('the first Run offers the sources, and its gear changes a release’s name', async () => {
     await openFile(page, 'Dockerfile');
     await lens(t('Run in the Lab')).click();
     await row('charts/cache').waitFor();
