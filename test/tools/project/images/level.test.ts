@@ -14,7 +14,7 @@ await lab.ready;
 const kubeconfig = path.join(home, 'kubeconfig');
 writeFileSync(kubeconfig, lab.kubeconfig);
 
-it('keeps builds and blobs level over several saves, and can still roll back', async () => {
+it('keeps builds and blobs level over several saves, and can still roll back on a new node', async () => {
   const app = 'FROM nginx\nCOPY --from=check /version /';
   const { save, counts, type } = createSavedProject(kubeconfig, app, { historyMax: 1, hasChart: false });
   const blobBytes = () => bytesBelow(path.join(home, 'lab', 'docker', 'blobs'));
@@ -29,7 +29,12 @@ it('keeps builds and blobs level over several saves, and can still roll back', a
   await expect.poll(counts).toMatchObject({ builds, steps, buildsOnNodes: builds });
   expect(blobBytes() - bytes).toBeLessThan(paddingBytes);
 
+  const machine = path.join(home, 'machine.yaml');
+  writeFileSync(machine, 'apiVersion: lab.drydock.dev/v1alpha1\nkind: Machine\nmetadata: { name: node-2 }');
+  await type(`kubectl apply -f ${machine}`);
+  await type('kubectl cordon node-1');
   await type('kubectl rollout undo deployment/api');
   await type('kubectl rollout status deployment/api');
+  await expect.poll(() => type('kubectl get pods -l app=api -o jsonpath={..nodeName}')).toBe('node-2');
   expect(await type('kubectl exec deployment/api -- head -c 60 /version')).toContain('// 5 ');
 });
