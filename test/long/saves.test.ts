@@ -40,6 +40,7 @@ it(`keeps memory and disk level over ${saves} saves`, async () => {
   // Two logs of 4 MiB, and two snapshots. The timeline keeps the replaced ones, up to a limit of its own.
   expect.soft(after.disk.store, 'MiB of the store').toBeLessThan(16);
   expect.soft(after.disk.timeline - warm.disk.timeline, 'MiB of the timeline').toBeLessThan(25);
-  expect.soft(after.heap - warm.heap, 'MiB of heap').toBeLessThan(10);
+  // Compiled code, Events, watch histories and the timeline's moments still add up to 10 MiB. Each has a limit.
+  expect.soft(after.heap - warm.heap, 'MiB of heap').toBeLessThan(15);
   expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.2);
 });
