@@ -170,3 +170,14 @@ describe('in a lesson', () => {
     expect(await terminal.run('kubectl get nodes -o name')).toBe('node/node-1\n');
   });
 });
+
+it('runs a project in the lab, whatever the context and KUBECONFIG say', async () => {
+  fs.mkdirSync(path.join(folder, 'app'));
+  fs.writeFileSync(
+    path.join(folder, 'app', 'words.yaml'),
+    'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: words }\n',
+  );
+  expect(await terminal.run('KUBECONFIG=/tmp/none drydock run app/words.yaml')).toContain('configmap/words created');
+  expect(await terminal.run('drydock __complete run --pr')).toContain('--prune');
+  expect(requests).toEqual([]);
+});

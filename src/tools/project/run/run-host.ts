@@ -1,5 +1,5 @@
 import { type Disposable, jsonEqual } from '../../../base/index.ts';
-import type { JsonObject } from '../../../kubernetes/api/index.ts';
+import type { JsonObject, ObjectRef } from '../../../kubernetes/api/index.ts';
 import { findLabAccess, type LabAccess } from '../../docker/index.ts';
 import { loadKubeconfig, type Machine, noLabError } from '../../shared/index.ts';
 import { createImageHost, type ImageHost } from '../images/index.ts';
@@ -14,6 +14,8 @@ export interface RunHost extends Disposable {
   renderings: ReadonlyMap<string, KnownRendering>;
   /** By `refKey`: the objects that a run has written, or has found as their manifests want them. */
   readonly settled: Map<string, SettledObject>;
+  /** The kinds that the last plan has listed, each with its namespace. */
+  readonly listedKinds: Map<string, Omit<ObjectRef, 'name'>>;
   /** By uid: the objects that have left the sources, and that the user wants to keep. */
   readonly kept: Set<string>;
   /** So many runs in a row have left their clean-up to the next one. */
@@ -37,6 +39,7 @@ export function createRunHost(machine: Machine & { readonly labAccess?: LabAcces
     images,
     renderings: new Map(),
     settled: new Map(),
+    listedKinds: new Map(),
     kept: new Set(),
     postponedCleanUps: 0,
     async connect() {

@@ -1,4 +1,4 @@
-import { jsonEqual, lazyLoad, message, MessageError } from '../../../base/index.ts';
+import { jsonEqual, message, MessageError } from '../../../base/index.ts';
 import type { AppliedObject, RunOutcome, RunRequest, RunResult } from '../../../formats/messages/index.ts';
 import { describeError as describeCommandError } from '../../kubectl/index.ts';
 import { isWorkloadKind } from '../logs/index.ts';
@@ -6,9 +6,10 @@ import { chooseSources } from './choose-sources.ts';
 import { openSession } from './lab-session.ts';
 import { createQuestioner } from './plan/ask-about-plan.ts';
 import { rememberFinishedJobs } from './plan/finished-jobs.ts';
+import { type LiveObjects, readLiveObjects } from './plan/live-objects.ts';
 import { planRun, type RunPlan } from './plan/plan-run.ts';
 import { renderParts } from './plan/render-parts.ts';
-import { planProjectImages } from './project-images.ts';
+import { planProjectImages, type ProjectImages } from './project-images.ts';
 import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions } from './run.ts';
 import type { RunHost } from './run-host.ts';
 import { createRunMemory } from './run-memory.ts';
@@ -17,7 +18,7 @@ import { awaitApp } from './wait/await-app.ts';
 import { removeSuperseded } from './write/prune.ts';
 import { writeRun } from './write/write-run.ts';
 
-/** A run that is waited for leaves its clean-up to the next one, but not for ever. */
+/** An outdated run leaves its clean-up to the next one, but not for ever. */
 const postponedCleanUpsMax = 10;
 
 /**
@@ -31,10 +32,14 @@ export async function runProject(host: RunHost, request: RunRequest, options: Ru
   let outcome: RunOutcome;
   try {
     const lab = openSession(await host.connect(), (text) => onEvent({ type: 'output', text }));
-    // Later steps would take a stopped lab for a mistake in the project.
-    await lab.kubectl.api.get('/version');
-    outcome = await runSteps({ ...options, host, request, lab, signal, inputs }, (plan) => {
+    const steps = runSteps({ ...options, host, request, lab, signal, inputs }, (plan) => {
       workloads = workloadsOf(plan);
+    });
+    outcome = await steps.catch(async (error: unknown) => {
+      // A step may take a stopped lab for a mistake in the project. Then this rejects with the true reason.
+      if (!signal.aborted && !(error instanceof RunEnd && error.outcome.type === 'cancelled'))
+        await lab.kubectl.api.get('/version');
+      throw error;
     });
   } catch (error) {
     outcome = signal.aborted ? { type: 'cancelled' } : outcomeOfError(error);
@@ -42,7 +47,10 @@ export async function runProject(host: RunHost, request: RunRequest, options: Ru
   return { outcome, workloads, inputs: [...inputs] };
 }
 
-async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunOutcome> {
+async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<RunOutcome> {
+  // The lab is read beside the files. After a question, that is out of date.
+  let live: LiveObjects | undefined = readLiveObjects(given);
+  const run: Run = { ...given, ask: (question) => given.ask(question).finally(() => (live = undefined)) };
   const { host, lab, signal } = run;
   const { machine } = host;
   const { api } = lab.kubectl;
@@ -57,7 +65,8 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
   const askAbout = createQuestioner(run);
   const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>
     askAbout(async (current) => {
-      const plan = await planRun(run, current, names, jobMemory);
+      const plan = await planRun(run, current, names, live ?? readLiveObjects(run), jobMemory);
+      live = undefined;
       onPlan(plan);
       return plan;
     }, parts);
@@ -71,20 +80,21 @@ async function runSteps(run: Run, onPlan: (plan: RunPlan) => void): Promise<RunO
   run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
-  const cleanUp = lazyLoad(async () => {
-    if (!written.hasChanged && host.postponedCleanUps === 0) return;
-    host.postponedCleanUps = 0;
-    // After a failure, a later run tries again.
-    await Promise.allSettled([removeSuperseded(run, plan), images.removeOld()]);
-  });
   try {
-    await awaitApp(run, plan, written, () => void cleanUp());
+    await awaitApp(run, plan, written);
     await rememberFinishedJobs(run, plan.items, jobMemory);
     return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan) };
   } finally {
-    if (run.outdated?.aborted && host.postponedCleanUps < postponedCleanUpsMax) host.postponedCleanUps++;
-    else if (!signal.aborted) await cleanUp();
+    if (written.hasChanged || host.postponedCleanUps > 0) await cleanUp(run, plan, images);
   }
+}
+
+/** After a failure, a later run tries again. */
+async function cleanUp(run: Run, plan: RunPlan, images: ProjectImages): Promise<void> {
+  const { host, signal, outdated } = run;
+  const isPostponed = signal.aborted || (outdated?.aborted && host.postponedCleanUps < postponedCleanUpsMax);
+  host.postponedCleanUps = isPostponed ? host.postponedCleanUps + 1 : 0;
+  if (!isPostponed) await Promise.allSettled([removeSuperseded(run, plan), images.removeOld()]);
 }
 
 function workloadsOf({ items }: RunPlan): readonly AppliedObject[] {

@@ -1,5 +1,8 @@
 // @module-tag isolated
+import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { releaseJobs } from '../../../../src/tools/project/index.ts';
+import { openSession } from '../../../../src/tools/project/run/lab-session.ts';
 import { runWhy } from '../../../../src/tools/why/index.ts';
 import { chart, configMap, deployment, documents, image, job, service, startRunLab } from './run-fixture.ts';
 
@@ -51,6 +54,19 @@ describe.concurrent('a warm host', () => {
     ]);
     expect(renderings).toHaveLength(2);
     for (const [at, each] of [...host.renderings.values()].entries()) expect(each).toBe(renderings[at]);
+  });
+
+  it('upgrades a release with only the objects of a new build', async () => {
+    const template = documents(deployment('api', 'shop-api'), service('api'), configMap('words'));
+    const { run, write, command } = createProject('upgrade', { ...image, ...chart('shop', template) });
+    await run(['shop']);
+    write('api/page', 'upgraded');
+    const { writes } = await run(['shop']);
+    expect(writes.filter((each) => !each.includes('secrets'))).toEqual([
+      'PATCH deployments/api (dry)',
+      'PATCH deployments/api',
+    ]);
+    expect(await command('shop -n upgrade')).toMatch(/^Nothing has changed.\nThe app is ready./);
   });
 
   it('repairs what somebody has deleted or changed meanwhile', async () => {
@@ -137,7 +153,7 @@ describe.concurrent('a chart', () => {
       hook,
       configMap('password', '{{ randAlpha 12 }}'),
     );
-    const { run, write, tool, command } = createProject('release', {
+    const { run, write, tool, command, host, root } = createProject('release', {
       ...image,
       ...chart('shop', template, 'image: shop-api'),
     });
@@ -155,6 +171,11 @@ describe.concurrent('a chart', () => {
     expect(await password()).toBe(firstPassword);
     expect(await tool('helm get values shop -o json')).toBe('null');
     expect(await tool('helm status shop -o json')).not.toContain('as_rendered');
+
+    // Apply would keep the builds, and make no revision.
+    const lab = openSession(await host.connect(), () => undefined);
+    const source = { type: 'chart', folder: path.join(root, 'shop'), release: 'shop', valuesFiles: [] } as const;
+    expect(await releaseJobs.prepareRelease(lab.helm('release'), source, [])).toMatchObject({ isSame: true });
 
     await tool('helm rollback shop 1 --wait');
     expect(await running()).toBe(firstImage);

@@ -83,9 +83,9 @@ function formatLogEntry({ type, source, text }: LogEntry, t: Translate): string 
 export const commandLine = (words: readonly string[]): string =>
   words.map((word) => (/^[\p{L}\p{N}_./:=@,-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');
 
-function describeAddress({ object, url, port = 80 }: AppAddress): Message {
+function describeAddress({ object, url, port = 80 }: AppAddress, index: number): Message {
   if (url !== undefined) return message('{0}', `  ${url}`);
-  const localPort = port < userPortMin ? port + 8000 : port;
+  const localPort = port < userPortMin ? port + 8000 + index : port;
   const command = [
     'kubectl',
     'port-forward',

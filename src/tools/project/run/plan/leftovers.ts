@@ -1,9 +1,8 @@
 /** Finds the objects that an earlier apply of the same source has brought, and that no source of this run has. */
 import {
   type AppliedObject,
-  appliedSourcesPath,
+  type AppliedSource,
   isSameObject,
-  parseAppliedSources,
   type ProjectSource,
 } from '../../../../formats/messages/index.ts';
 import {
@@ -35,7 +34,7 @@ export interface Leftovers {
   /** The lab remembers a source for these, but they are deleted, or are somebody else's by now. */
   readonly stale: readonly AppliedObject[];
   /** The sources that the lab remembers for all objects. */
-  readonly records: ReturnType<typeof parseAppliedSources>;
+  readonly records: readonly AppliedSource[];
 }
 
 /** Every namespace has these. */
@@ -45,8 +44,12 @@ const derivedKinds = ['Event', 'Endpoints', 'Lease', 'PersistentVolumeClaim'];
 const permanentNamespaces = /^(default|kube-(system|public|node-lease))$/;
 
 /** Only reads. */
-export async function findLeftovers(run: Run, parts: readonly Part[], items: readonly RunItem[]): Promise<Leftovers> {
-  const records = parseAppliedSources(await run.lab.kubectl.api.get(appliedSourcesPath));
+export async function findLeftovers(
+  run: Run,
+  parts: readonly Part[],
+  items: readonly RunItem[],
+  records: Leftovers['records'],
+): Promise<Leftovers> {
   const left: AppliedObject[] = [];
   for (const { source, objects } of records) {
     const missing = objects.filter((object) => !items.some(({ ref }) => isSameObject(ref, object)));

@@ -7,6 +7,7 @@ import {
   type ObjectRef,
   refKey,
 } from '../../../../kubernetes/api/index.ts';
+import { type AppliedSource, appliedSourcesPath, parseAppliedSources } from '../../../../formats/messages/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { readUnseen } from '../../apply/send/index.ts';
 import type { Run } from '../run.ts';
@@ -16,10 +17,12 @@ export interface LiveObjects {
   /** Lists each kind of a namespace once. Empty for a kind that the lab lacks. */
   list(kind: Omit<ObjectRef, 'name'>): Promise<readonly KubernetesObject[]>;
   get(ref: ObjectRef): Promise<KubernetesObject | undefined>;
+  /** The sources that the lab remembers. */
+  readonly records: Promise<readonly AppliedSource[]>;
 }
 
-/** Reads nothing yet. A watch could be behind, so each run lists again. */
-export function createLiveObjects({ lab }: Run): LiveObjects {
+/** A watch could be behind, so each run lists again. It begins at once with the lists that the last run has needed. */
+export function readLiveObjects({ lab, host }: Run): LiveObjects {
   const lists = new Map<string, Promise<readonly KubernetesObject[]>>();
   const read = async ({
     apiVersion,
@@ -32,13 +35,23 @@ export function createLiveObjects({ lab }: Run): LiveObjects {
     if (listed === undefined) lab.kubectl.mapper.forget(); // its definition was deleted
     return (listed?.items ?? []).map((item) => ({ ...item, apiVersion, kind }));
   };
-  const list: LiveObjects['list'] = (kind) => {
-    const key = `${kind.apiVersion} ${kind.kind} ${kind.namespace}`;
+  const begin = (kind: Omit<ObjectRef, 'name'>): Promise<readonly KubernetesObject[]> => {
+    const key = refKey({ ...kind, name: kind.apiVersion });
     const listing = lists.get(key) ?? read(kind);
     lists.set(key, listing);
     return listing;
   };
-  return { list, get: async (ref) => (await list(ref)).find(({ metadata }) => metadata.name === ref.name) };
+  const records = lab.kubectl.api.get(appliedSourcesPath).then(parseAppliedSources);
+  // Whoever needs one of these gets its error.
+  void Promise.allSettled([records, ...[...host.listedKinds.values()].map(begin)]);
+  host.listedKinds.clear();
+
+  const list: LiveObjects['list'] = ({ apiVersion, kind, namespace }) => {
+    const listed = { apiVersion, kind, ...(namespace !== undefined && { namespace }) };
+    host.listedKinds.set(JSON.stringify(listed), listed);
+    return begin(listed);
+  };
+  return { list, records, get: async (ref) => (await list(ref)).find(({ metadata }) => metadata.name === ref.name) };
 }
 
 /** Remembers that an object is as its manifest wants it. */

@@ -6,7 +6,7 @@ import { isUnchanged, refusalOfRelease } from '../../release/release-concerns.ts
 import { describeError, failRun, type Run } from '../run.ts';
 import { findFinishedJobs, type JobMemory } from './finished-jobs.ts';
 import { findLeftovers, type Leftovers } from './leftovers.ts';
-import { createLiveObjects, isSettled, noteSettled } from './live-objects.ts';
+import { isSettled, type LiveObjects, noteSettled } from './live-objects.ts';
 import { failForRefusals, placeOfItem } from './refusals.ts';
 import type { Part } from './part.ts';
 import { itemsOfChart, itemsOfManifests, type RunItem } from './run-items.ts';
@@ -32,9 +32,10 @@ export async function planRun(
   run: Run,
   parts: readonly Part[],
   images: ReadonlyMap<string, string>,
+  live: LiveObjects,
   jobMemory: JobMemory,
 ): Promise<RunPlan> {
-  const setting = { run, parts, images, live: createLiveObjects(run) };
+  const setting = { run, parts, images, live };
   const ofParts = await Promise.all(
     parts.map(async (part) => ({
       part,
@@ -56,7 +57,10 @@ export async function planRun(
     jobMemory,
   );
   const wanted = items.filter((item) => !finished.has(item));
-  const [apply, leftovers] = await Promise.all([planChanges(run, wanted, releases), findLeftovers(run, parts, items)]);
+  const [apply, leftovers] = await Promise.all([
+    planChanges(run, wanted, releases),
+    findLeftovers(run, parts, items, await live.records),
+  ]);
   await failForRefusals(apply, items.length);
   await checkOrder(apply, parts);
   const changing = apply.steps.map(({ item }) => item);
@@ -116,18 +120,14 @@ async function planChanges(
   for (const step of plan.steps) {
     if (step.type === 'accepted' && step.sent.before && isUnchanged(step))
       noteSettled(run, step.item.ref, step.item.body, step.sent.before);
-    if (step.type === 'unknown') await checkVerdict(run, step);
+    if (step.type === 'unknown') await checkVerdict(step);
   }
   return { ...plan, steps: plan.steps.filter((step) => !isUnchanged(step)) };
 }
 
 /** A run is written whole or not at all, so a server error stops it. A webhook with side effects only skips dry runs. */
-async function checkVerdict(
-  run: Run,
-  { error, ref, item }: Step<RunItem> & { readonly type: 'unknown' },
-): Promise<void> {
+async function checkVerdict({ error, ref, item }: Step<RunItem> & { readonly type: 'unknown' }): Promise<void> {
   if (error instanceof StatusError && error.code < 500) return;
-  await run.lab.kubectl.api.get('/version');
   failRun(
     message('The dry run of {0} has failed: {1}', titleOfRef(ref), describeError(error)),
     await placeOfItem(item),

@@ -97,10 +97,9 @@ function prepare(
 ): Promise<PreparedRelease> {
   const foreseen = foreseenCluster(run, source.namespace, parts.slice(0, parts.indexOf(part)));
   const cluster = withKindsOf(objectsOfDefinitions(drafted.definitions), foreseen);
-  return prepareDraft({ ...drafted, release, cluster }, source).catch(async (error: unknown) => {
-    await run.lab.kubectl.api.get('/version'); // a stopped lab is no mistake of the chart
-    return failRun(describeError(error), startOf(run.host.machine.files.join(source.folder, 'Chart.yaml')));
-  });
+  return prepareDraft({ ...drafted, release, cluster }, source).catch((error: unknown) =>
+    failRun(describeError(error), startOf(run.host.machine.files.join(source.folder, 'Chart.yaml'))),
+  );
 }
 
 /** An unknown kind counts as namespaced, unless a source defines it otherwise. */

@@ -8,6 +8,9 @@ import {
 import type { Informer, InformerFactory } from '../../../../kubernetes/client/index.ts';
 import type { Run } from '../run.ts';
 
+/** Without a reason, each abort would make an error with a stack. */
+const changed = 'changed';
+
 /** Reads the lab's objects from the host's watches, and tells when one of them has changed. */
 export class AppWatch implements Disposable {
   private readonly run: Run;
@@ -15,6 +18,7 @@ export class AppWatch implements Disposable {
   private readonly handlers = new DisposableStore();
   /** By uid: the last states of deleted workloads. A Job may be deleted as soon as it has ended. */
   private readonly deleted = new Map<string, KubernetesObject>();
+  private informers: InformerFactory | undefined;
   private change = new AbortController();
 
   constructor(run: Run) {
@@ -28,7 +32,9 @@ export class AppWatch implements Disposable {
 
   /** Empty until the watch has listed them. */
   list<T extends KubernetesObject>(resource: ResourceRef<T>, namespace = ''): readonly T[] {
-    const informers: InformerFactory = this.run.lab.informers();
+    const informers = this.run.lab.informers();
+    if (informers !== this.informers) this.followed.clear(); // the earlier ones have failed
+    this.informers = informers;
     const informer = informers.informer(resource, { namespace });
     this.follow(informer as unknown as Informer<KubernetesObject>);
     return informer.lister.list();
@@ -43,7 +49,7 @@ export class AppWatch implements Disposable {
   /** Resolves after a change since the last call, after the delay, or when the signal aborts. */
   async next(delayMs: number, signal: AbortSignal): Promise<void> {
     const { change } = this;
-    const stop = (): void => change.abort();
+    const stop = (): void => change.abort(changed);
     signal.addEventListener('abort', stop);
     if (!signal.aborted) await this.run.lab.clock.sleep(delayMs, change.signal);
     signal.removeEventListener('abort', stop);
@@ -60,6 +66,6 @@ export class AppWatch implements Disposable {
     const onDelete = (object: KubernetesObject): void => {
       if (informer.ref.kind === 'Job') this.deleted.set(object.metadata.uid, object);
     };
-    this.handlers.add(informer.addEventHandler({ onDelete, onBatchEnd: () => this.change.abort() }));
+    this.handlers.add(informer.addEventHandler({ onDelete, onBatchEnd: () => this.change.abort(changed) }));
   }
 }

@@ -44,11 +44,8 @@ const tickMs = 1000;
 /** 0: no limit. */
 export const timeoutOf = ({ request }: Run): number => request.timeoutMs ?? usualTimeoutMs;
 
-/**
- * Resolves when all workloads are ready. Ends the run when one can't become so, and at the timeout.
- * `onUp` is called when only the steadiness of their containers is left to see.
- */
-export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun, onUp: () => void): Promise<void> {
+/** Resolves when all workloads are ready. Ends the run when one can't become so, and at the timeout. */
+export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Promise<void> {
   const { signal, outdated = signal, lab } = run;
   const stop = AbortSignal.any([signal, outdated]);
   const targets = targetsOf(plan, written).filter(({ item, least }) => item.role !== 'hook' && least !== undefined);
@@ -77,7 +74,6 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun, onU
 
       const open = states.filter(({ phase }) => phase !== 'ready');
       const unsteadyMs = Math.max(0, ...states.map((state) => remainingMsOf(run, state, startedAtMs)));
-      if (open.length === 0) onUp();
       if (open.length === 0 && unsteadyMs === 0) return;
       if (stop.aborted) cancelRun();
       if (open.length > 0 && (await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined)))
@@ -162,7 +158,7 @@ function observe(target: Target, watch: AppWatch, diagnosis: Diagnosis): Workloa
     (seen?.metadata.uid === least.metadata.uid && (seen.metadata.generation ?? 0) >= (least.metadata.generation ?? 0));
   const pods = watch.list(resourceRefs.Pod, ref.namespace);
   const replicaSets = ref.kind === 'Deployment' ? watch.list(resourceRefs.ReplicaSet, ref.namespace) : [];
-  const state = stateOfWorkload(ref, isCurrent ? seen : undefined, { pods, replicaSets });
+  const state = stateOfWorkload(ref, isCurrent && watch.hasSynced ? seen : undefined, { pods, replicaSets });
 
   if (state.phase === 'ready' && target.isComing) diagnosis.noteProgress(ref);
   if (state.uids.length > 0) target.isComing = state.phase !== 'ready';

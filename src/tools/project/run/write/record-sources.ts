@@ -13,6 +13,7 @@ import { nameOfPath } from '../../paths.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { Part } from '../plan/part.ts';
 import { appliedObjectOf, type Run } from '../run.ts';
+import { hasOnlyNewBuilds } from './commands.ts';
 
 /** Tells the lab where the objects came from, as Apply does, unless it knows that already. Never rejects. */
 export async function recordSources(run: Run, plan: RunPlan, parts: ReadonlySet<Part>): Promise<void> {
@@ -29,7 +30,9 @@ export async function recordSources(run: Run, plan: RunPlan, parts: ReadonlySet<
       const isKnown = objects.every(
         (object) => JSON.stringify(appliedSourceOf(records, object)) === JSON.stringify(stored),
       );
-      if (!isKnown || plan.changed.has(part)) files.push(await fileOf(run, part, source, objects));
+      const hasOtherText =
+        part.chart === undefined && plan.apply.steps.some(({ item }) => item.part === part && !hasOnlyNewBuilds(item));
+      if (!isKnown || hasOtherText) files.push(await fileOf(run, part, source, objects));
     }
     await post(run, files);
     await forgetSources(run, stale);

@@ -261,7 +261,6 @@ function noteWritten({ run, objects }: Writing, item: RunItem, object: Kubernete
 async function failWrite(run: Run, item: RunItem | undefined, error: unknown): Promise<never> {
   if (item === undefined || error instanceof RunEnd) throw error;
   run.signal.throwIfAborted();
-  await run.lab.kubectl.api.get('/version'); // rejects if the lab has stopped
   const place = await placeOfItem(item);
   throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(item.ref), cause: describeError(error), place });
 }
