@@ -66,6 +66,8 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await page.keyboard.press(systemKeys.fileEnd);
     await page.keyboard.insertText(line);
   };
+  const inGraph = async (text: string) =>
+    (await webviewWith(page, '.summary')).getByText(text).filter({ visible: true }).first().waitFor();
   const undo = () => page.keyboard.press('ControlOrMeta+Z');
   const save = () => page.keyboard.press('ControlOrMeta+S');
 
@@ -98,12 +100,12 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await button(t('Open in Browser')).waitFor();
     await terminal.shows(/\$ docker build[\s\S]*\$ kubectl apply[\s\S]*Service api: http/);
     await terminal.shows(/\$ helm .*store/);
-    await webviewWith(page, 'text=/store/');
+    await inGraph('store');
     await picture(`${place}-finished`);
   });
   await step('Run on Save runs a saved file, and the editor keeps the focus', async () => {
     await button(t('Run on Save')).click();
-    await terminal.shows(t('Nothing has changed, and {0} is ready.', '').split(',')[0] ?? '');
+    await terminal.shows(t('Nothing has changed.'));
     await open('api/server.js');
     await append("console.log('saved');");
     await save();
@@ -119,7 +121,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await status(t('Run on Save: failed')).waitFor();
     await picture(`${place}-not-ready`);
     await button(t('Why?')).click();
-    await webviewWith(page, 'text=/missing\\.js/');
+    await inGraph('missing.js');
     await picture(`${place}-why`);
     await open('api/server.js');
     await undo();
