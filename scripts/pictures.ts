@@ -9,6 +9,7 @@ import { packageVsix } from './package.ts';
 import { applySettings, recordApply } from './pictures/apply.ts';
 import { captureDocker } from './pictures/docker.ts';
 import { captureLesson } from './pictures/lesson.ts';
+import { captureRun } from './pictures/run.ts';
 import { captureOverview, captureTabs } from './pictures/tabs.ts';
 import { captureWhy } from './pictures/why.ts';
 import { root } from './root.ts';
@@ -20,6 +21,8 @@ import { root } from './root.ts';
 interface Picture {
   readonly name: string;
   readonly folder: string;
+  /** The name of the folder that the window opens. */
+  readonly project?: string;
   readonly settings: Readonly<Record<string, unknown>>;
   /** Resolves with the picture, or with several by the names of their files. */
   take(page: Page, workspace: string): Promise<Buffer | Record<string, Buffer>>;
@@ -50,6 +53,12 @@ function readmePictures(language: 'en' | 'ko', suffix: string): Picture[] {
   return [
     { ...besideGraph, name: `apply${suffix}`, take: (page, workspace) => recordApply(page, workspace, language) },
     { ...besideGraph, name: `why${suffix}`, take: (page, workspace) => captureWhy(page, workspace, language) },
+    {
+      ...besideGraph,
+      name: `run${suffix}`,
+      project: 'hello',
+      take: (page, workspace) => captureRun(page, workspace, language),
+    },
     { name: `screenshot${suffix}`, folder: 'media', settings, take: (page) => captureLesson(page, language) },
     { ...besideGraph, name: `docker${suffix}`, folder: path.join('media', 'graph'), take: captureDocker },
   ];
@@ -64,10 +73,10 @@ function pictureNamed(name: string): Picture {
 }
 
 /** Each picture gets its own profile, and so an empty cluster. */
-async function save({ name, folder, settings, take }: Picture): Promise<void> {
+async function save({ name, folder, project = 'my-first-cluster', settings, take }: Picture): Promise<void> {
   const code = await startVsCode({ browser, vsix, scratch }, name, { settings });
   try {
-    const workspace = path.join(scratch, `${name}-files`, 'my-first-cluster');
+    const workspace = path.join(scratch, `${name}-files`, project);
     const page = await code.open(workspace);
     await page.setViewportSize({ width: 1366, height: 768 });
     await closeWelcome(page);
