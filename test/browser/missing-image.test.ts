@@ -44,4 +44,19 @@ it('the card of a missing image leads to its Dockerfile, and goes once the image
     await run('docker build -t shop-api:dev api && minikube image load shop-api:dev; echo end-$?', 'end-0');
     await (await webviewWith(page, '.grid')).locator('.problems').waitFor({ state: 'hidden' });
   });
+  await step('its button runs the project', async () => {
+    writeFileSync(path.join(workspace, 'k8s/api.yaml'), starterManifests('api', 'shop-api:next', 80));
+    await run('kubectl apply -f k8s', 'deployment.apps/api configured');
+    const graph = await webviewWith(page, '.problems');
+    await graph.locator('.problems').click();
+    await graph
+      .locator('.action', { hasText: t('Run in the Lab') })
+      .first()
+      .click();
+    await page.locator('.quick-input-widget .monaco-list-row', { hasText: 'k8s' }).first().waitFor();
+    await page.keyboard.press('Enter');
+    await partsOf(page).toast(t('{0} is ready.', 'shop')).waitFor();
+    await graph.locator('.problems').waitFor({ state: 'hidden' });
+    await partsOf(page).picture('missing-image-run');
+  });
 });

@@ -152,6 +152,26 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await page.locator('.monaco-menu .action-item', { hasText: /Run in the Lab|실습 환경에서 실행/ }).hover();
     await page.keyboard.press('Enter'); // a menu ignores clicks in its first moments
     await toast('golang').waitFor();
+    assert.equal(await page.locator('.notification-toast .codicon-error').count(), 1);
     await picture(`${place}-unknown-image`);
+  });
+  await step('Choose What to Run… changes where an image comes from', async () => {
+    await lens(t('Choose What to Run…')).click();
+    await row('charts/cache').waitFor();
+    await page.keyboard.press('Enter');
+    await row(t('Build it from {0}', 'api/Dockerfile')).waitFor();
+    await picture(`${place}-images`);
+    await row('board-api').click();
+    await list.locator('.quick-input-title', { hasText: 'board-api' }).waitFor();
+    await row(t('Pull it from its registry')).click();
+    await row(`board-api: ${t('Pull it from its registry')}`).waitFor();
+    await page.keyboard.press('Escape');
+    await terminal.shows(t('Stopped. The remaining steps were not run.'));
+  });
+  await step('a chart has Run in its row', async () => {
+    await open('cache/Chart.yaml');
+    await lens('store').waitFor();
+    await page.locator('.codelens-decoration a:visible:has(.codicon-play)').first().waitFor();
+    await picture(`${place}-chart`);
   });
 }

@@ -15,8 +15,10 @@ export interface RunRequest {
   readonly sources?: readonly ProjectSource[] | undefined;
   /** The file or folder at which the user has started the run. */
   readonly start?: string | undefined;
-  /** Asks for the sources again, although some are remembered. */
+  /** Asks for the sources and images again, although an answer is remembered. */
   readonly choosesAgain?: boolean | undefined;
+  /** It repeats a run from this start, so the answer holds even if it lacks the source at `start`. */
+  readonly isRepeat?: boolean | undefined;
   /** The targets that the user has chosen in the editor. The question about the sources preselects them. */
   readonly targets?: readonly ProjectSource[] | undefined;
   /** What a command line says about the sources. With it, a folder that has only one source needs no question. */
@@ -65,6 +67,8 @@ export type RunQuestion =
       readonly text: Message;
       readonly details: readonly Message[];
       readonly choices: readonly RunChoice[];
+      /** The choices come from the project, and may be too many for buttons. Such a question has no details. */
+      readonly isList?: true;
     };
 
 /** One answer to a question. */

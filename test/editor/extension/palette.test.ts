@@ -140,6 +140,16 @@ describe('the Command Palette', () => {
     expect(new Set(offered)).toEqual(new Set([...needNoObject, ...listWorkloads]));
   });
 
+  it('has no Run in a lesson, and neither has any other menu', () => {
+    const ids = ['drydock.run', 'drydock.chooseWhatToRun', 'drydock.runOnSave'];
+    const items = Object.values(menus).flatMap(
+      (all) => all?.filter(({ command }) => ids.includes(command ?? '')) ?? [],
+    );
+    const keys = { ...running, resourceExtname: '.yaml', resourceLangId: 'dockerfile', explorerResourceIsFolder: true };
+    expect(items.filter(({ when }) => holds(when, keys))).toHaveLength(4);
+    expect(items.filter(({ when }) => holds(when, { ...keys, 'drydock.inLesson': true }))).toEqual([]);
+  });
+
   it('shows a newcomer only where to begin', () => {
     const offered = manifest.contributes.commands.map(({ command }) => command).filter((id) => isOffered(id, 'fresh'));
     expect(offered.length).toBeLessThanOrEqual(30);

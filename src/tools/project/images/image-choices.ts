@@ -5,6 +5,7 @@ import { type Files, flag, type FlagValues } from '../../shared/index.ts';
 import { relativePath } from '../paths.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import type { RunMemory } from '../run/run-memory.ts';
+import type { Recipe } from './find-recipes.ts';
 
 const topic = 'images';
 const choicesMax = 100;
@@ -54,6 +55,13 @@ export function nameForChoice(image: string, images: readonly string[]): string 
     repositoryOf(other) === repositoryOf(image) && dockerNameOf(other) !== dockerNameOf(image);
   return images.some(isRival) ? dockerNameOf(image) : repositoryOf(image);
 }
+
+/** The choice to build one of these images with a recipe, or without one to pull it. */
+export const choiceOfRecipe = (image: string, images: readonly string[], recipe: Recipe | undefined): ImageChoice => ({
+  image: nameForChoice(image, images),
+  dockerfile: recipe?.dockerfile,
+  service: recipe?.services[0],
+});
 
 /** The user's earlier choices for a project. One of an unknown form is left out. */
 export async function recallChoices(memory: RunMemory, { paths, root }: ProjectFiles): Promise<readonly ImageChoice[]> {

@@ -8,12 +8,12 @@ import {
   placeholderPrefix,
 } from '../../../base/index.ts';
 import { dockerNameOf, hasBuildSuffix, isValidImageName, originalRepositoryOf } from '../../../formats/index.ts';
-import type { ImageChoice, RunQuestion } from '../../../formats/messages/index.ts';
+import type { ImageChoice } from '../../../formats/messages/index.ts';
 import { foldersUpToRoot } from '../find-sources.ts';
 import { isInFolder, isSamePath, relativePath } from '../paths.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { findRecipes, plainRecipe, type Recipe, type RecipeMachine } from './find-recipes.ts';
-import { isChoiceFor, nameForChoice } from './image-choices.ts';
+import { choiceOfRecipe, isChoiceFor } from './image-choices.ts';
 import { isDeclaredFor, recipesNamed, scoreOf, startsFrom } from './match-names.ts';
 
 /** The images of a project, and what is known about them. */
@@ -25,8 +25,6 @@ export interface PairRequest {
   readonly near?: readonly string[] | undefined;
   /** What the user has said. Of two choices for one image, the last counts. */
   readonly choices?: readonly ImageChoice[] | undefined;
-  /** Also asks about a lone image whose name fits no Dockerfile. */
-  readonly choosesAgain?: boolean | undefined;
   /** Such a cluster pulls the real images for which the lab has placeholders. */
   readonly isForRealCluster?: boolean | undefined;
   /** Those images that the user has built in the lab. */
@@ -47,6 +45,8 @@ export type PickRecipe = (image: string, recipes: readonly Recipe[]) => Promise<
 /** The project's own images. The others are pulled. */
 export interface Pairing {
   readonly pairs: readonly PairedImage[];
+  /** All that the project has. */
+  readonly recipes: readonly Recipe[];
   /** What the user was asked. */
   readonly answers: readonly ImageChoice[];
   readonly notes: readonly Message[];
@@ -77,7 +77,7 @@ export async function pairImages(
       (await chosenGuess(machine, request, found.recipes, image)) ?? guessByName(request, found.recipes, near, image),
     );
   doubtSharedRecipes(guesses, request);
-  if (request.choosesAgain !== true) pairLoneImage(guesses, near, request);
+  pairLoneImage(guesses, near, request);
 
   const recipesInUse = () => [...guesses.values()].flatMap((guess) => (guess.type === 'built' ? guess.recipe : []));
   const answers: ImageChoice[] = [];
@@ -90,8 +90,7 @@ export async function pairImages(
     if (index === undefined) return undefined;
     const recipe = offered[index];
     guesses.set(image, recipe === undefined ? { type: 'pulled' } : { type: 'built', recipe });
-    const name = nameForChoice(image, request.images);
-    answers.push({ image: name, dockerfile: recipe?.dockerfile, service: recipe?.services[0] });
+    answers.push(choiceOfRecipe(image, request.images, recipe));
   }
 
   const pairs = [...new Set(request.images)].flatMap((image) => {
@@ -107,36 +106,7 @@ export async function pairImages(
       ? []
       : message('{0} is built without these fields of the Compose file: {1}', image, unusedFields.join(', ')),
   );
-  return { pairs, answers, notes: [...found.notes, ...fieldNotes, ...namesakeNotes] };
-}
-
-/** The question for an unclear image. Its last choice is the pull. */
-export function imageQuestion(
-  { project, images }: PairRequest,
-  image: string,
-  recipes: readonly Recipe[],
-): RunQuestion {
-  const { paths, root } = project;
-  const name = nameForChoice(image, images);
-  const builds = recipes.map((recipe) => {
-    const file = relativePath(paths, root, recipe.dockerfile);
-    const [service] = recipe.services;
-    const isShared = recipes.some((other) => other !== recipe && other.dockerfile === recipe.dockerfile);
-    return isShared && service !== undefined
-      ? {
-          title: message('Build it from {0}, like the Compose service {1}', file, service),
-          flag: `--build ${name}=${file}#${service}`,
-        }
-      : { title: message('Build it from {0}', file), flag: `--build ${name}=${file}` };
-  });
-  const isPlaceholder = placeholderNamed(originalRepositoryOf(image)) !== undefined;
-  const title = isPlaceholder ? message('Run a placeholder') : message('Pull it from its registry');
-  return {
-    type: 'choice',
-    text: message('Where does the image {0} come from?', image),
-    details: [],
-    choices: [...builds, { title, flag: `--pull ${name}` }],
-  };
+  return { pairs, recipes: found.recipes, answers, notes: [...found.notes, ...fieldNotes, ...namesakeNotes] };
 }
 
 /** No build can meet a digest. A valid name never looks like a flag. */

@@ -1,17 +1,18 @@
 import { type Message, message, MessageError, messageOf } from '../../../base/index.ts';
 import { builtImageName, dockerNameOf, isValidImageName, type LabBuilds } from '../../../formats/index.ts';
-import type { ImageChoice, RunOutcome, RunQuestion } from '../../../formats/messages/index.ts';
+import type { ImageChoice, RunOutcome } from '../../../formats/messages/index.ts';
 import { listContext, type ListedContext } from '../../docker/index.ts';
 import { type Files, type Machine, UserFiles } from '../../shared/index.ts';
 import { relativePath } from '../paths.ts';
 import type { ProjectFiles } from '../project-files.ts';
 import { startOf } from '../rendering.ts';
 import type { RunMemory } from '../run/run-memory.ts';
+import { type Ask, askAboutImages } from './ask-about-images.ts';
 import type { Recipe } from './find-recipes.ts';
 import { digestOfContext, fingerprintOf, settingsOf } from './fingerprint.ts';
 import type { ImageHost } from './image-host.ts';
 import { isChoiceFor, recallChoices, rememberChoices, withChoices } from './image-choices.ts';
-import { imageQuestion, isBuildable, type PairedImage, pairImages, type PairRequest } from './pair-images.ts';
+import { isBuildable, type PairedImage, type PairRequest } from './pair-images.ts';
 
 /** The images of a project's objects, and its files. */
 export interface ImageRequest extends Pick<PairRequest, 'project' | 'images' | 'near'> {
@@ -19,7 +20,7 @@ export interface ImageRequest extends Pick<PairRequest, 'project' | 'images' | '
   readonly memory: RunMemory;
   /** The `images` of the run's request. */
   readonly given?: readonly ImageChoice[] | undefined;
-  /** Forgets the earlier answers, and asks again. */
+  /** Lists where each image comes from, and lets the user change it. */
   readonly choosesAgain?: boolean | undefined;
 }
 
@@ -48,8 +49,6 @@ export interface ImagePlan {
 /** How planning or building can end a run. */
 export type ImageFailure = Extract<RunOutcome, { readonly type: 'failed' | 'cancelled' }>;
 
-type Ask = (question: RunQuestion) => Promise<unknown>;
-
 /**
  * Finds the Dockerfile of each own image, and whether the lab has a build of its present contents. It changes only the memory.
  * A failure has its `inputs` too, since an edit there may mend it. Rejects if the lab's Docker does not answer.
@@ -59,20 +58,17 @@ export async function planImages(
   request: ImageRequest,
   ask: Ask,
 ): Promise<ImagePlan | (ImageFailure & Pick<ImagePlan, 'inputs'>)> {
-  const { project, memory, given = [], choosesAgain } = request;
+  const { project, memory, given = [] } = request;
   const remembered = await recallChoices(memory, project);
-  const choices = withChoices(choosesAgain ? [] : remembered, given);
+  const choices = withChoices(remembered, given);
   const mayBuild = project.files.some(({ type }) => type === 'dockerfile') || choices.some((each) => each.dockerfile);
   const lab = mayBuild ? await readLabBuilds(host, request.images) : { builds: [], userImages: [], publicImages: [] };
   const known = { choices, publicImages: lab.publicImages, userImages: lab.userImages.map(([name]) => name) };
-  const pairing = await pairImages(host.machine, { ...request, ...known }, async (image, recipes) => {
-    const answer = await ask(imageQuestion(request, image, recipes));
-    return typeof answer === 'number' ? answer : undefined;
-  });
-  if (pairing === undefined) return { type: 'cancelled', inputs: [] };
+  const asked = await askAboutImages(host.machine, { ...request, ...known }, ask);
+  if (asked === undefined) return { type: 'cancelled', inputs: [] };
+  const { pairing, choices: answered } = asked;
   const [reason] = given.flatMap((choice) => problemOfChoice(choice, request, pairing.pairs) ?? []);
   if (reason !== undefined) return { type: 'failed', reason, inputs: [] };
-  const answered = withChoices(choices, pairing.answers);
   if (JSON.stringify(answered) !== JSON.stringify(remembered)) await rememberChoices(memory, project, answered);
 
   const composeFiles = project.files.flatMap(({ type, file, folder }) =>

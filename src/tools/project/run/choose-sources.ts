@@ -8,6 +8,7 @@ import { renderSource } from '../render-source.ts';
 import {
   type Candidates,
   candidatesAround,
+  candidatesWithoutWorkload,
   isSameSource,
   placeOfSource,
   purposeOfSource,
@@ -111,8 +112,9 @@ async function chooseAround(choosing: Choosing, start: string): Choice {
         ? await unusedAmong(choosing, candidates, dockerfiles)
         : [];
   if (unused.length > 0) return startProject(choosing, unused);
-  if (candidates.all.length === 0) throw new MessageError(nothingToRun(choosing, start));
-  return chooseAmong(choosing, candidates);
+  const offered = candidates.all.length > 0 ? candidates : candidatesWithoutWorkload(listed, start);
+  if (offered === undefined) throw new MessageError(nothingToRun(choosing, start));
+  return chooseAmong(choosing, offered);
 }
 
 /** Writes manifests, and remembers them with their neighbours as the answer. */
@@ -131,7 +133,8 @@ async function chooseAmong(choosing: Choosing, candidates: Candidates): Choice {
   const today = await Promise.all(answer.map((source) => refreshSource(files, listed, candidates, source)));
   const remembered = today.filter((source) => source !== undefined);
   const gone = answer.filter((_, at) => today[at] === undefined);
-  if (gone.length === 0 && !request.choosesAgain && fitsStart(candidates, remembered)) {
+  const fits = request.isRepeat ? remembered.length > 0 : fitsStart(candidates, remembered);
+  if (gone.length === 0 && !request.choosesAgain && fits) {
     if (!jsonEqual(answer, remembered)) await rememberNewFiles(choosing, candidates.folder, remembered);
     return remembered;
   }

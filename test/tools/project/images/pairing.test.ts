@@ -171,7 +171,7 @@ describe('Compose', () => {
 });
 
 describe('an answer', () => {
-  it('decides between two tags of one Dockerfile, and is remembered until the user chooses again', async () => {
+  it('decides between two tags of one Dockerfile, and is remembered', async () => {
     const { pair } = createProject(['Dockerfile']);
     const questions = [
       '? --build shop:v1=Dockerfile | --pull shop:v1',
@@ -180,8 +180,26 @@ describe('an answer', () => {
     const answers = ['--pull shop:v1', '--build shop:v2=Dockerfile'];
     expect(await pair('shop:v1 shop:v2', { answers })).toEqual([...questions, 'shop:v2 ← ./Dockerfile .']);
     expect(await pair('shop:v1 shop:v2')).toEqual(['shop:v2 ← ./Dockerfile .']);
-    expect(await pair('shop:v1 shop:v2', { choosesAgain: true })).toEqual(questions);
+    const change = { choosesAgain: true, answers: ['--build shop:v2=Dockerfile', '--pull shop:v2', '--yes'] };
+    expect((await pair('shop:v1 shop:v2', change))[1]).toBe(questions[1]);
     expect(await pair('shop:v1 shop:v2')).toEqual([]);
+  });
+
+  it('can overrule the names when the user chooses again, and outlasts the next such choice', async () => {
+    const { pair } = createProject(['api/Dockerfile', 'next/Dockerfile']);
+    const answers = ['--build api=api/Dockerfile', '--build api=next/Dockerfile', '--yes'];
+    const changed = ['? --yes | --build api=next/Dockerfile | --pull redis', 'api:1 ← ./next/Dockerfile ./next'];
+    expect(await pair('api:1 redis:7', { choosesAgain: true, answers })).toEqual([
+      '? --yes | --build api=api/Dockerfile | --pull redis',
+      '? --build api=api/Dockerfile | --build api=next/Dockerfile | --pull api',
+      ...changed,
+    ]);
+    expect(await pair('api:1 redis:7')).toEqual(changed.slice(1));
+    expect(await pair('api:1 redis:7', { choosesAgain: true, answers: ['--yes'] })).toEqual(changed);
+  });
+
+  it('is not asked for again in a project without a Dockerfile', async () => {
+    expect(await createProject([['a.txt', '']]).pair('redis:7', { choosesAgain: true })).toEqual([]);
   });
 
   it('of a flag replaces the earlier one, and counts for the next version until its file is gone', async () => {

@@ -51,6 +51,22 @@ describe('the first run', () => {
     expect((await click('.', { choosesAgain: true })).at(-1)).toBe('.: k8s/overlays/dev, redis=charts/redis -n db');
   });
 
+  it('repeats a run that has started at one overlay and taken another', async () => {
+    const { click, user } = await createWorkspace(notes);
+    user.pick = (found) => found.slice(0, 1);
+    expect((await click('k8s/overlays/prod')).at(-1)).toBe('.: k8s/overlays/dev');
+    expect(await click('k8s/overlays/prod', { isRepeat: true })).toEqual(['.: k8s/overlays/dev']);
+    expect(await click('k8s/overlays/prod')).toContain('[x] k8s/overlays/prod');
+  });
+
+  it.each(['settings.yaml', 'config/settings.yaml'])('takes %s, if nothing has a workload', async (file) => {
+    const configMap = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\n';
+    const { click, type } = await createWorkspace({ [file]: configMap, 'tests/a.yaml': configMap, 'docs/a.md': '' });
+    expect(await type('')).toEqual([`.: ${file}`]);
+    expect(await click('.')).toEqual([`[x] ${file}`, `.: ${file}`]);
+    for (const start of ['.', file, `${file}/..`]) expect(await click(start)).toEqual([`.: ${file}`]);
+  });
+
   it('never preselects or takes production by itself', async () => {
     const { at, click, type } = await createWorkspace(notes);
     for (const name of ['k8s/overlays/dev', 'charts']) rmSync(at(name), { recursive: true });

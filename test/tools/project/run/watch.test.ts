@@ -33,8 +33,16 @@ spec:
         readinessProbe: {exec: {command: ['true']}, periodSeconds: 1, initialDelaySeconds: ${delaySeconds}}
 `;
 
-/** Starts `drydock run --watch` in a new folder with these files, and in a namespace of that name. */
-function watch(name: string, texts: Readonly<Record<string, string>>, onOutput = (_: string): void => undefined) {
+/**
+ * Starts `drydock run --watch` in a new folder with these files, and in a namespace of that name. With `user`, it is
+ * typed without a path at a terminal in that subfolder.
+ */
+function watch(
+  name: string,
+  texts: Readonly<Record<string, string>>,
+  onOutput = (_: string): void => undefined,
+  user?: { readonly subfolder: string; readonly types: string },
+) {
   const folder = path.join(home, name);
   const write = (file: string, text: string) => {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
@@ -44,9 +52,9 @@ function watch(name: string, texts: Readonly<Record<string, string>>, onOutput =
 
   let printed = '';
   const interrupts = new Emitter<void>();
-  const real = createNodeMachine(folder);
+  const real = createNodeMachine(path.join(folder, user?.subfolder ?? ''));
   const output = {
-    isTerminal: false,
+    isTerminal: user !== undefined,
     columns: 80,
     rows: 24,
     t: inEnglish,
@@ -58,7 +66,12 @@ function watch(name: string, texts: Readonly<Record<string, string>>, onOutput =
   };
   const environment = { HOME: home, DRYDOCK_KUBECONFIG: kubeconfig };
   const machine = { ...real, environment, homeFolder: home, output, errors: output, onInterrupt: interrupts.event };
-  const ended = runCommand(machine, ['k8s', '-n', name, '--timeout=0', '--watch']);
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    yield Buffer.from(user?.types ?? '');
+  }
+  const input = { ...real.input, isTerminal: user !== undefined, chunks };
+  const first = user === undefined ? 'k8s' : '--create-namespace';
+  const ended = runCommand({ ...machine, input }, [first, '-n', name, '--timeout=0', '--watch']);
   const stop = () => {
     interrupts.fire();
     return ended;
@@ -82,6 +95,22 @@ it('goes on after a failed run, takes a new file, prints the logs, and ends at C
   write('k8s/worker.yaml', app('worker', 'three'));
   await shows(/^worker-\S+ says three$/m);
   expect(await stop()).toBe(130);
+});
+
+it('keeps the overlay that was chosen in the folder of another', async () => {
+  const overlay = 'resources: [../base]\n';
+  const texts = {
+    '.git/HEAD': '',
+    'k8s/base/kustomization.yaml': 'resources: [web.yaml]\n',
+    'k8s/base/web.yaml': app('web', 'one'),
+    'k8s/dev/kustomization.yaml': overlay,
+    'k8s/prod/kustomization.yaml': overlay,
+  };
+  const { write, shows, count } = watch('overlays', texts, undefined, { subfolder: 'k8s/prod', types: '1\n' });
+  await shows(/apply -k \.\.\/dev[\s\S]*says one/);
+  write('k8s/base/web.yaml', app('web', 'two'));
+  await shows(/says two/);
+  expect(count('Which sources')).toBe(1);
 });
 
 it('does not let the wait for a broken app hold back its fix, also in the first run', async () => {

@@ -23,8 +23,14 @@ export async function askRunQuestion(question: RunQuestion, signal: AbortSignal)
   if (question.type === 'port') return askPort(say(question.text, t), question.suggested);
   const choices = question.choices.map(({ title }) => say(title, t));
   const detail = question.details.map((each) => say(each, t)).join('\n');
-  const answer = await ask({ message: say(question.text, t), detail, choices });
+  const text = say(question.text, t);
+  const answer = await (question.isList ? pickChoice(text, choices) : ask({ message: text, detail, choices }));
   return answer === undefined ? undefined : choices.indexOf(answer);
+}
+
+async function pickChoice(title: string, choices: readonly string[]): Promise<string | undefined> {
+  const items = choices.map((label) => ({ label }));
+  return (await vscode.window.showQuickPick(items, { title, ignoreFocusOut: true }))?.label;
 }
 
 async function askPort(title: string, suggested: number | undefined): Promise<number | undefined> {
@@ -68,7 +74,7 @@ async function showSources(
   const own = new DisposableStore();
   const list = own.add(vscode.window.createQuickPick<SourceItem>());
   list.title = t('What should run in the lab?');
-  list.placeholder = t('Check one or more. The gear changes the namespace, release name and values.');
+  list.placeholder = t('The gear changes the namespace, release name and values.');
   list.canSelectMany = true;
   list.ignoreFocusOut = true;
   list.matchOnDetail = true;

@@ -6,6 +6,7 @@ import { realClock } from '../../../../platform/real/index.ts';
 import { repeatRuns } from '../../../../tools/project/run/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
 import { t } from '../../ui/l10n.ts';
+import { hideErrorToasts } from '../../ui/notifications.ts';
 import { RunTerminal } from '../terminal/run-terminal.ts';
 import { requestFor } from './run-request.ts';
 import { RunOnSave } from './run-on-save.ts';
@@ -107,6 +108,7 @@ export class LabRuns implements Disposable {
     const stopping = new AbortController();
     this.current = stopping;
     problems.clear();
+    if (notifiesOfFailure) hideErrorToasts();
     onSave?.beginRun();
     const result = await runOnce({ tools, terminal, runner, request, isManual, stopping, outdated });
     onSave?.endRun(request, result);

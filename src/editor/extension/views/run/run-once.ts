@@ -74,7 +74,7 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
 
   const targets = ownLabTargetsBelow(tools.context.workspaceState, request.root);
   const result = await runner.run({
-    request: { ...request, targets },
+    request: { ...request, targets, isRepeat: !isManual },
     session,
     variables,
     signal,

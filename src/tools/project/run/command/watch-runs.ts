@@ -102,7 +102,11 @@ class RunWatch {
     const options: RunOptions = {
       ...signals,
       onEvent: printer.event,
-      ask: (question) => (this.answered = answerer.ask(question)),
+      ask: async (question) => {
+        const answer = await (this.answered = answerer.ask(question));
+        if (question.type === 'sources' && answer !== undefined) this.request = { ...this.request, isRepeat: true };
+        return answer;
+      },
       onWriting: ({ workloads, inputs }) => {
         isWriting = true;
         this.watchInputs(inputs, startMs).catch(this.ended.reject);

@@ -55,6 +55,17 @@ export function candidatesAround(listed: ProjectFiles, start: string): Candidate
   return { folder, all: [...new Set([...inFolder, ...own])], started: own, pointed };
 }
 
+/** For a place without an app: the manifests below or around it, such as a lone ConfigMap. Undefined if there are none. */
+export function candidatesWithoutWorkload(listed: ProjectFiles, start: string): Candidates | undefined {
+  const { paths, root } = listed;
+  const all = manifestSetsIn(listed, root, true)
+    .filter(({ folder }) => isInFolder(paths, start, folder) || isInFolder(paths, folder, start))
+    .filter((each) => purposeOfSource(listed, start, each) !== 'test');
+  const [first, ...others] = all.map((each) => appFolderOf(listed, each.folder));
+  if (first === undefined) return undefined;
+  return { folder: commonFolder(paths, first, ...others), all, started: all, pointed: [] };
+}
+
 /** The sources that a file is a part of, or that lie below a folder. */
 export function sourcesUsing(listed: ProjectFiles, path: string): readonly ProjectSource[] {
   const own = listed.files.find(({ file }) => isSamePath(file, path));

@@ -210,6 +210,15 @@ describe('Run in the Lab', () => {
     expect([shown.marks, shown.terminalCount, window.thread.started]).toEqual([[], 1, 1]);
   });
 
+  it('shows only the last of several failures', async () => {
+    const window = openWindow();
+    for (const reason of ['first', 'second']) {
+      await window.begin();
+      await window.end({ type: 'failed', reason: message(reason) });
+    }
+    expect(shown.toasts.slice(shown.hiddenToastCount)).toMatchObject([{ text: 'The run has failed. second' }]);
+  });
+
   it('leads from an app that is not ready to its card', async () => {
     const window = openWindow();
     await window.begin();
@@ -250,6 +259,14 @@ describe('Run in the Lab', () => {
     await window.say({ type: 'question', question: choice });
     await window.say({ type: 'question', question: { type: 'sources', found: [dev], chosen: [0] } });
     expect(window.thread.sent.slice(1)).toEqual([1, undefined].map((value) => ({ type: 'answer', value })));
+  });
+
+  it('shows choices that are no buttons as a list', async () => {
+    const window = openWindow();
+    screen.picks = ['Keep'];
+    await window.begin();
+    await window.say({ type: 'question', question: { ...choice, isList: true } });
+    expect(window.thread.sent.at(-1)).toEqual({ type: 'answer', value: 1 });
   });
 
   it.each([
@@ -332,7 +349,7 @@ describe('Run on Save', () => {
     await save('README.md', 'api-docs/a.md');
     expect(window.requests()).toEqual([]);
     await save('api/new/file.js');
-    expect(window.requests()).toEqual([{ root, start: at('api/Dockerfile'), targets: [dev] }]);
+    expect(window.requests()).toEqual([{ root, start: at('api/Dockerfile'), targets: [dev], isRepeat: true }]);
     expect(shown.status?.text).toBe('$(sync~spin) Run on Save: running');
     await window.end(ready);
     expect(shown).toMatchObject({
@@ -409,6 +426,7 @@ describe('Run on Save', () => {
     expect(window.requests()).toHaveLength(2);
     expect(shown).toMatchObject({ marks: ['api/Dockerfile:2: no such file'], opened: [], terminalShows: [] });
     expect([shown.toasts.length, shown.status?.text]).toEqual([1, '$(error) Run on Save: failed']);
+    expect(shown.hiddenToastCount).toBe(0);
     await click('Show the Problem');
     expect(shown.opened).toEqual(['api/Dockerfile:2']);
   });

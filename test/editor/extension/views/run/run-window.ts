@@ -8,6 +8,8 @@ type Item = { readonly label: string };
 export const newShown = () => ({
   /** Notifications with their buttons. `click` presses one. */
   toasts: [] as { text: string; buttons: string[]; click(button: string): void }[],
+  /** How many of them, from the first on, are hidden. */
+  hiddenToastCount: 0,
   progress: [] as string[],
   marks: [] as string[],
   opened: [] as string[],
@@ -71,6 +73,11 @@ export const fakeVsCode = {
   Diagnostic,
   DiagnosticSeverity: {},
   ThemeColor: class {},
+  commands: {
+    async executeCommand(command: string) {
+      if (command === 'notifications.hideToasts') shown.hiddenToastCount = shown.toasts.length;
+    },
+  },
   languages: {
     createDiagnosticCollection: () => ({
       set: (uri: fake.Uri, marks: Diagnostic[]) =>
