@@ -7,7 +7,11 @@ import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { partsOf, startVsCode } from '../support/window/walk.ts';
 
-const files = { 'api/Dockerfile': 'FROM nginx\n', 'k8s/api.yaml': starterManifests('api', 'shop-api:dev', 80) };
+const files = {
+  'api/Dockerfile': 'FROM nginx\n',
+  'billing/Dockerfile': 'FROM nginx\n',
+  'k8s/api.yaml': starterManifests('api', 'shop-api:dev', 80),
+};
 
 it('the card of a missing image leads to its Dockerfile, and goes once the image is loaded', async ({ walk }) => {
   const { scratch, step } = walk;
@@ -45,7 +49,7 @@ it('the card of a missing image leads to its Dockerfile, and goes once the image
     await (await webviewWith(page, '.grid')).locator('.problems').waitFor({ state: 'hidden' });
   });
   await step('its button runs the project', async () => {
-    writeFileSync(path.join(workspace, 'k8s/api.yaml'), starterManifests('api', 'shop-api:next', 80));
+    writeFileSync(path.join(workspace, 'k8s/api.yaml'), starterManifests('api', 'billing:dev', 80));
     await run('kubectl apply -f k8s', 'deployment.apps/api configured');
     const graph = await webviewWith(page, '.problems');
     await graph.locator('.problems').click();

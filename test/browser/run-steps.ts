@@ -127,6 +127,7 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await undo();
     await save();
     await status(t('Run on Save')).waitFor();
+    await (await webviewWith(page, '.summary')).getByText('missing.js').first().waitFor({ state: 'hidden' });
   });
   await step('the status bar stops Run on Save', async () => {
     await status(t('Run on Save')).click();

@@ -70,6 +70,7 @@ it('a learner looks at their apps on a small screen, in Korean', async ({ walk }
     await runCommand(page, 'Drydock: Apply All Manifests of This File');
     await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
     await row(t('Nodes')).click(); // makes room
+    await row(/^Pods\s*4/).waitFor(); // new kinds move the rows below them
     await row(/^Services/).click();
     const opened = page.context().waitForEvent('page');
     await chooseInMenu(page, row(/^hello.*ClusterIP/), 'Open in Browser');
@@ -117,7 +118,11 @@ it('a learner looks at their apps on a small screen, in Korean', async ({ walk }
       .first()
       .click();
     await page.locator('.xterm-rows', { hasText: '$' }).waitFor(patience);
-    await expectCommands('lesson', ['Kill Cluster Process', 'Reset Lesson', 'Open Dashboard'], ['End Mock Exam']);
+    await expectCommands(
+      'lesson',
+      ['Kill Cluster Process', 'Reset Lesson', 'Open Dashboard'],
+      ['End Mock Exam', 'Run in the Lab', 'Run on Save'],
+    );
     await picture('views-lesson');
   });
 });

@@ -67,6 +67,16 @@ describe('the first run', () => {
     for (const start of ['.', file, `${file}/..`]) expect(await click(start)).toEqual([`.: ${file}`]);
   });
 
+  it('does not guess loose manifests beside the app’s own folder, but beside a mere chart', async () => {
+    const { at, click, user } = await createWorkspace({ ...notes, 'try.yaml': deployment('try') });
+    user.pick = () => undefined;
+    const checked = async (start: string) => (await click(start)).filter((line) => line.startsWith('[x]'));
+    expect(await checked('api/Dockerfile')).toEqual(['[x] k8s/overlays/dev', '[x] redis=charts/redis -n dev']);
+    expect(await checked('try.yaml')).toContain('[x] try.yaml');
+    rmSync(at('k8s'), { recursive: true });
+    expect(await checked('charts/redis')).toContain('[x] try.yaml');
+  });
+
   it('never preselects or takes production by itself', async () => {
     const { at, click, type } = await createWorkspace(notes);
     for (const name of ['k8s/overlays/dev', 'charts']) rmSync(at(name), { recursive: true });

@@ -44,6 +44,8 @@ export interface GraphPanel extends Disposable {
   showPacket(trace: PacketTrace): void;
   /** Opens the panel with the answer to a question about a request or an object. */
   explain(question: WhyQuestion): Promise<void>;
+  /** Closes that answer. Call this when it is out of date. */
+  closeAnswer(): void;
   /** Call this when the language has changed. */
   retell(): void;
   /** Uses a panel that VS Code has kept during a reload. */
@@ -143,6 +145,7 @@ export function createGraphPanel(tools: GraphTools): GraphPanel {
       reveal();
       await host?.why.ask(question);
     },
+    closeAnswer: () => host?.why.close(),
     retell: () => host?.retell(),
     restore(panel) {
       if (host !== undefined) return void panel.dispose();

@@ -23,7 +23,7 @@ export interface LabRunTools extends Reporter {
   readonly lessonMode: LessonMode;
   readonly objects: Pick<ObjectActions, 'logs' | 'openInBrowser'>;
   readonly forwards: Pick<Forwards, 'openInBrowser'>;
-  readonly graph: Pick<GraphPanel, 'showNamespaces' | 'explain'>;
+  readonly graph: Pick<GraphPanel, 'showNamespaces' | 'explain' | 'closeAnswer'>;
 }
 
 /** A sentence if the window shows another cluster than the user's own lab, which a run always uses. */

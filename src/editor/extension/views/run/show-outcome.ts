@@ -61,11 +61,12 @@ function showReady(
   terminal.print(t('{0} is ready.', name));
   for (const address of addresses) terminal.print(`  ${sayAddress(address)}`);
   hideErrorToasts();
+  const otherCluster = sayOtherCluster(tools);
+  const showsOwnLab = otherCluster === undefined && !tools.lessonMode.isOn;
+  if (showsOwnLab && hasChanged) tools.graph.closeAnswer();
   if (!isManual) return;
 
-  const otherCluster = sayOtherCluster(tools);
-  if (otherCluster === undefined && !tools.lessonMode.isOn)
-    tools.graph.showNamespaces(workloads.map(({ namespace }) => namespace));
+  if (showsOwnLab) tools.graph.showNamespaces(workloads.map(({ namespace }) => namespace));
   const url = pages.find((page) => page.url !== undefined)?.url;
   notify(tools, showInformation, [ready, url, otherCluster].filter(Boolean).join(' '), [
     ...(pages.length > 0 ? [[t('Open in Browser'), () => openInBrowser(tools, pages)] as const] : []),

@@ -2,7 +2,7 @@ import type { ProjectSource } from '../../../../formats/messages/index.ts';
 import { isSamePath, nameOfPath, namesBelow } from '../../paths.ts';
 import type { ProjectFiles } from '../../project-files.ts';
 import { type Candidates, isSameSource, placeOfSource, purposeOfSource } from './candidates.ts';
-import { appFolderOf } from './project-folders.ts';
+import { appFolderOf, deploymentFolderOf } from './project-folders.ts';
 import { appNamespaceOf, type SourceFacts } from './source-facts.ts';
 
 /** All that speaks for a candidate. */
@@ -81,7 +81,13 @@ function preselect(listed: ProjectFiles, evidence: Evidence): readonly SourceFac
   const hasOneApp = new Set(usual.map(({ source }) => source.folder)).size === 1;
   // Manifests without a workload are often extras, such as those for a service mesh.
   const mayRun = ({ workloads, hasFailed }: SourceFacts): boolean => workloads.length > 0 || hasFailed;
-  for (const rank of guessed) take(hasOneApp ? rank : rank.filter(isOfThisApp).filter(mayRun));
+  // So are loose ones, if the app has a folder such as k8s. A chart may be only its database.
+  const isLoose = ({ source }: SourceFacts): boolean =>
+    source.type === 'manifests' && deploymentFolderOf(listed, source.folder) === undefined;
+  const likely = usual.filter(isOfThisApp).filter(mayRun);
+  const hasOwnFolder = likely.some((each) => each.source.type !== 'chart' && !isLoose(each));
+  const isGuessable = (each: SourceFacts): boolean => likely.includes(each) && !(hasOwnFolder && isLoose(each));
+  for (const rank of guessed) take(hasOneApp ? rank : rank.filter(isGuessable));
   return chosen;
 }
 

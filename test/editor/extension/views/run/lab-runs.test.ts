@@ -82,7 +82,7 @@ function openWindow() {
     lessonMode: { isOn: false, onDidChange: changes.event },
     objects: { logs: vi.fn(), openInBrowser: vi.fn() },
     forwards: { openInBrowser: vi.fn() },
-    graph: { showNamespaces: vi.fn(), explain: vi.fn() },
+    graph: { showNamespaces: vi.fn(), explain: vi.fn(), closeAnswer: vi.fn() },
     report: (run: () => unknown) => run(),
     complain: (error: unknown) => expect.unreachable(String(error)),
   };
@@ -219,13 +219,17 @@ describe('Run in the Lab', () => {
     expect(shown.toasts.slice(shown.hiddenToastCount)).toMatchObject([{ text: 'The run has failed. second' }]);
   });
 
-  it('leads from an app that is not ready to its card', async () => {
+  it('leads from an app that is not ready to its card, which goes once it is ready', async () => {
     const window = openWindow();
     await window.begin();
     await window.end({ type: 'not-ready', object: api, cause: message('It crashes.') });
     expect(shown.toasts[0]?.text).toBe('Deployment api is not ready. It crashes.');
     await click('Why?');
     expect(window.graph.explain).toHaveBeenCalledWith({ type: 'object', ref: { apiVersion: 'apps/v1', ...api } });
+    expect(window.graph.closeAnswer).not.toHaveBeenCalled();
+    await window.begin();
+    await window.end(ready);
+    expect(window.graph.closeAnswer).toHaveBeenCalledOnce();
   });
 
   it('offers the sources, and takes a changed release name and namespace', async () => {
