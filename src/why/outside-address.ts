@@ -10,12 +10,20 @@ export function outsideAddresses(object: KubernetesObject, kind: string): readon
   return kind === 'Ingress' ? addressesOfIngress(object as Ingress) : [];
 }
 
-/** A port that the load balancer could not open is still open as a node port. */
+/** Browsers refuse to connect to these. Fetch: bad port. */
+const badPorts: readonly number[] = [
+  1, 7, 9, 11, 13, 15, 17, 19, 20, 21, 22, 23, 25, 37, 42, 43, 53, 69, 77, 79, 87, 95, 101, 102, 103, 104, 109, 110,
+  111, 113, 115, 117, 119, 123, 135, 137, 139, 143, 161, 179, 389, 427, 465, 512, 513, 514, 515, 526, 530, 531, 532,
+  540, 548, 554, 556, 563, 587, 601, 636, 989, 990, 993, 995, 1719, 1720, 1723, 2049, 3659, 4045, 4190, 5060, 5061,
+  6000, 6566, 6665, 6666, 6667, 6668, 6669, 6679, 6697, 10_080,
+];
+
+/** A port that the load balancer could not open, or that browsers block, is still open as a node port. */
 function addressesOfService({ spec, status }: Service): readonly string[] {
   const balanced = status?.loadBalancer?.ingress?.[0]?.ports ?? [];
   return (spec.ports ?? []).flatMap(({ name = '', port, nodePort, protocol = 'TCP' }) => {
     const isOpen = balanced.some((each) => each.port === port && each.protocol === protocol && !each.error);
-    const open = isOpen ? port : nodePort;
+    const open = isOpen && !(nodePort && badPorts.includes(port)) ? port : nodePort;
     const scheme = port === 443 || /^https(?:-|$)/.test(name) ? 'https://' : '';
     return protocol === 'TCP' && open ? [`${scheme}localhost:${open}`] : [];
   });
