@@ -6,7 +6,7 @@ import {
   secretValuesOf,
   withoutColours,
 } from '../../../base/index.ts';
-import { familiarName } from '../../../formats/index.ts';
+import { familiarName, withoutBuildSuffix } from '../../../formats/index.ts';
 import type { FailedBuild } from '../../../kubernetes/api/index.ts';
 import { resolvePath } from '../../../linux/kernel/index.ts';
 import { CommandFailed } from '../docker-error.ts';
@@ -61,7 +61,8 @@ export function setFailedBuild(engine: Engine, build: FailedBuild | undefined): 
 
 /** One folder can have the Dockerfiles of several images. A build without a tag or folder has nothing to match. */
 function isRebuild(failed: FailedBuild, tags: readonly string[], folder: string | undefined, name: string): boolean {
-  if (failed.tags.some((tag) => tags.includes(tag))) return true;
+  // Each build of a run has a tag of its own.
+  if (failed.tags.some((tag) => tags.map(withoutBuildSuffix).includes(withoutBuildSuffix(tag)))) return true;
   if (failed.folder === undefined) return failed.tags.length === 0;
   return failed.folder === folder && failed.dockerfileName === name;
 }
