@@ -60,3 +60,4 @@ export { noServerError } from './server/connect.ts';
 export { callPrivateList, readAppliedSources } from './server/private-lists.ts';
 export * from './server/write-objects.ts';
 export { type Mapping, mappingOfKind, pathOf, preferredVersions } from './server/mapping.ts';
+export { otherVersionAdvice } from './server/other-version.ts';

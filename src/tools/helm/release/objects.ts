@@ -2,7 +2,7 @@
 import type { KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { mapConcurrently, message, messageOf, unknownKindAdvice } from '../../../base/index.ts';
 import { isYamlMap, readManifestDocuments, type ReadOptions } from '../../../formats/index.ts';
-import { CommandError, type Place, placePath } from '../../kubectl/index.ts';
+import { CommandError, type Place, placePath, otherVersionAdvice } from '../../kubectl/index.ts';
 import { fail, failWith, wrapped } from '../errors.ts';
 import { unlessGone } from '../../../kubernetes/client/index.ts';
 import { checkName, checkNewManifest, checkTypeMeta, isList } from './check-objects.ts';
@@ -34,11 +34,11 @@ async function itemOf({ mapper, namespace: usual }: Cluster, object: KubernetesO
   checkName(object);
   const { apiVersion = '', kind = '', metadata } = object;
   const name = metadata?.name ?? '';
-  const mapping = await mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
+  const mapping = await mapper.ofKind(apiVersion, kind).catch(async (error: unknown) => {
     if (!(error instanceof CommandError)) throw error;
     return fail(
       `resource mapping not found for name: "${name}" namespace: "${metadata?.namespace ?? ''}" from "": ${messageOf(error)}\nensure CRDs are installed first`,
-      unknownKindAdvice(apiVersion, kind),
+      unknownKindAdvice(apiVersion, kind) ?? (await otherVersionAdvice(mapper, apiVersion, kind)),
     );
   });
   const namespace = mapping.namespaced ? metadata?.namespace || usual : '';

@@ -1,7 +1,7 @@
 import { DisposableStore, MessageError, message, messageOf, unknownKindAdvice } from '../../../base/index.ts';
 import { createClient, type InformerFactory, type Transport } from '../../../kubernetes/client/index.ts';
 import { type Cluster, clusterOf, fail } from '../../helm/index.ts';
-import { CommandError, type Kubectl } from '../../kubectl/index.ts';
+import { CommandError, type Kubectl, otherVersionAdvice } from '../../kubectl/index.ts';
 import type { ApplyCluster } from '../apply/send/index.ts';
 import type { LabConnection } from './lab-connection.ts';
 
@@ -36,8 +36,9 @@ export function openSession(connection: LabConnection, write: (text: string) => 
   const resourceOf: LabSession['resourceOf'] = ({ apiVersion, kind }) =>
     mapper.ofKind(apiVersion, kind).catch(() => {
       mapper.forget();
-      return mapper.ofKind(apiVersion, kind).catch((error: unknown) => {
-        const advice = error instanceof CommandError ? unknownKindAdvice(apiVersion, kind) : undefined;
+      return mapper.ofKind(apiVersion, kind).catch(async (error: unknown) => {
+        if (!(error instanceof CommandError)) throw error;
+        const advice = unknownKindAdvice(apiVersion, kind) ?? (await otherVersionAdvice(mapper, apiVersion, kind));
         throw advice === undefined ? error : new MessageError(message('{0}\n{1}', messageOf(error), advice));
       });
     });
