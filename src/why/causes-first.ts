@@ -1,7 +1,7 @@
 // Makes one fault one problem, and puts each cause before what follows from it.
 import { addTo } from '../base/index.ts';
 import { type ObjectRef, refKey } from '../kubernetes/api/index.ts';
-import { explainsEffect, mayComeFrom } from './causes/properties.ts';
+import { explainsEffect, isNeededName, mayComeFrom } from './causes/properties.ts';
 import { causeOf } from './causes/table.ts';
 import { isProblem, type Reason } from './reason.ts';
 
@@ -80,8 +80,32 @@ function merged<R extends Reason>(found: readonly R[]): readonly R[] {
       const all = new Set([...(twin.affects ?? []), ...(reason.affects ?? [])]);
       reasons[index] = undefined;
       reasons[at] = { ...kept, affects: [...all], ...(lacksPage && kept.health === 'none' && { health: 'warning' }) };
+      continue;
+    }
+
+    const waiting = find((other) => waitsForName(other, reason));
+    const symptom = reasons[waiting];
+    if (symptom !== undefined) {
+      reasons[index] = undefined;
+      reasons[waiting] = inPlaceOf(symptom, reason);
     } else if (advice !== undefined && find((other) => other.advice === undefined && other.health !== 'none') >= 0)
       reasons[index] = { ...reason, health: 'none' };
   }
   return reasons.filter((reason) => reason !== undefined);
+}
+
+/** True if a pod fails its probe while its own lookup fails. Advice about the probe would then mislead. */
+function waitsForName(symptom: Reason, lookup: Reason): boolean {
+  const podsOf = ({ object, alike = [] }: Reason) => [object, ...alike].map(({ uid }) => uid);
+  return (
+    isNeededName(lookup) &&
+    isProblem(symptom) &&
+    mayComeFrom(symptom, 'unknown-name') &&
+    podsOf(symptom).some((uid) => podsOf(lookup).includes(uid))
+  );
+}
+
+function inPlaceOf<R extends Reason>({ object, alike, health, sentence }: R, lookup: R): R {
+  const { advice: _, alike: __, affects: ___, facts = [], ...rest } = lookup;
+  return { ...rest, object, ...(alike && { alike }), health, facts: [sentence, ...facts] } as unknown as R;
 }

@@ -1,7 +1,7 @@
 // Reasons leave through find-reasons.ts and questions.ts only, which pass them through the last step.
 export { accessKinds } from './access-objects.ts';
 export type { CauseClass } from './causes/cause.ts';
-export { isPermanent, isPlaceholderNote, lessonOf, mayComeFrom } from './causes/properties.ts';
+export { isNeededName, isPermanent, isPlaceholderNote, lessonOf, mayComeFrom } from './causes/properties.ts';
 export { type CauseId, causeOf } from './causes/table.ts';
 export { withExplainingNotes } from './explaining-notes.ts';
 export * from './find-reasons.ts';
@@ -26,6 +26,9 @@ export * from './manifest-field.ts';
 export * from './manifest-order.ts';
 export * from './with-changes.ts';
 export * from './with-dockerfile.ts';
+export { portNumberIn } from './mistakes/addresses.ts';
+export { placeholderDiagnosis } from './placeholders/diagnosis.ts';
+export { placeholdersOf } from './placeholders/pod-placeholder.ts';
 export { usualPortOf } from './listening-port.ts';
 export { awaitsInit, brokenComponents, isFixedOnNode, nodeRefOf, stopsApi } from './node-parts.ts';
 export { repairTitle } from './node-repairs.ts';

@@ -62,6 +62,8 @@ export type CauseClass =
 export type Origin =
   /** Another problem of the same workload that a failed request has shown. */
   | 'failed-call'
+  /** A name that the program needs and that does not resolve. That reason takes the place of this one. */
+  | 'unknown-name'
   /** A server that is only a placeholder, and that the program waits for. */
   | 'placeholder'
   /** The same, unless the quoted error is about something else. */

@@ -45,7 +45,7 @@ export const containerCauses = declareCauses({
   'not-ready': {
     lesson: 'probes/health-checks',
     class: 'symptom',
-    mayComeFrom: ['failed-call', 'placeholder', 'inputs', 'slow-start'],
+    mayComeFrom: ['failed-call', 'unknown-name', 'placeholder', 'inputs', 'slow-start'],
   },
   other: { lesson: 'debugging/method', class: 'cause' },
   'pod-deadline': { lesson: 'jobs/retries', class: 'cause', blames: ['deadline'] },
@@ -57,7 +57,7 @@ export const containerCauses = declareCauses({
   'probe-restart': {
     lesson: 'probes/liveness',
     class: 'down',
-    mayComeFrom: ['failed-call', 'placeholder', 'inputs', 'slow-start'],
+    mayComeFrom: ['failed-call', 'unknown-name', 'placeholder', 'inputs', 'slow-start'],
   },
   'probe-scheme': { lesson: 'probes/complete', class: 'cause' },
   'probe-status': { lesson: 'probes/health-checks', class: 'symptom', mayComeFrom: ['inputs'] },

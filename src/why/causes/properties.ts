@@ -21,6 +21,10 @@ export const explainsEffect = (reason: Pick<Reason, 'id'>, effect: Effect): bool
 export const isPlaceholderNote = (reason: Reason): boolean =>
   causeOf(reason).class === 'placeholder' && reason.health === 'none';
 
+/** True if a pod needs a name that does not resolve, and no pod that is on its way will get that name. */
+export const isNeededName = (reason: Reason): boolean =>
+  causeOf(reason).class === 'lookup' && reason.health !== 'none' && reason.server === undefined;
+
 /** True if waiting does not end a problem. A server that rejects its probe with a 4xx has finished its start. */
 export function isPermanent(reason: Reason): boolean {
   const { health, advice, proof } = reason;

@@ -199,7 +199,9 @@ it('asks a terminal for the sources, and remembers the answer', async () => {
     ...chart('first', configMap('first')),
     ...chart('second', configMap('second')),
   });
-  expect(await command('-n default')).toMatch(/drydock run first=first -n default\n.*second=second.*\[exit 2\]$/s);
+  expect(await command('-n default')).toMatch(
+    /drydock run first=first -n default\n.*second=second.*go into one command.*\[exit 2\]$/s,
+  );
   expect(await command('-n default', { lines: ['2'] })).toMatch(
     /2\) second=second.*Release second installed.*\[exit 0\]$/s,
   );

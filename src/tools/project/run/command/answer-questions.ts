@@ -73,8 +73,16 @@ export function createAnswerer(
     const typed = found.map((source) => commandLine(argumentsOf(machine, source, found)));
     if (!canAsk) {
       const commands = typed.map((words) => message('{0}', `drydock run ${words}`));
+      const together = message(
+        'Sources that make up one app, such as an overlay and a chart, go into one command: {0}',
+        'drydock run PATH RELEASE=PATH',
+      );
       return printer
-        .tell([message('Name the sources to run. These were found:'), ...indented(commands)])
+        .tell([
+          message('Name the sources to run. These were found:'),
+          ...indented(commands),
+          ...(found.length > 1 ? [together] : []),
+        ])
         .then(() => undefined);
     }
 

@@ -1,6 +1,6 @@
 /** Decides whether more waiting could still help an app. Pure. */
 import { isPodReady, type ObjectRef, type Pod } from '../../../../kubernetes/api/index.ts';
-import { causeChain, causeOf, isPermanent, type Reason } from '../../../../why/index.ts';
+import { causeChain, causeOf, isNeededName, isPermanent, type Reason } from '../../../../why/index.ts';
 import { containerStatusesOf, type WorkloadState } from './workload-state.ts';
 
 /** What is known at one moment of the wait. Times are the cluster's. */
@@ -32,6 +32,8 @@ export interface Blame {
 const graceMs = 5000;
 /** The same for a program whose calls to another workload are known to fail. */
 const callerGraceMs = 25_000;
+/** A program that can do without a name gets so long to become ready. */
+const lookupGraceMs = 10_000;
 
 /** Kubernetes: the reasons with which a kubelet reports that it can't start a container at all. */
 const cannotStart =
@@ -68,7 +70,12 @@ function chainOf(state: WorkloadState, reasons: readonly Reason[]): readonly Rea
   const names = ({ object, alike = [] }: Reason, uid: string | undefined): boolean =>
     [object, ...alike].some((ref) => ref.uid === uid);
   const unready = state.pods.filter((pod) => state.ref.kind === 'Job' || !isPodReady(pod));
-  const ofPods = problems.find((reason) => unready.some(({ metadata }) => names(reason, metadata.uid)));
+  const ofPods =
+    problems.find((reason) => unready.some(({ metadata }) => names(reason, metadata.uid))) ??
+    // Its probe becomes a problem only much later.
+    reasons.find(
+      (reason) => isNeededName(reason) && unready.some((pod) => !isPodReady(pod) && names(reason, pod.metadata.uid)),
+    );
   // While a pod starts, its workload only says that it waits.
   const isStarting =
     state.phase === 'waiting' && unready.some((pod) => pod.status?.phase !== 'Failed' && !isPodReady(pod));
@@ -91,6 +98,8 @@ const isUnstartable = (pod: Pod): boolean =>
 function isStuck({ state, reason }: Blame, evidence: Evidence): boolean {
   const { nowMs, writeMs = 0, progressMs, hasStoppingPods } = evidence;
   if (reason === undefined) return false;
+  if (isNeededName(reason))
+    return evidence.ageMsOf(reason) >= lookupGraceMs && nowMs >= (progressMs ?? 0) + lookupGraceMs;
   const failedRunsMs = state.pods.flatMap(failedRunsOf);
   if (failedRunsMs.length > 0) {
     const isCaller = chainOf(state, evidence.reasons).some(

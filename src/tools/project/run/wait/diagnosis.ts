@@ -2,7 +2,7 @@ import { formatDuration } from '../../../../formats/index.ts';
 import { type Message, message } from '../../../../base/index.ts';
 import { isSameObject } from '../../../../formats/messages/index.ts';
 import { type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { blamedFieldOf, type Reason, stateOf } from '../../../../why/index.ts';
+import { blamedFieldOf, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
 import {
   createSnapshot,
   describeProof,
@@ -133,7 +133,7 @@ export class Diagnosis {
         open.map(({ ref }) => ref),
       );
       snapshot.throwIfFailed();
-      return reasons;
+      return withExplainingNotes(reasons);
     } finally {
       snapshot.dispose();
     }
