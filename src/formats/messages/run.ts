@@ -25,6 +25,8 @@ export interface RunRequest {
   readonly given?: GivenSources | undefined;
   /** What a command line says about images. It takes the place of remembered answers. */
   readonly images?: readonly ImageChoice[] | undefined;
+  /** The same for build contexts. */
+  readonly contexts?: readonly ContextChoice[] | undefined;
 }
 
 /** `[[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]…` */
@@ -45,6 +47,13 @@ export interface ImageChoice {
   readonly dockerfile?: string | undefined;
   /** The Compose service whose `build` counts, if several use that Dockerfile. */
   readonly service?: string | undefined;
+}
+
+/** The folder that a build of an image gets, as the user has said it. */
+export interface ContextChoice {
+  /** Without a tag it stands for all tags. */
+  readonly image: string;
+  readonly context: string;
 }
 
 /** What a run tells while it works. */
@@ -80,7 +89,13 @@ export interface RunChoice {
 
 /** How a run has ended. */
 export type RunOutcome =
-  | { readonly type: 'ready'; readonly hasChanged: boolean; readonly addresses: readonly AppAddress[] }
+  /** `warnings` tell why the app may not work all the same. */
+  | {
+      readonly type: 'ready';
+      readonly hasChanged: boolean;
+      readonly addresses: readonly AppAddress[];
+      readonly warnings?: readonly Message[] | undefined;
+    }
   /** A build, a rendering or the plan has failed, and the cluster is as it was. */
   | {
       readonly type: 'failed';

@@ -41,7 +41,9 @@ export interface ListOptions {
 }
 
 const fileBytesMax = 50 * 1024 * 1024;
-const foreignFolder = /^(\.(?!k8s$|deploy$|docker$|helm$).*|node_modules|vendor|venv|__pycache__|target|dist)$/;
+/** The names of the folders of tools and dependencies. */
+export const foreignFolder: RegExp =
+  /^(\.(?!k8s$|deploy$|docker$|helm$).*|node_modules|vendor|venv|__pycache__|target|dist)$/;
 /** Such as Dockerfile, Dockerfile.api and api.Dockerfile. */
 const dockerfileName = /^(?!.*\.(dockerignore|md)$)((docker|container)file([._-].+)?|.+\.dockerfile)$/i;
 /** Such as values.yaml, values-prod.yaml and dev.values.yml. */

@@ -77,17 +77,16 @@ async function buildAll(
   await mapConcurrently(images, parallelBuildsMax, (planned) =>
     inTurn(planned.recipe.dockerfile, async () => {
       if (stopped.aborted) return;
-      const { image, recipe } = planned;
       const channel = events.open();
       const end = await sendBuild(host, plan, planned, { onEvent: channel.tell, signal: stopped, commandFolder }).catch(
         (error: unknown) => ({ error, line: undefined }),
       );
       if (stopped.aborted) return;
       if ('builtImage' in end) {
-        names.set(dockerNameOf(image), end.builtImage);
+        names.set(dockerNameOf(planned.image), end.builtImage);
         return channel.close();
       }
-      failure = buildFailure(image, recipe, end.error, end.line);
+      failure = buildFailure(plan.request.project, planned, end.error, end.line);
       channel.closeAsLast();
       stop.abort();
     }),

@@ -8,6 +8,7 @@ import type { ProjectFiles } from '../project-files.ts';
 import { startOf } from '../rendering.ts';
 import type { RunMemory } from '../run/run-memory.ts';
 import { type Ask, askAboutImages } from './ask-about-images.ts';
+import { chooseContexts, type ContextRequest, problemOfContext } from './choose-contexts.ts';
 import type { Recipe } from './find-recipes.ts';
 import { digestOfContext, fingerprintOf, settingsOf } from './fingerprint.ts';
 import type { ImageHost } from './image-host.ts';
@@ -15,7 +16,9 @@ import { isChoiceFor, recallChoices, rememberChoices, withChoices } from './imag
 import { isBuildable, type PairedImage, type PairRequest } from './pair-images.ts';
 
 /** The images of a project's objects, and its files. */
-export interface ImageRequest extends Pick<PairRequest, 'project' | 'images' | 'near'> {
+export interface ImageRequest
+  extends Pick<PairRequest, 'project' | 'images' | 'near'>,
+    Pick<ContextRequest, 'contexts'> {
   /** Keeps the user's answers and `given`. */
   readonly memory: RunMemory;
   /** The `images` of the run's request. */
@@ -58,7 +61,7 @@ export async function planImages(
   request: ImageRequest,
   ask: Ask,
 ): Promise<ImagePlan | (ImageFailure & Pick<ImagePlan, 'inputs'>)> {
-  const { project, memory, given = [] } = request;
+  const { project, memory, given = [], contexts = [] } = request;
   const remembered = await recallChoices(memory, project);
   const choices = withChoices(remembered, given);
   const mayBuild = project.files.some(({ type }) => type === 'dockerfile') || choices.some((each) => each.dockerfile);
@@ -67,21 +70,26 @@ export async function planImages(
   const asked = await askAboutImages(host.machine, { ...request, ...known }, ask);
   if (asked === undefined) return { type: 'cancelled', inputs: [] };
   const { pairing, choices: answered } = asked;
-  const [reason] = given.flatMap((choice) => problemOfChoice(choice, request, pairing.pairs) ?? []);
+  const [reason] = [
+    ...[...given, ...contexts].flatMap((choice) => problemOfChoice(choice, request, pairing.pairs) ?? []),
+    ...contexts.flatMap((choice) => problemOfContext(choice, pairing.pairs) ?? []),
+  ];
   if (reason !== undefined) return { type: 'failed', reason, inputs: [] };
   if (JSON.stringify(answered) !== JSON.stringify(remembered)) await rememberChoices(memory, project, answered);
+  const pairs = await chooseContexts(host.machine.files, request, pairing.pairs, ask);
+  if (pairs === undefined) return { type: 'cancelled', inputs: [] };
 
   const composeFiles = project.files.flatMap(({ type, file, folder }) =>
-    type === 'compose' && pairing.pairs.length > 0 ? [file, project.paths.join(folder, '.env')] : [],
+    type === 'compose' && pairs.length > 0 ? [file, project.paths.join(folder, '.env')] : [],
   );
-  const paths = pairing.pairs.flatMap(({ recipe }) => [recipe.dockerfile, recipe.context]);
+  const paths = pairs.flatMap(({ recipe }) => [recipe.dockerfile, recipe.context]);
   const inputs = [...new Set([...paths, ...composeFiles])];
 
   host.digests.nextRound();
   const images: PlannedImage[] = [];
   const notes = [...pairing.notes];
   const machine = { ...host.machine, files: withCachedListings(host.machine.files) };
-  for (const { image, recipe } of pairing.pairs) {
+  for (const { image, recipe } of pairs) {
     try {
       const context = await listContextOf(machine, recipe);
       const settings = settingsOf(recipe, lab.userImages);
@@ -90,7 +98,7 @@ export async function planImages(
       images.push({ image, recipe, settings, ...findBuild(lab, image, fingerprint) });
       notes.push(...packagesNote(project, recipe, context));
     } catch (error) {
-      return { ...buildFailure(image, recipe, error), inputs };
+      return { ...buildFailure(project, { image, recipe }, error), inputs };
     }
   }
   const earlierBuilds = lab.builds.flatMap((build) => (build.project === project.root ? build.name : []));
@@ -117,10 +125,24 @@ function withCachedListings(files: Files): Files {
 }
 
 /** The end of a run whose image can't be built. Without a line, it leads to the start of the Dockerfile. */
-export function buildFailure(image: string, { dockerfile }: Recipe, error: unknown, line = 1): ImageFailure {
+export function buildFailure(
+  { paths, root }: ProjectFiles,
+  { image, recipe: { dockerfile, context } }: PairedImage,
+  error: unknown,
+  line = 1,
+): ImageFailure {
   const cause = error instanceof MessageError ? error.reason : messageOf(error);
   const place = { ...startOf(dockerfile), line };
-  return { type: 'failed', reason: message('The image {0} cannot be built: {1}', image, cause), place };
+  const reason = message(
+    '{0}\n{1}',
+    message('The image {0} cannot be built: {1}', image, cause),
+    message(
+      'Its build context is “{0}”. To name another: {1}',
+      relativePath(paths, root, context),
+      `drydock run --build-context ${image}=FOLDER`,
+    ),
+  );
+  return { type: 'failed', reason, place };
 }
 
 /** Why a flag has no effect. */

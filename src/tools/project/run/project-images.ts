@@ -27,7 +27,15 @@ export async function planProjectImages(
   const near = sources.map(({ folder }) => folder);
   const plan = await planImages(
     host.images,
-    { project, images, near, memory, given: request.images, choosesAgain: request.choosesAgain },
+    {
+      project,
+      images,
+      near,
+      memory,
+      given: request.images,
+      contexts: request.contexts,
+      choosesAgain: request.choosesAgain,
+    },
     run.ask,
   );
   for (const input of plan.inputs) run.inputs.add(input);

@@ -122,7 +122,7 @@ it.each([
   };
   const { build, onNodes } = createProject(['c-api', 'c-web'], files);
   expect((await build()).failure).toEqual([
-    `The image c-web cannot be built: ${error}`,
+    `The image c-web cannot be built: ${error}\nIts build context is “web”. To name another: drydock run --build-context c-web=FOLDER`,
     path.join('web', 'Dockerfile'),
     4,
   ]);
@@ -248,7 +248,7 @@ it('refuses a huge context before it reads it, and says what to ignore', async (
   truncateSync(path.join(root, 'web/node_modules/a/big'), 300 * 2 ** 20);
   const read = vi.spyOn(machine.files, 'read');
   expect((await build()).failure).toEqual([
-    `The image j-shop cannot be built: ${root} has more than 256 MiB, the most that Drydock's docker sends. Is it the right folder? If the image does not need web/node_modules, add that line to a file .dockerignore there.`,
+    `The image j-shop cannot be built: ${root} has more than 256 MiB, the most that Drydock's docker sends. Is it the right folder? If the image does not need web/node_modules, add that line to a file .dockerignore there.\nIts build context is “.”. To name another: drydock run --build-context j-shop=FOLDER`,
     'Dockerfile',
     1,
   ]);

@@ -35,6 +35,8 @@ A PATH is a manifest, a folder of manifests, a kustomization or a chart. They ar
   -n, --namespace NAME  for charts, and for objects that name none
   -f, --values FILE     a values file for the charts
   --build IMAGE=PATH    builds this image from that Dockerfile or folder
+  --build-context IMAGE=FOLDER
+                        the folder from which that build copies
   --pull IMAGE          pulls this image, and does not build it
   --choose              asks for the sources and images again, although an answer is remembered
   --timeout TIME        how long to wait for the app, or 0 for no limit (default: 5m)

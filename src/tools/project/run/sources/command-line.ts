@@ -3,6 +3,7 @@ import type { GivenSources, ProjectSource, RunRequest } from '../../../../format
 import { dns1123LabelErrors } from '../../../../kubernetes/api/index.ts';
 import { releaseNameProblem } from '../../../helm/index.ts';
 import { type Files, flag, type FlagValues } from '../../../shared/index.ts';
+import { contextsOfFlag } from '../../images/choose-contexts.ts';
 import { choicesOfFlags, imageFlags } from '../../images/image-choices.ts';
 import { commonFolder, isInFolder } from '../../paths.ts';
 import { isPort } from './exposed-ports.ts';
@@ -16,6 +17,7 @@ export const sourceFlags = {
   }),
   values: flag.list('A values file for the charts. Can be repeated.', { short: 'f', completes: 'file' }),
   ...imageFlags,
+  'build-context': flag.texts('IMAGE=FOLDER: the build context of this image. Is remembered. Can be repeated.'),
   choose: flag.boolean('Ask for the sources and images again, although an answer is remembered.'),
   'write-manifests': flag.boolean('Write a Deployment and a Service for a Dockerfile that no manifest runs.'),
   port: flag.text('The port for --write-manifests. Default: that of EXPOSE.'),
@@ -25,7 +27,16 @@ export const sourceFlags = {
 export async function requestOfArguments(
   place: Place,
   positional: readonly string[],
-  { namespace, values, choose, build, pull, port, 'write-manifests': writesManifests }: FlagValues<typeof sourceFlags>,
+  {
+    namespace,
+    values,
+    choose,
+    build,
+    pull,
+    port,
+    'build-context': contexts,
+    'write-manifests': writesManifests,
+  }: FlagValues<typeof sourceFlags>,
 ): Promise<RunRequest> {
   const { files } = place;
   const [problem] = namespace === '' ? [] : dns1123LabelErrors(namespace);
@@ -44,6 +55,7 @@ export async function requestOfArguments(
     start: paths.length === 0 ? first : undefined,
     choosesAgain: choose,
     images: await choicesOfFlags(files, { build, pull }),
+    contexts: await contextsOfFlag(files, contexts),
     given: { paths, namespace: namespace || undefined, valuesFiles, writesManifests, port: Number(port) || undefined },
   };
 }
