@@ -18,26 +18,38 @@ export function accessReportsOf(
     const { podInputs: pods, privateFiles } = machines();
     const strandedOf = privateFiles.searchAmong(pods());
     const chosen = new Map<string, { readonly inputs: PodInputs; readonly size: number }>();
+    const openPorts = new Map<string, readonly number[]>();
     for (const inputs of pods()) {
       const { pod, volumes } = inputs;
       if (volumes.accessLogs === undefined || pod.metadata.deletionTimestamp !== undefined) continue;
       const { uid } = controllerOf(pod) ?? pod.metadata;
       if (chosen.size === objectsMax && !chosen.has(uid)) continue;
+      if (pod.status?.phase !== 'Failed' && pod.status?.phase !== 'Succeeded') {
+        const own = [...volumes.accessLogs.values()].flatMap((log) => log.openPorts);
+        openPorts.set(uid, openPorts.get(uid)?.filter((port) => own.includes(port)) ?? own);
+      }
       let size = strandedOf(inputs).length * strandedWeight;
       for (const log of volumes.accessLogs.values()) size += log.size;
       if (size > (chosen.get(uid)?.size ?? 0)) chosen.set(uid, { inputs, size });
     }
-    return Array.from(chosen, ([owner, { inputs }]) => toReport(owner, inputs, strandedOf(inputs)));
+    return Array.from(chosen, ([owner, { inputs }]) =>
+      toReport(owner, inputs, strandedOf(inputs), openPorts.get(owner) ?? []),
+    );
   });
 }
 
-function toReport(owner: string, { pod, volumes }: PodInputs, stranded: readonly StrandedFile[]): AccessReport {
+function toReport(
+  owner: string,
+  { pod, volumes }: PodInputs,
+  stranded: readonly StrandedFile[],
+  openPorts: readonly number[],
+): AccessReport {
   const { namespace = '', name, uid, creationTimestamp } = pod.metadata;
   const containers = Array.from(volumes.accessLogs?.values() ?? [], (log) => log.report());
   return {
     apiVersion: 'lab.drydock.dev/v1alpha1',
     kind: 'AccessReport',
     metadata: { name: owner, uid: `access-${owner}`, resourceVersion: '', creationTimestamp },
-    spec: { pod: { namespace, name, uid }, containers, ...(stranded.length > 0 && { stranded }) },
+    spec: { pod: { namespace, name, uid }, containers, openPorts, ...(stranded.length > 0 && { stranded }) },
   };
 }

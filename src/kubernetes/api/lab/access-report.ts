@@ -89,6 +89,7 @@ export interface AccessReport extends KubernetesObject {
   readonly spec: {
     readonly pod: { readonly namespace: string; readonly name: string; readonly uid: string };
     readonly containers: readonly ContainerAccess[];
+    readonly openPorts?: readonly number[];
     readonly stranded?: readonly StrandedFile[];
   };
 }
@@ -156,6 +157,7 @@ export const accessReports = defineLabResource<AccessReport>({
     spec: objectOf('The pod and its containers.', {
       pod: objectOf('The pod.', { namespace: text(), name: text(), uid: text() }),
       containers: listOf('The containers that have started.', containerAccessSchema),
+      openPorts: listOf('The TCP ports that others can connect to now, in all pods of the controller.', int64()),
       stranded: listOf(
         'Missing files that another pod of the workload has created outside a lasting volume.',
         objectOf('A file.', {

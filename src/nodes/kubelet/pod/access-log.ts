@@ -162,6 +162,11 @@ export class AccessLog implements AccessObserver {
     this.ports = [...others, { port, state }].sort((a, b) => rank(a) - rank(b)).slice(0, portsMax);
   }
 
+  /** The ports that other pods can connect to now. */
+  get openPorts(): readonly number[] {
+    return this.ports.flatMap(({ port, state }) => (state === 'open' ? port : []));
+  }
+
   onTakenPort(port: number): void {
     this.takenPort = port;
   }

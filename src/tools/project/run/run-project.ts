@@ -15,6 +15,8 @@ import type { RunHost } from './run-host.ts';
 import { createRunMemory } from './run-memory.ts';
 import { findAddresses } from './wait/addresses.ts';
 import { awaitApp } from './wait/await-app.ts';
+import { awaitPorts } from './wait/await-ports.ts';
+import { describePlaceholders } from './wait/placeholders.ts';
 import { removeSuperseded } from './write/prune.ts';
 import { writeRun } from './write/write-run.ts';
 
@@ -81,9 +83,10 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   const written = await writeRun(run, plan);
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
   try {
-    await awaitApp(run, plan, written);
+    const states = await awaitApp(run, plan, written);
     await rememberFinishedJobs(run, plan.items, jobMemory);
-    return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan) };
+    const warnings = [...describePlaceholders(states), ...(await awaitPorts(run, plan, states))];
+    return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan), warnings };
   } finally {
     if (written.hasChanged || host.postponedCleanUps > 0) await cleanUp(run, plan, images);
   }

@@ -10,6 +10,7 @@ import {
   type HttpClient,
   type Machine,
 } from '../../../../src/tools/shared/index.ts';
+import { runWhy } from '../../../../src/tools/why/run-why.ts';
 import { startLabInProcess } from '../../../support/in-process-lab.ts';
 import { runHere } from '../../../support/run-here.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
@@ -95,8 +96,17 @@ export async function startRunLab() {
       expect(exitCode, output).toBe(0);
       return output.trim();
     }
+
+    /** What `drydock why` prints about the project's namespace. */
+    async function why(): Promise<string> {
+      let text = '';
+      const output = { ...machine.output, isTerminal: false, write: async (data: unknown) => void (text += data) };
+      await runWhy({ ...machine, output, errors: output }, ['-n', name]);
+      return text;
+    }
     return {
       ...folder,
+      why,
       root,
       machine,
       host,

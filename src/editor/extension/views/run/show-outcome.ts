@@ -50,7 +50,7 @@ export async function showOutcome({ outcome, workloads }: RunResult, view: Outco
 }
 
 function showReady(
-  { hasChanged, addresses }: Extract<RunOutcome, { type: 'ready' }>,
+  { hasChanged, addresses, warnings = [] }: Extract<RunOutcome, { type: 'ready' }>,
   workloads: readonly AppliedObject[],
   { tools, request, terminal, isManual, offersRunOnSave }: OutcomeView,
 ): void {
@@ -60,6 +60,8 @@ function showReady(
   const pages = addresses.filter(({ url, port }) => url?.startsWith('http') ?? mayServePages(port ?? 0));
   terminal.print(t('{0} is ready.', name));
   for (const address of addresses) terminal.print(`  ${sayAddress(address)}`);
+  const limits = warnings.map((warning) => say(warning, t));
+  for (const line of limits) terminal.print(line);
   hideErrorToasts();
   const otherCluster = sayOtherCluster(tools);
   const showsOwnLab = otherCluster === undefined && !tools.lessonMode.isOn;
@@ -68,7 +70,8 @@ function showReady(
 
   if (showsOwnLab) tools.graph.showNamespaces(workloads.map(({ namespace }) => namespace));
   const url = pages.find((page) => page.url !== undefined)?.url;
-  notify(tools, showInformation, [ready, url, otherCluster].filter(Boolean).join(' '), [
+  const limit = shortText(limits.join(' '), reasonCharactersMax);
+  notify(tools, showInformation, [ready, url, limit, otherCluster].filter(Boolean).join(' '), [
     ...(pages.length > 0 ? [[t('Open in Browser'), () => openInBrowser(tools, pages)] as const] : []),
     ...logsButton(tools, workloads),
     ...(offersRunOnSave

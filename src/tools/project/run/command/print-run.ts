@@ -52,7 +52,11 @@ export function createPrinter(machine: Machine): RunPrinter {
     },
     async outcome(outcome) {
       if (outcome.type === 'ready')
-        return print(output, [message('The app is ready.'), ...outcome.addresses.map(describeAddress)]);
+        return print(output, [
+          message('The app is ready.'),
+          ...outcome.addresses.map(describeAddress),
+          ...(outcome.warnings ?? []),
+        ]);
       if (outcome.type === 'cancelled') return print(errors, [message('The run has stopped.')]);
       const lines =
         outcome.type === 'failed'

@@ -10,6 +10,7 @@ import { cancelRun, type Run } from '../run.ts';
 import { waitCommand } from '../write/commands.ts';
 import { AppWatch } from './app-watch.ts';
 import { Diagnosis } from './diagnosis.ts';
+import { describePlaceholders } from './placeholders.ts';
 import { awaitedKinds, stateOfWorkload, type WorkloadState } from './workload-state.ts';
 
 /** What a run has written. */
@@ -44,8 +45,8 @@ const tickMs = 1000;
 /** 0: no limit. */
 export const timeoutOf = ({ request }: Run): number => request.timeoutMs ?? usualTimeoutMs;
 
-/** Resolves when all workloads are ready. Ends the run when one can't become so, and at the timeout. */
-export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Promise<void> {
+/** Resolves with the workloads when all are ready. Ends the run when one can't become so, and at the timeout. */
+export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Promise<readonly WorkloadState[]> {
   const { signal, outdated = signal, lab } = run;
   const stop = AbortSignal.any([signal, outdated]);
   const targets = targetsOf(plan, written).filter(({ item, least }) => item.role !== 'hook' && least !== undefined);
@@ -55,9 +56,10 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
   const diagnosis = new Diagnosis(run, plan, watch, written.hasChanged ? written.startMs : undefined);
   const announced = new Set<Target>();
   const startedAtMs = new Map<string, number>();
+  let states: readonly WorkloadState[] = [];
   try {
     for (;;) {
-      const states = targets.map((target) => observe(target, watch, diagnosis));
+      states = targets.map((target) => observe(target, watch, diagnosis));
       for (const [at, target] of targets.entries()) {
         if (
           announced.has(target) ||
@@ -74,12 +76,15 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
 
       const open = states.filter(({ phase }) => phase !== 'ready');
       const unsteadyMs = Math.max(0, ...states.map((state) => remainingMsOf(run, state, startedAtMs)));
-      if (open.length === 0 && unsteadyMs === 0) return;
+      if (open.length === 0 && unsteadyMs === 0) return states;
       if (stop.aborted) cancelRun();
       if (open.length > 0 && (await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined)))
         await refreshUnseen(run, targets, states, diagnosis);
       await watch.next(open.length === 0 ? unsteadyMs : tickMs, stop);
     }
+  } catch (error) {
+    if (!stop.aborted) for (const text of describePlaceholders(states)) run.onEvent({ type: 'note', text });
+    throw error;
   } finally {
     deadline.dispose();
     watch.dispose();
