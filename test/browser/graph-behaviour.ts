@@ -44,7 +44,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
     return JSON.parse((await page.locator('[data-vscode-context]').getAttribute('data-vscode-context')) ?? '')
       .drydockItem;
   };
-  assert.equal(await menuFor('.pod'), 'object Pod logs forward');
+  assert.equal(await menuFor('.pod'), 'object Pod logs shell forward');
   assert.equal(await menuFor('.service'), 'object Service browsable forward');
   assert.equal(await menuFor('[role=rowheader]'), 'object ReplicationController scalable');
   assert.equal(await menuFor('.head[data-column="1"]'), 'object Node');
