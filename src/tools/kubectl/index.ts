@@ -28,9 +28,11 @@ export { lastAppliedOf, withLastApplied } from './resources/last-applied.ts';
 export { manualJobOf } from './resources/manual-job.ts';
 export {
   type Controller,
+  formerNumbersOf,
   hasTemplateOf,
   planRestart,
   planRollback,
+  restartedAt,
   type Revision,
   revisionListOf,
   revisionsIn,

@@ -45,13 +45,15 @@ export type RolloutChange =
 
 type ControllerRevision = KubernetesObject & { readonly revision: number; readonly data: object };
 
-const restartedAt = 'kubectl.kubernetes.io/restartedAt';
+/** The annotation of a pod template that `rollout restart` sets. */
+export const restartedAt = 'kubectl.kubernetes.io/restartedAt';
+const revisionHistory = 'deployment.kubernetes.io/revision-history';
 
 /** Annotations that a rollback doesn't change. They belong to the deployment, not to one of its versions. */
 const kept = new Set([
   annotationLastApplied,
   annotationDeploymentRevision,
-  'deployment.kubernetes.io/revision-history',
+  revisionHistory,
   'deployment.kubernetes.io/desired-replicas',
   'deployment.kubernetes.io/max-replicas',
   'deprecated.deployment.rollback.to',
@@ -60,6 +62,10 @@ const kept = new Set([
 /** The revision number in the annotations of a Deployment or ReplicaSet. Kubernetes: deploymentutil.Revision. */
 export const revisionOf = ({ metadata }: KubernetesObject): number =>
   Number(metadata.annotations?.[annotationDeploymentRevision] ?? 0);
+
+/** The numbers that a Deployment's revision had before it was rolled out again, oldest first. Other kinds keep none. */
+export const formerNumbersOf = ({ object }: Revision): readonly number[] =>
+  (object.metadata.annotations?.[revisionHistory] ?? '').split(',').filter(Boolean).map(Number);
 
 /** The list of apps/v1 that has the revisions of a controller. */
 export function revisionListOf({ kind, spec }: Controller): {

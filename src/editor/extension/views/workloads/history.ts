@@ -33,11 +33,13 @@ export interface HistoryEntry {
   readonly id: number;
   /** Such as `revision 3`. */
   readonly name: string;
-  /** Such as its images, or its chart. */
+  /** Such as its changes and images, or its chart. */
   readonly summary: string;
   readonly note: string;
   /** In RFC 3339. */
   readonly time: string | undefined;
+  /** It was rolled out again later, and `time` is that of its first rollout. */
+  readonly isReused?: boolean;
   /** Undefined if a rollback would change nothing. `run` asks the user, and tells how it went. */
   readonly rollback?: { readonly command: string; run(): Promise<void> } | undefined;
 }

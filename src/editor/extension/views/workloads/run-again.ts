@@ -85,18 +85,18 @@ async function recreateJob(recreations: Pick<Recreations, 'run'>, session: Clust
     );
   });
 
-  const command = kubectl('replace', '--force', '-f', 'FILE');
+  // No command is named: `kubectl replace --force` needs the Job's manifest, and the server refuses that of `get`.
   const loss = isJobFinished(job)
     ? t('The Job is deleted and created again. Its pods and their logs are deleted too.')
     : t('It has not finished. Its pods are stopped and deleted with their logs, and it starts from the beginning.');
-  const action = { message: t('Run {0} again?', title), detail: `${loss}\n\n${command}`, yes: t('Run Again') };
+  const action = { message: t('Run {0} again?', title), detail: loss, yes: t('Run Again') };
   await afterAsking(session, action, async (allowed) => {
     // An owner such as Argo CD may create it first. It then runs again too.
     await ignoring(
       ['AlreadyExists'],
       recreations.run(allowed, recreation).then(() => restoreManagers(allowed, job)),
     );
-    tell(`${t('{0} runs again', title)} · ${command}`);
+    tell(t('{0} runs again', title));
   });
 }
 

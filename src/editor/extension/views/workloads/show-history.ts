@@ -105,7 +105,8 @@ async function openTexts({ tools, session, history }: View, sides: readonly Hist
 
 function itemOf({ session, history }: View, entry: HistoryEntry): vscode.QuickPickItem {
   const { name, summary, note, time } = entry;
-  const age = time === undefined ? '' : t('{0} ago', ageText(time, session.transport.nowMs()));
+  const ago = (age: string): string => (entry.isReused ? t('first rolled out {0} ago', age) : t('{0} ago', age));
+  const age = time === undefined ? '' : ago(ageText(time, session.transport.nowMs()));
   const join = (...parts: readonly string[]): string => parts.filter((part) => part !== '').join(' · ');
   return {
     label: name,

@@ -2,6 +2,7 @@ import { toYaml } from '../../../../formats/index.ts';
 import type { KubernetesList, ObjectRef, PodTemplateSpec } from '../../../../kubernetes/api/index.ts';
 import {
   type Controller,
+  formerNumbersOf,
   hasTemplateOf,
   planRollback,
   type Revision,
@@ -15,6 +16,7 @@ import { t } from '../../ui/l10n.ts';
 import { tell } from '../../ui/short-notices.ts';
 import { rolloutCommand, sendChange, warnOfPause } from './change-rollout.ts';
 import type { History, HistoryEntry } from './history.ts';
+import { describeChanges } from './template-changes.ts';
 import { findOwner, type WorkloadOwner } from './workload-owner.ts';
 
 /** The id of a template that is no revision yet, as after an edit of a paused Deployment. */
@@ -30,9 +32,10 @@ export async function readWorkloadHistory(session: ClusterSession, ref: ObjectRe
     return {
       id: revision.number,
       name: t('revision {0}', revision.number),
-      summary: imagesOf(revision.template),
+      summary: summaryOf(revision.template, previousOf(revision, revisions), formerNumbersOf(revision).at(-1)),
       note: revision.changeCause,
       time: revision.createdAt,
+      isReused: isReused(revision, revisions),
       rollback:
         revision === current ? undefined : { command, run: () => rollBack(session, ref, revision, command, owner) },
     };
@@ -40,7 +43,13 @@ export async function readWorkloadHistory(session: ClusterSession, ref: ObjectRe
   const { template } = workload.spec;
   const first: HistoryEntry = current
     ? entryOf(current)
-    : { id: pendingId, name: t('not rolled out'), summary: imagesOf(template), note: '', time: undefined };
+    : {
+        id: pendingId,
+        name: t('not rolled out'),
+        summary: summaryOf(template, revisions.at(-1)),
+        note: '',
+        time: undefined,
+      };
   const others = revisions.filter((revision) => revision !== current).toReversed();
   const templateOf = (id: number): PodTemplateSpec =>
     revisions.find(({ number }) => number === id)?.template ?? template;
@@ -94,4 +103,22 @@ async function rollBack(
   });
 }
 
-const imagesOf = ({ spec }: PodTemplateSpec): string => (spec?.containers ?? []).map(({ image }) => image).join(', ');
+/** The revision that this one has replaced. Undefined if that is gone, or has lost its number in a rollback. */
+const previousOf = ({ number }: Revision, revisions: readonly Revision[]): Revision | undefined =>
+  revisions.find((other) => [other.number, ...formerNumbersOf(other)].includes(number - 1));
+
+/** A rollback gives an old revision the next number. Only a Deployment records that; elsewhere the age shows it. */
+function isReused(revision: Revision, revisions: readonly Revision[]): boolean {
+  const { number, createdAt = '' } = revision;
+  const isOlderThan = (other: Revision): boolean => other.number < number && (other.createdAt ?? '') > createdAt;
+  return formerNumbersOf(revision).length > 0 || revisions.some(isOlderThan);
+}
+
+/** The images come last, because a picker cuts a long line. */
+function summaryOf(template: PodTemplateSpec, previous: Revision | undefined, formerNumber?: number): string {
+  return [
+    ...(formerNumber === undefined ? [] : [t('back to revision {0}', formerNumber)]),
+    ...(previous === undefined ? [] : describeChanges(previous.template, template)),
+    (template.spec?.containers ?? []).map(({ image }) => image).join(', '),
+  ].join(' · ');
+}

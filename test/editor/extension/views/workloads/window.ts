@@ -11,6 +11,8 @@ import { runJob } from '../../editing/releases/run-job.ts';
 interface Seen {
   /** Each picker: its placeholder, and then its lines. */
   readonly lists: string[][];
+  /** The second line of each item, of all pickers. */
+  readonly details: string[];
   readonly questions: string[];
   /** Notifications and the status bar. */
   readonly told: string[];
@@ -55,7 +57,7 @@ export async function asUser(
   picks: readonly string[] = [],
   { agrees = true } = {},
 ): Promise<Seen> {
-  const seen: Seen = { lists: [], questions: [], told: (screen.messages = []), opened: [] };
+  const seen: Seen = { lists: [], details: [], questions: [], told: (screen.messages = []), opened: [] };
   const left = [...picks];
   answerQuestionsWith(({ message, detail, choices }) => {
     seen.questions.push(`${message}\n${detail}`);
@@ -63,9 +65,13 @@ export async function asUser(
   });
   Object.assign(window, {
     setStatusBarMessage: (text: string) => void seen.told.push(text),
-    async showQuickPick(items: readonly Record<'label' | 'description', string>[], options: { placeHolder: string }) {
+    async showQuickPick(
+      items: readonly Record<'label' | 'description' | 'detail', string>[],
+      options: { placeHolder: string },
+    ) {
       const lines = items.map(({ label, description = '' }) => `${label} ${description}`.replace(/^\$\S+/, '').trim());
       seen.lists.push([options.placeHolder, ...lines]);
+      seen.details.push(...items.map(({ detail = '' }) => detail));
       const wanted = left.shift();
       if (wanted === undefined) return undefined;
       return (

@@ -63,8 +63,8 @@ describe.each(['Deployment', 'StatefulSet', 'DaemonSet'])('a %s', (kind) => {
     const seen = await asUser(ours.history(session), ['revision 1', 'Roll back']);
     const command = `kubectl rollout undo ${name} --to-revision=1 -n ${ours.namespace}`;
     expect(seen.lists[0]?.slice(1)).toEqual([
-      'revision 3 current · nginx:1.28',
-      'revision 2 nginx:1.27',
+      'revision 3 current · changed: image · nginx:1.28',
+      'revision 2 changed: image · nginx:1.27',
       'revision 1 nginx:1.26',
     ]);
     expect(changedLines(seen.opened[0])).toEqual(['- - image: nginx:1.28', '+ - image: nginx:1.26']);
@@ -77,12 +77,15 @@ describe.each(['Deployment', 'StatefulSet', 'DaemonSet'])('a %s', (kind) => {
   });
 
   it('restarts without a question, and names the command', async () => {
-    const { ref, namespace, field } = await createWorkload(kind, ['1.27']);
+    const { ref, namespace, field, history } = await createWorkload(kind, ['1.27']);
     const { session, commands } = recording();
     const seen = await asUser(() => restartWorkload(session, ref));
     expect([seen.questions, commands]).toEqual([[], ['kubectl rollout restart']]);
     expect(seen.told).toEqual([`${kind} web restarted · kubectl rollout restart ${name} -n ${namespace}`]);
     expect(await field('.spec.template.metadata.annotations')).toContain('kubectl.kubernetes.io/restartedAt');
+    await expect
+      .poll(async () => (await asUser(history())).lists[0]?.[1], patience)
+      .toBe('revision 2 current · restarted · nginx:1.27');
   });
 });
 
@@ -97,6 +100,32 @@ describe('the history of a workload', () => {
     ]);
     expect(seen.lists[1]?.slice(1)).toEqual(['Compare with another revision…', 'Back to the history']);
     expect(await image()).toBe('nginx:1.28');
+  });
+
+  it('says what each revision has changed, and that the age of one that came back is its first', async () => {
+    const { run, history } = await createWorkload('Deployment', ['1.26', '1.27']);
+    const changes = [
+      'rollout restart deployment/web',
+      'set env deployment/web A=1',
+      'set resources deployment/web --limits=cpu=1',
+      'rollout undo deployment/web --to-revision=3',
+    ];
+    for (const [index, change] of changes.entries()) {
+      await run(`kubectl ${change}`);
+      await expect.poll(() => run('kubectl rollout history deployment/web'), patience).toContain(`\n${index + 3} `);
+    }
+    const seen = await asUser(history());
+    expect(seen.lists[0]?.slice(1)).toEqual([
+      'revision 6 current · back to revision 3 · changed: environment, resources · nginx:1.27',
+      'revision 5 changed: resources · nginx:1.27',
+      'revision 4 changed: environment · nginx:1.27',
+      'revision 2 changed: image · nginx:1.27',
+      'revision 1 nginx:1.26',
+    ]);
+    expect(seen.details.map((text) => text.replace(/\d\w+/, 'AGE')).slice(0, 2)).toEqual([
+      'first rolled out AGE ago',
+      'AGE ago',
+    ]);
   });
 
   it('says that a single revision has no way back, and shows it', async () => {
@@ -127,7 +156,10 @@ it('a paused Deployment shows its history, and is neither restarted nor rolled b
   const before = await field('.spec');
   const refusal = `Deployment web is paused, so nothing was changed. Resume it first: kubectl rollout resume deployment/web -n ${namespace}`;
   const seen = await asUser(history(), ['revision 1', 'Roll back']);
-  expect(seen.lists[0]?.slice(1, 3)).toEqual(['not rolled out current · nginx:1.28', 'revision 2 nginx:1.27']);
+  expect(seen.lists[0]?.slice(1, 3)).toEqual([
+    'not rolled out current · changed: image · nginx:1.28',
+    'revision 2 changed: image · nginx:1.27',
+  ]);
   expect([seen.questions, seen.told]).toEqual([[], [refusal]]);
   expect((await asUser(() => restartWorkload(lab, ref))).told).toEqual([refusal]);
   expect(await field('.spec')).toBe(before);
@@ -161,7 +193,8 @@ describe('Run Again', () => {
     await expect.poll(() => field('.status.completionTime'), patience).not.toBe('');
     const uid = await field('.metadata.uid');
     const seen = await asUser(again('Job', 'once'));
-    expect(seen.questions).toEqual([expect.stringMatching(/their logs are deleted too.*kubectl replace --force/s)]);
+    expect(seen.questions).toEqual([expect.stringMatching(/their logs are deleted too\.$/)]);
+    expect(seen.told).toEqual(['Job once runs again']);
     expect(await field('.metadata.uid')).not.toBe(uid);
     await expect.poll(() => field('.status.succeeded'), patience).toBe('1');
   });
@@ -230,7 +263,10 @@ it('another cluster gets one question for each action, and nothing after a no', 
 
   answers.yes = true;
   asked.length = 0;
-  for (const action of actions) expect((await action()).told).toEqual([expect.stringMatching(/ --context admin$/)]);
+  const told: string[] = [];
+  for (const action of actions) told.push(...(await action()).told);
+  const inContext = expect.stringMatching(/ --context admin$/);
+  expect(told).toEqual([inContext, inContext, 'Job once runs again', inContext]);
   expect(asked).toEqual([
     'Roll Deployment web back to revision 1?',
     'Restart Deployment web?',
