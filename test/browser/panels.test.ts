@@ -4,7 +4,7 @@ import path from 'node:path';
 import { checkDockerTab } from './docker-tab.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
-import { checkCardAndList } from './graph-cards.ts';
+import { checkCardAndList, checkCardInSight, checkCardOpensBrowser, checkListRoom } from './graph-cards.ts';
 import { checkCloseUp } from './graph-close-up.ts';
 import { checkGraphRoom } from './graph-room.ts';
 import { checkSeveralApps } from './graph-several-apps.ts';
@@ -26,6 +26,9 @@ it('the panels can be used', async ({ walk }) => {
   const { browser, step } = walk;
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
   await step('a card has its image and events, and the list kubectl’s columns', () => checkCardAndList(browser));
+  await step('a card opens with its actions in sight', () => checkCardInSight(browser));
+  await step('the card of a web app opens it in the browser', () => checkCardOpensBrowser(browser));
+  await step('the list has room beside an editor', () => checkListRoom(browser));
   await step('a small cluster is drawn up close, without what a step asks', () => checkCloseUp(browser));
   await step('a small graph keeps a lesson’s namespaces and each fix in sight', () => checkGraphBesideLesson(browser));
   await step('twelve apps are whole in Apps, and it scrolls by whole rows', () => checkGraphRoom(browser));

@@ -55,7 +55,11 @@ export class GridInput {
     listenToKeys(grid, {
       plan: () => stage.scene?.plan,
       go: (place) => this.go(place),
-      open: (place) => this.openCell(place),
+      open: (place) => {
+        this.openCell(place);
+        const row = this.rows[place.row];
+        if (row !== undefined) stage.scrollToBox(row.app);
+      },
       openMenu: (place) => this.openMenu(place),
       openCloseUp: (place) => {
         const row = this.rows[place.row];
@@ -233,6 +237,7 @@ export class GridInput {
     const app = this.rows[place.row]?.app;
     if (app === undefined) return stage.heads.openMenu(place.column);
     if (!this.state.step.boxes.abouts.has(app.id)) this.openCell(place);
+    stage.scrollToBox(app);
     stage.draw();
     stage.picture.openMenu(app);
   }

@@ -33,15 +33,16 @@ interface Found {
 /** Makes the list. open is called when the user chooses a pod. */
 export function createListView(open: (app: App, pod: Pod) => void): ListView {
   const search = element('input', {
-    placeholder: translate('Find a pod, an app or a node'),
-    'aria-label': translate('Find a pod, an app or a node'),
+    placeholder: translate('Find a pod, an app, a namespace or a node'),
+    'aria-label': translate('Find a pod, an app, a namespace or a node'),
     oninput: () => {
       found = undefined;
       fill();
     },
   });
   const table = element('div', {});
-  const root = element('div', { class: 'list', hidden: true }, search, table);
+  const nothing = element('p', { role: 'status' });
+  const root = element('div', { class: 'list', hidden: true }, search, nothing, table);
   let shown: Pick<TableProps, 'scene' | 'usage'> | undefined;
   let found: Found | undefined;
   /** Runs while the list is shown, because ages grow. */
@@ -54,8 +55,11 @@ export function createListView(open: (app: App, pod: Pod) => void): ListView {
   const fill = (): void => {
     stop();
     if (shown === undefined || root.hidden) return;
-    found ??= findPods(shown.scene, search.value.trim().toLowerCase());
-    render(<PodTable {...shown} found={found} open={open} />, table);
+    const wanted = search.value.trim();
+    found ??= findPods(shown.scene, wanted.toLowerCase());
+    const text = found.count === 0 ? nothingText(wanted) : '';
+    if (nothing.textContent !== text) nothing.textContent = text; // a screen reader speaks each write
+    render(found.count > 0 && <PodTable {...shown} found={found} open={open} />, table);
     timer = setTimeout(fill, restMs);
   };
   return {
@@ -80,7 +84,7 @@ function findPods({ plan, census, reasons }: Scene, wanted: string): Found {
         for (const pod of slots) {
           if (pod === undefined) continue;
           const { name, node = '' } = pod.item;
-          if (!name.includes(wanted) && !app.name.includes(wanted) && !node.includes(wanted)) continue;
+          if (![name, app.name, app.namespace, node].some((text) => text.includes(wanted))) continue;
           const look = census.lookOf(pod);
           const isBad = look === 'broken' || reasons.ofPod(pod.item) !== undefined;
           const lines = ranks[isBad ? 0 : look === 'ready' ? 2 : 1];
@@ -113,6 +117,7 @@ function PodTable({ scene, usage, found: { lines, count }, open }: TableProps): 
         <thead>
           <tr>
             <th scope="col">{translate('Pod')}</th>
+            <th scope="col">{translate('Namespace')}</th>
             <th scope="col">{translate('State')}</th>
             {figures.map((title) => (
               <th key={title} scope="col" class="figure">
@@ -133,6 +138,7 @@ function PodTable({ scene, usage, found: { lines, count }, open }: TableProps): 
                 <th scope="row">
                   <button type="button">{item.name}</button>
                 </th>
+                <td>{item.namespace}</td>
                 <td class={isBad ? 'bad' : ''} title={card.meaning}>
                   {podCardText(card)}
                 </td>
@@ -160,6 +166,9 @@ function NotMeasured(): JSX.Element {
     </span>
   );
 }
+
+const nothingText = (wanted: string): string =>
+  wanted === '' ? translate('There are no pods yet.') : translate('No pod matches “{0}”.', wanted);
 
 const gapText = (gap: NonNullable<GraphUsage['gap']>): string =>
   gap === 'tooMany'

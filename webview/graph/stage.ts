@@ -38,7 +38,7 @@ import { createRequests, hasRequests, requestStepMs } from './rows/request-dots.
 import type { Scene } from './scene.ts';
 import { type Effects, type GraphState, subjectsOf } from './state.ts';
 import { createTools, type Tools } from './tools.ts';
-import { spansOfBox, spansOfStep } from './wanted-spans.ts';
+import { type BoxSpans, spansOfBox, spansOfStep } from './wanted-spans.ts';
 
 /** Waiting times and gaps in rows are looked at again after this time. */
 const restMs = 500;
@@ -155,8 +155,8 @@ export class Stage implements DrawnGrid {
   scrollToBox({ id }: App): void {
     if (!this.state.step.boxes.abouts.has(id) || this.state.lesson.packet !== undefined) return;
     this.draw();
-    const row = this.rowOf(id);
-    if (row !== undefined && this.scene !== undefined) this.show(spansOfBox(this.scene, row));
+    const box = this.boxOf(this.rowOf(id));
+    if (box !== undefined) this.show([box.actions, box.body, box.object]);
   }
 
   /** Afterwards it draws nothing, and leaves the state alone. */
@@ -267,21 +267,22 @@ export class Stage implements DrawnGrid {
     const view = { top: grid.scrollTop, width: clientWidth, height: clientHeight - plainHeadsHeight, whyHeight };
     const hadBox = step.boxes.abouts.size > 0;
     const before = this.rowWithBox();
+    const endBefore = this.endOfActions(before);
 
     step.closeUpId = rows.closeUp?.id;
     // A box's height is known only when it is drawn. Then the rows below it are placed again.
     for (let triesLeft = 2; this.drawOnce(rows, view) && triesLeft > 0; triesLeft--);
 
     const isFollowing = this.scene?.packet === undefined && step.followsSubject;
-    const ofStep = isFollowing && this.scene !== undefined ? spansOfStep(this.scene, subjectsOf(step.point)) : [];
+    const ofStep = isFollowing && this.scene ? spansOfStep(this.scene, this.picture, subjectsOf(step.point)) : [];
     this.show(ofStep, { top: view.top, height: clientHeight - this.headsHeight });
     const after = this.rowWithBox();
     const isNew = !hadBox || (before !== undefined && before.app.id !== after?.app.id);
-    const end = before === undefined ? 0 : before.top + before.height;
-    const wasInSight = end > view.top && end <= view.top + view.height + 1;
-    // A box that opens by itself, or that growing rows push down, should keep its buttons on the screen.
-    if (ofStep.length === 0 && after !== undefined && after.top < view.top + view.height)
-      if (isNew || (wasInSight && after.top + after.height > end)) this.scrollToBox(after.app);
+    const wasInSight = endBefore > view.top && endBefore <= view.top + view.height + 1;
+    const box = ofStep.length === 0 && after && after.top < view.top + view.height ? this.boxOf(after) : undefined;
+    // A box that opens by itself must not hide its object. One that growing rows push down keeps its buttons in sight.
+    if (box && isNew) this.show([box.object, box.body]);
+    else if (box && wasInSight && this.endOfActions(after) > endBefore) this.show([box.actions, box.body, box.object]);
     if (step.wanted !== undefined && this.input.showObject(step.wanted)) step.wanted = undefined;
     keepTabStop(grid);
   }
@@ -428,6 +429,16 @@ export class Stage implements DrawnGrid {
 
   private rowOf(id: string): PlannedRow | undefined {
     return this.scene?.plan.rows.find(({ app }) => app.id === id);
+  }
+
+  private boxOf(row: PlannedRow | undefined): BoxSpans | undefined {
+    return row && this.scene && spansOfBox(this.scene, this.picture, row);
+  }
+
+  /** Where the actions of a row's box end, or the row if its box is not drawn yet. */
+  private endOfActions(row: PlannedRow | undefined): number {
+    const { top = 0, height = 0 } = this.boxOf(row)?.actions ?? row ?? {};
+    return top + height;
   }
 
   private rowWithBox(): PlannedRow | undefined {

@@ -279,21 +279,29 @@ mark { color: color-mix(in srgb, var(--red) 80%, var(--vscode-foreground)); back
 .menu .tick { width: 12px; }
 .menu hr { margin: 4px 0; border: 0; border-top: 1px solid var(--line); }
 
-.list { flex: 1; min-height: 0; overflow: auto; padding: 8px 12px; }
+.list { container-type: inline-size; flex: 1; min-height: 0; overflow: auto; padding: 8px 12px; }
 .list input { width: 100%; height: 26px; margin-bottom: 8px; padding: 0 8px; border: 1px solid var(--vscode-contrastBorder, var(--vscode-input-border, var(--line))); border-radius: 2px; font: inherit; color: var(--vscode-input-foreground, inherit); background: var(--vscode-input-background, var(--page)); }
 .list input::placeholder { color: var(--vscode-input-placeholderForeground, var(--muted)); }
 /* The columns don't depend on their content, so the browser lays out only the rows in sight. */
 .list :is(table, thead, tbody) { display: block; min-width: 440px; font-size: 12px; }
 .list thead { position: sticky; top: -8px; z-index: 1; background: var(--page); }
-.list tr { display: flex; gap: 12px; align-items: center; min-height: 24px; padding: 2px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); content-visibility: auto; contain-intrinsic-height: auto 24px; }
+.list tr { display: flex; gap: 0 12px; align-items: center; min-height: 24px; padding: 2px; border-bottom: 1px solid color-mix(in srgb, var(--line) 55%, transparent); content-visibility: auto; contain-intrinsic-height: auto 24px; }
 .narrow .list { padding-inline: 8px; }
-.narrow .list tr { gap: 5px; }
-.list tr > * { flex: 6 0 6em; min-width: 0; padding: 0; text-align: left; font-weight: inherit; color: var(--muted); overflow-wrap: anywhere; }
-.list tr > :last-child { flex: 1 0 3.6em; }
-.list tr > .figure { flex: none; width: 3.5em; text-align: right; font-variant-numeric: tabular-nums; }
-.list tr > :nth-child(2) { flex-basis: 7em; }
-.list tr > :nth-child(3) { flex: 1 0 4.2em; }
-.list tr > .figure:nth-child(6) { width: 4.3em; }
+.list tr > * { flex: 6 0 17em; min-width: 0; padding: 0; text-align: left; font-weight: inherit; color: var(--muted); overflow-wrap: anywhere; }
+.list tr > :nth-child(2) { flex: 2 0 7em; }
+.list tr > :nth-child(3) { flex: 6 0 6em; }
+.list tr > :last-child { flex: 1 0 4em; }
+.list tr > .figure { flex: none; width: 3.7em; text-align: right; font-variant-numeric: tabular-nums; }
+.list tr > .figure:nth-child(4) { width: 8.6em; }
+.list tr > .figure:nth-child(7) { width: 4.3em; }
+/* Beside an editor, the name and the namespace have a line of their own. */
+@container (width < 820px) {
+  .list tr { flex-wrap: wrap; gap: 0 10px; contain-intrinsic-height: auto 40px; }
+  .list tr > :first-child { flex: 0 0 calc(70% - 11px); }
+  .list tr > :nth-child(2) { flex: 1 0 30%; text-align: right; }
+  .list tr > :last-child { text-align: right; }
+}
+.list p:empty { margin: 0; }
 .list button { min-height: 24px; font-weight: 600; color: var(--vscode-foreground); }
 .list p { margin: 4px 0; font-size: 12px; color: var(--muted); }
 .lines tr { cursor: pointer; }

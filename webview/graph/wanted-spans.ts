@@ -1,16 +1,19 @@
-import { type PlannedRow, placePods, placeSubject, type Span } from '../../src/editor/graph/index.ts';
+import { boxYOf, type PlannedRow, placePods, placeSubject, type Span } from '../../src/editor/graph/index.ts';
 import type { ObjectRef } from '../../src/editor/protocol/index.ts';
 import { objectKey } from './object-key.ts';
+import type { Picture } from './rows/picture.ts';
 import type { Scene } from './scene.ts';
 
 /** The room for an outline. */
 const margin = 3;
+/** The padding and the border of a box. */
+const belowActions = 10;
 
 /**
  * What a lesson's step needs in sight, the most important first: its subject, the pods that its text numbers, an open
  * box with its object, and the newest pod. Without a subject, the first of `checked` that has a row counts.
  */
-export function spansOfStep(scene: Scene, checked: readonly ObjectRef[]): readonly Span[] {
+export function spansOfStep(scene: Scene, picture: Picture, checked: readonly ObjectRef[]): readonly Span[] {
   const { census, plan, subject, marks } = scene;
   const id = subject?.app?.id ?? checked.map((object) => census.appOf(object)).find((app) => app !== undefined)?.id;
   const row = plan.rows.find(({ app }) => app.id === id);
@@ -26,23 +29,39 @@ export function spansOfStep(scene: Scene, checked: readonly ObjectRef[]): readon
   return [
     ...(subject?.app === undefined ? [] : [spanIn(row, placeSubject(subject.ref, row, plan.grid))]),
     ...numbered,
-    ...plan.rows.flatMap((each) => spansOfBox(scene, each)),
+    ...plan.rows.flatMap((each) => {
+      const box = spansOfBox(scene, picture, each);
+      return box === undefined ? [] : [box.object, box.body];
+    }),
     ...newest.map((place) => spanIn(row, place)),
     { top: row.top, height: row.shape.height },
     { top: row.top, height: 0 },
   ];
 }
 
-/** The object of a row's open box, and then the box. Empty if the row has none. */
-export function spansOfBox({ open, plan }: Scene, row: PlannedRow): readonly Span[] {
+/** The parts of a row with an open box. */
+export interface BoxSpans {
+  /** The pod or the name that the box is about. */
+  readonly object: Span;
+  /** The box down to its actions. The events below them come later, and must not move a button. */
+  readonly body: Span;
+  readonly actions: Span;
+}
+
+/** Undefined if the row has no open box. */
+export function spansOfBox({ open, plan }: Scene, picture: Picture, row: PlannedRow): BoxSpans | undefined {
   const about = open.get(row.app.id);
-  if (about === undefined) return [];
-  const { top, height, shape } = row;
+  if (about === undefined) return undefined;
+  const { shape } = row;
   const pod = placePods(shape, plan.grid).find(({ pod }) => pod.item.uid === about);
-  return [
-    spanIn(row, pod ?? { y: shape.nameY, height: 0 }),
-    { top: top + shape.height, height: height - shape.height },
-  ];
+  const top = row.top + boxYOf(shape, plan.grid);
+  const actions = picture.actionsOfBox(row.app.id) ?? { top: 0, height: 0 };
+  const height = actions.height + belowActions;
+  return {
+    object: spanIn(row, pod ?? { y: shape.nameY, height: 0 }),
+    body: { top, height: actions.top + height },
+    actions: { top: top + actions.top, height },
+  };
 }
 
 /** A place in a row, with its outline as far as that is in the row. */

@@ -260,6 +260,7 @@ const graphActions = [
   'history',
   'restart',
   'runAgain',
+  'openInBrowser',
 ] as const;
 export type GraphAction = (typeof graphActions)[number];
 

@@ -10,7 +10,7 @@ import {
   type ServiceItem,
   settingsAndClaimsOf,
 } from '../../../src/editor/graph/index.ts';
-import { memberOf, type ProofPart } from '../../../src/why/index.ts';
+import { mayServePages, memberOf, type ProofPart } from '../../../src/why/index.ts';
 import { type GraphAction, type GraphReason, menuWords, type ObjectRef } from '../../../src/editor/protocol/index.ts';
 import { isOtherCluster } from '../../shared/cluster-state.ts';
 import { translate } from '../../shared/translate.ts';
@@ -20,7 +20,7 @@ import { podRef } from '../object-key.ts';
 import { workloadProgressTexts } from '../rows/shared-row-text.ts';
 import type { Scene } from '../scene.ts';
 import { countText, mayHaveLog, stateWord, taskOf } from '../state-words.ts';
-import { changeButtons, historyLinks } from './workload-actions.ts';
+import { browserButton, changeButtons, historyLinks } from './workload-actions.ts';
 
 /** A button of a box. It changes something, or opens something to read, or opens a menu. */
 export interface BoxButton {
@@ -279,6 +279,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
       ? translate('This Service has no pods.')
       : [readiness, ...workloadProgressTexts(app, scene)].join(' · ');
   const advice = scene.reasons.adviceOf(app, scene.census);
+  const site = webServiceOf(app);
   const fixes = advice === undefined || advice.describeIndex === 0 ? [] : ofReason(advice, scene).buttons.slice(0, 1);
   return {
     tone: 'calm',
@@ -294,6 +295,7 @@ function aboutApp(app: App, scene: Scene): BoxContent {
     ],
     buttons: [
       ...fixes,
+      ...(site === undefined ? [] : [browserButton(ref(site), scene.post)]),
       ...(hasLogs ? [act(translate('Open log'), 'logs')] : []),
       ...changeButtons(ref(main), scene.post, ofMain),
       ...(canScale ? [act(translate('Scale'), 'scale')] : []),
@@ -311,6 +313,14 @@ function aboutApp(app: App, scene: Scene): BoxContent {
         : lessonLinks(advice.lesson, scene.post)),
     ],
   };
+}
+
+/** The Service through which a browser may reach an app's pods. One with a node port needs no port-forward. */
+function webServiceOf({ kind, services }: App): ServiceItem | undefined {
+  const webPortsOf = ({ address }: ServiceItem) =>
+    address.ports.filter(({ port, protocol }) => (protocol || 'TCP') === 'TCP' && mayServePages(Number(port)));
+  const sites = kind === '' ? [] : services.filter((service) => webPortsOf(service).length > 0);
+  return sites.find((service) => webPortsOf(service).some(({ nodePort }) => nodePort !== '')) ?? sites[0];
 }
 
 /** Without the long ids that controllers add. */

@@ -1,5 +1,5 @@
 import { h, render } from 'preact';
-import { type PlacedPod, type PlannedRow, boxYOf } from '../../../src/editor/graph/index.ts';
+import { type PlacedPod, type PlannedRow, boxYOf, type Span } from '../../../src/editor/graph/index.ts';
 import { button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { opensChoices } from '../break-menu.ts';
@@ -13,6 +13,8 @@ export interface BoxView {
   readonly root: HTMLElement;
   /** Its height for the given width, in pixels. Known after the first update. */
   readonly height: number;
+  /** Where its buttons and links are, from its top. Known after the first update. */
+  readonly actions: Span;
   /** Returns true if the height has changed. */
   update(row: PlannedRow, placed: readonly PlacedPod[], about: string, scene: Scene): boolean;
 }
@@ -33,12 +35,16 @@ export function createBoxView(): BoxView {
   const inner = element('div', { class: 'box', role: 'gridcell', 'aria-colindex': '1' }, ...parts);
   const root = element('div', { class: 'box-row', role: 'row' }, inner);
   let height = 0;
+  let actionsSpan: Span = { top: 0, height: 0 };
   let seen = '';
   let seenEvents = '';
   return {
     root,
     get height() {
       return height;
+    },
+    get actions() {
+      return actionsSpan;
     },
     update(row, placed, about, scene) {
       const { grid } = scene.plan;
@@ -68,6 +74,7 @@ export function createBoxView(): BoxView {
       seenEvents = nowEvents;
       const before = height;
       height = inner.offsetHeight;
+      actionsSpan = { top: actions.offsetTop, height: actions.offsetHeight };
       return height !== before;
     },
   };

@@ -24,3 +24,10 @@ export function historyLinks(ref: ObjectRef, post: Post, label = (text: string) 
   const run = (): void => post({ type: 'action', action: 'history', ref });
   return rolloutKinds.has(ref.kind) ? [{ text: label(translate('History and Roll Back…')), changes: true, run }] : [];
 }
+
+/** *Open in Browser* for a Service or an Ingress. It may start a port-forward, so the past does not offer it. */
+export const browserButton = (ref: ObjectRef, post: Post): ChangeButton => ({
+  text: translate('Open in Browser'),
+  changes: true,
+  run: () => post({ type: 'action', action: 'openInBrowser', ref }),
+});

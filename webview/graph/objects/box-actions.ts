@@ -7,7 +7,7 @@ import {
 } from '../../../src/editor/protocol/index.ts';
 import { translate } from '../../shared/translate.ts';
 import type { BoxButton, BoxContent } from '../box/box-content.ts';
-import { changeButtons, historyLinks } from '../box/workload-actions.ts';
+import { browserButton, changeButtons, historyLinks } from '../box/workload-actions.ts';
 import { kindLinks } from '../lesson-links.ts';
 import { mayHaveLog } from '../state-words.ts';
 
@@ -29,6 +29,7 @@ export function actionsOf(box: Box, post: (message: GraphPanelMessage) => void):
     act('YAML', 'openYaml'),
     words.includes('logs') && (run === undefined || mayHaveLog(run)) && act(translate('Open log'), 'logs'),
     (run?.state === 'ready' || run?.state === 'notReady') && act(translate('Shell'), 'shell'),
+    words.includes('browsable') && browserButton(ref, post),
     ...changeButtons(ref, post),
     words.includes('scalable') && owner === undefined && act(translate('Scale'), 'scale'),
     act(translate('Delete'), 'delete'),

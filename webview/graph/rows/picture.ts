@@ -22,6 +22,8 @@ export interface Picture {
   /** Draws what is on the screen. Returns true if a box has another height than planned. */
   draw(scene: Scene, screen: Span): boolean;
   boxHeight(appId: string): number;
+  /** Where the actions of an app's box are, from the box's top. Undefined until the box is drawn. */
+  actionsOfBox(appId: string): Span | undefined;
   /** Opens the menu in an app's box. */
   openMenu(app: App): void;
   /** The element of a cell. Its row must be drawn. */
@@ -61,6 +63,7 @@ export function createPicture(): Picture {
     },
     openMenu: ({ id }) => boxes.get(id)?.root.querySelector<HTMLElement>('[aria-haspopup=menu]')?.click(),
     boxHeight: (appId) => boxes.get(appId)?.height ?? 0,
+    actionsOfBox: (appId) => boxes.get(appId)?.actions,
     spot: (appId, column) => rows.get(appId)?.spot(column),
     draw(scene, { top, height }) {
       // Above the stops of a packet, the grid is as high as its rows.

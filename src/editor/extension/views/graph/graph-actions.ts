@@ -23,6 +23,8 @@ export async function actOnObject(
       return objects.logs(session, ref);
     case 'shell':
       return objects.shell(session, ref);
+    case 'openInBrowser':
+      return objects.openInBrowser(session, ref);
     case 'scale':
       return objects.scale(session, ref);
     case 'sync':
