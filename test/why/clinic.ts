@@ -6,7 +6,7 @@ import {
   type KubernetesObject,
   type ResourceRef,
 } from '../../src/kubernetes/api/index.ts';
-import { type ByteReader, decodeText, type Message } from '../../src/base/index.ts';
+import { type ByteReader, decodeText, inEnglish, type Message, say as sayIn } from '../../src/base/index.ts';
 import { type Client, createClient, createInformerFactory } from '../../src/kubernetes/client/index.ts';
 import { createReasonKeeper, type ReasonKeeper } from '../../src/why/keeper/index.ts';
 import { type Fix, type Proof, type Reason, type ViewedKinds, viewedResources } from '../../src/why/index.ts';
@@ -105,8 +105,7 @@ export async function readText(reader: ByteReader): Promise<string> {
 }
 
 /** A message in English. */
-export const say = ({ text, values = [] }: Message): string =>
-  text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)]));
+export const say = (said: Message): string => sayIn(said, inEnglish);
 
 /** All that a user reads of a reason, in lines. Wrong letters are in [brackets]. */
 export function tell(reason: Reason): string {
