@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { openFile, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { openTab } from '../support/site/open-tab.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
 import { partsOf, type Step } from '../support/window/walk.ts';
@@ -133,6 +134,14 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
     await status(t('Run on Save')).click();
     await row(t('Stop Run on Save')).click();
     await status(t('Run on Save')).waitFor({ state: 'detached' });
+  });
+  await step('Open in Browser shows the app', async () => {
+    await open('api/Dockerfile');
+    await lens(t('Run in the Lab')).click();
+    await button(t('Open in Browser')).waitFor();
+    const app = await openTab(page, () => button(t('Open in Browser')).click());
+    await app.getByText('hello').waitFor();
+    await app.close();
   });
   await step('Run above a kustomization saves the Dockerfile, asks nothing, and leads to its wrong line', async () => {
     await open('api/Dockerfile');

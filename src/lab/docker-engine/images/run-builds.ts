@@ -40,6 +40,8 @@ export class RunBuilds {
     const builds = all.flatMap((image) =>
       buildsOf(image).map(({ stageIds: _, ...build }) => ({
         ...build,
+        // An undone mistake is built from the cache, because only a build ends Docker's last failure.
+        fingerprints: this.failedSteps.has(attemptKey(build)) ? [] : build.fingerprints,
         isOnNodes: image.namesOnNodes?.includes(longName(build.name)) === true,
       })),
     );

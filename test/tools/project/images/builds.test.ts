@@ -237,6 +237,19 @@ it('stops a build that is cancelled, or whose neighbour fails', async () => {
   expect(await onNodes()).not.toContain('i-');
 });
 
+it('ends the problem of a failed build when the mistake is undone, and keeps the earlier name', async () => {
+  const { write, build, run } = createProject(['undo-shop'], { Dockerfile: dockerfile, page: 'undo' });
+  const { names } = await build();
+  const hasProblem = async () => (await run('kubectl get dockerengines -o json')).includes('failedBuild');
+  write('Dockerfile', `${dockerfile}COPY missing /\n`);
+  await build();
+  await expect.poll(hasProblem).toBe(true);
+  write('Dockerfile', dockerfile);
+  expect((await build()).names).toEqual(names);
+  await expect.poll(hasProblem).toBe(false);
+  expect((await build()).steps).toEqual([]);
+});
+
 it('refuses a huge context before it reads it, and says what to ignore', async () => {
   const files = { Dockerfile: dockerfile, page: 'j', 'web/node_modules/a/big': '' };
   const { root, write, machine, build } = createProject(['j-shop'], files);
