@@ -18,11 +18,12 @@ export async function checkName(cluster: Cluster, name: string, replaces: boolea
   const last = (await historyOf(cluster, name)).at(-1);
   const status = last?.info.status;
   if (last === undefined || (replaces && (status === 'uninstalled' || status === 'failed'))) return last;
+  const target = `${name} -n ${cluster.namespace}`;
   return fail(
     'release name check failed: cannot reuse a name that is still in use',
     status === 'deployed' || status === 'failed'
-      ? message('To change the release, use helm upgrade. To begin again: helm uninstall {0}', name)
-      : message('The release is {0}. To begin again: helm uninstall {1}', String(status), name),
+      ? message('To change the release, use helm upgrade. To begin again: helm uninstall {0}', target)
+      : message('The release is {0}. To begin again: helm uninstall {1}', String(status), target),
   );
 }
 

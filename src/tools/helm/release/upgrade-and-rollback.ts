@@ -14,6 +14,7 @@ export function baseOfUpgrade(name: string, history: readonly Release[]): Releas
   const last = history.at(-1);
   const status = last?.info.status;
   const deployed = history.findLast(({ info }) => info.status === 'deployed');
+  const flag = `-n ${last?.namespace}`;
   if (status?.startsWith('pending-'))
     fail(
       'another operation (install/upgrade/rollback) is in progress',
@@ -21,7 +22,7 @@ export function baseOfUpgrade(name: string, history: readonly Release[]): Releas
         'Revision {0} is {1}. If no other helm is running, it was cut off. To go on: {2}',
         String(last?.version),
         status,
-        deployed === undefined ? `helm uninstall ${name}` : `helm rollback ${name} ${deployed.version}`,
+        deployed === undefined ? `helm uninstall ${name} ${flag}` : `helm rollback ${name} ${deployed.version} ${flag}`,
       ),
     );
   return (
@@ -30,7 +31,7 @@ export function baseOfUpgrade(name: string, history: readonly Release[]): Releas
     fail(
       `"${name}" has no deployed releases`,
       status === 'uninstalling'
-        ? message('To finish its deletion: helm uninstall {0}', name)
+        ? message('To finish its deletion: helm uninstall {0}', `${name} ${flag}`)
         : message('To install it, add --install.'),
     )
   );
@@ -85,7 +86,10 @@ export async function rollBack(
   const wanted = version || last.version - 1;
   const old =
     history.find((release) => release.version === wanted) ??
-    fail(`release has no ${wanted} version`, message('To see its revisions: helm history {0}', name));
+    fail(
+      `release has no ${wanted} version`,
+      message('To see its revisions: helm history {0}', `${name} -n ${cluster.namespace}`),
+    );
   if (manner.isDryRun) return;
   const release: Release = {
     ...old,
