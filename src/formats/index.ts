@@ -32,6 +32,7 @@ export * from './manifest-documents.ts';
 export * from './manifest-snippets.ts';
 export type * from './origin.ts';
 export * from './pasted-characters.ts';
+export { commandText, quoteCommand, syntaxOf } from './quote-command.ts';
 export * from './tab-writer.ts';
 export * from './text-file.ts';
 export { escapeDamagedYaml } from './yaml/escape-damage.ts';

@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { withoutControls } from '../../../../base/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
+import { commandText } from '../../../../formats/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
 import type { ApplyPlan } from '../../../../tools/project/apply/index.ts';
 import type { ManifestInFile } from '../../editing/manifests/manifest-in-file.ts';
@@ -14,7 +15,6 @@ import type { ImageBuild } from './image-builds.ts';
 import type { LocalCluster } from './local-clusters.ts';
 import { pathArgument } from './project-files.ts';
 import { dockerEngineChoices, loadCommand, realEnvironment } from './real-programs.ts';
-import { commandText } from '../terminal/run-terminal.ts';
 
 /** A dialog does not scroll on every system. It has room for so many names of one kind, and so many left-out files. */
 const namesMax = 12;
@@ -82,7 +82,7 @@ function buildLines({ builds, buildNotes }: RunPlan, cluster: LocalCluster): rea
     dockerHostNote(),
     ...(load === undefined
       ? [t('{0} uses the images of its own Docker, so nothing is loaded.', cluster.tool)]
-      : [t('They reach the cluster with:'), `• ${commandText(load)}`]),
+      : [t('They reach the cluster with:'), `• ${commandText(load, platform)}`]),
     t('The pods get a new tag and {0}. Your files stay as they are.', 'imagePullPolicy: IfNotPresent'),
   ];
 }
@@ -118,5 +118,5 @@ function labImagesNote(images: readonly string[], cluster: LocalCluster): string
     images.join(', '),
   );
   const command = loadCommand(cluster, 'IMAGE');
-  return command === undefined ? note : `${note} ${t('Then load them: {0}', commandText(command))}`;
+  return command === undefined ? note : `${note} ${t('Then load them: {0}', commandText(command, platform))}`;
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { fieldsOf, messageOf, withoutControls } from '../../../../base/index.ts';
+import { commandText } from '../../../../formats/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
 import { mayServePages } from '../../../../why/index.ts';
 import { agrees } from '../../ui/ask.ts';
@@ -12,7 +13,6 @@ import { dockerHostNote, unsavedNote } from './plan-question.ts';
 import { pathArgument } from './project-files.ts';
 import { parseProjectFile } from '../../../../tools/project/index.ts';
 import { type Command, findRealProgram, realEnvironment } from './real-programs.ts';
-import { commandText } from '../terminal/run-terminal.ts';
 import { inRunTerminal } from './real-run.ts';
 import { dockerInstallUrl } from './setup-guide.ts';
 import type { RealClusterTools } from './real-cluster-tools.ts';
@@ -39,7 +39,7 @@ export async function runCompose(tools: Tools, project: ComposeProject): Promise
   const up = compose('up', '--build', '--detach');
   const name = withoutControls(vscode.workspace.asRelativePath(fileUri(files[0].file)));
   const notes = [
-    commandText(up),
+    commandText(up, platform),
     dockerHostNote(),
     unsavedNote(folder, []),
     t('If it also runs in the lab, free its ports first: type {0} in the Drydock terminal.', 'docker compose down'),
@@ -52,7 +52,9 @@ export async function runCompose(tools: Tools, project: ComposeProject): Promise
     const docker = await findDocker(folder);
     await docker.run(up);
     const output = await docker.run(compose('ps', '--all'));
-    print(t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'))));
+    print(
+      t('To stop it, run this in an ordinary terminal in {0}: {1}', folder, commandText(compose('down'), platform)),
+    );
     return output;
   });
   const addresses = webPortsIn(table).map((port) => `localhost:${port}`);

@@ -1,7 +1,7 @@
 import * as vscode from 'vscode';
 import { type Disposable, withoutColours, withoutControls } from '../../../../base/index.ts';
+import { commandText } from '../../../../formats/index.ts';
 import { platform } from '../../../../platform/real/systems/index.ts';
-import { quoteCommand } from './quote-command.ts';
 
 const controlC = '\x03';
 
@@ -51,7 +51,7 @@ export class RunTerminal implements Disposable {
   }
 
   printCommand(command: readonly string[]): void {
-    this.write(`\x1b[1m$ ${commandText(command)}\x1b[0m\n`);
+    this.write(`\x1b[1m$ ${commandText(command, platform)}\x1b[0m\n`);
   }
 
   printError(line: string): void {
@@ -61,14 +61,6 @@ export class RunTerminal implements Disposable {
   dispose(): void {
     this.opened?.terminal.dispose();
   }
-}
-
-/** A command as the user could type it. */
-export function commandText(command: readonly string[]): string {
-  const syntax = platform === 'win32' ? 'powershell' : 'posix';
-  const isPlain = (word: string) => platform !== 'win32' && /^[\w./:=-]+$/.test(word);
-  const quoted = (word: string) => quoteCommand([withoutControls(word)], syntax)?.replace(/^& /, '');
-  return command.map((word) => (isPlain(word) ? word : quoted(word))).join(' ');
 }
 
 interface OpenTerminal {

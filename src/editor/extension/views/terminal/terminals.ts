@@ -15,7 +15,7 @@ import { t } from '../../ui/l10n.ts';
 import type { QueuedCommand } from './command-queue.ts';
 import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
-import { quoteCommand, syntaxOf } from './quote-command.ts';
+import { quoteCommand, syntaxOf } from '../../../../formats/index.ts';
 import { ShellCommands } from './shell-commands.ts';
 import { closeTerminal, dockTerminal, hasLostTab, revealTerminal, showPrompt, showTerminal } from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';

@@ -1,8 +1,9 @@
 import { decodeText, type Disposable, type Message, message, say } from '../../../../base/index.ts';
+import { commandText } from '../../../../formats/index.ts';
 import type { ProjectSource, RunQuestion } from '../../../../formats/messages/index.ts';
 import { flag, type Machine, type ParsedArguments } from '../../../shared/index.ts';
 import { isInFolder, relativePath } from '../../paths.ts';
-import { commandLine, type RunPrinter } from './print-run.ts';
+import type { RunPrinter } from './print-run.ts';
 
 /** The flags that answer a run's questions. Each choice names its own. */
 export const answerFlags = {
@@ -70,7 +71,7 @@ export function createAnswerer(
   }
 
   async function askSources({ found, chosen }: Sources): Promise<readonly ProjectSource[] | undefined> {
-    const typed = found.map((source) => commandLine(argumentsOf(machine, source, found)));
+    const typed = found.map((source) => commandText(argumentsOf(machine, source, found), machine.platform));
     if (!canAsk) {
       const commands = typed.map((words) => message('{0}', `drydock run ${words}`));
       const together = message(

@@ -1,5 +1,5 @@
 import { type Message, message, say, type Translate, withoutColours, withoutControls } from '../../../../base/index.ts';
-import type { SourcePlace } from '../../../../formats/index.ts';
+import { commandText, type SourcePlace } from '../../../../formats/index.ts';
 import {
   type AppAddress,
   labelOfLog,
@@ -30,7 +30,7 @@ const podColours = [34, 32, 35, 33, 36, 90];
 
 /** Names and logs may have control characters, so no text reaches the terminal with them. */
 export function createPrinter(machine: Machine): RunPrinter {
-  const { output, errors } = machine;
+  const { output, errors, platform } = machine;
   let queue = Promise.resolve();
   const write = (stream: Output, text: string): Promise<void> => (queue = queue.then(() => stream.write(text)));
   const linesOf = (text: string): string => text.split(/\r?\n/).map(withoutControls).join('\n');
@@ -45,7 +45,7 @@ export function createPrinter(machine: Machine): RunPrinter {
       else if (event.type === 'output') void write(output, linesOf(event.text));
       else if (event.type === 'step') {
         const line = linesOf(
-          event.command === undefined ? say(event.title, output.t) : `$ ${commandLine(event.command)}`,
+          event.command === undefined ? say(event.title, output.t) : `$ ${commandText(event.command, platform)}`,
         );
         void write(output, output.isTerminal ? `\u001b[1m${line}\u001b[0m\n` : `${line}\n`);
       }
@@ -54,7 +54,7 @@ export function createPrinter(machine: Machine): RunPrinter {
       if (outcome.type === 'ready')
         return print(output, [
           message('The app is ready.'),
-          ...outcome.addresses.map(describeAddress),
+          ...describeAddresses(outcome.addresses, platform),
           ...(outcome.warnings ?? []),
         ]);
       if (outcome.type === 'cancelled') return print(errors, [message('The run has stopped.')]);
@@ -83,23 +83,16 @@ function formatLogEntry({ type, source, text }: LogEntry, t: Translate): string 
   return `${label ?? ''}\u001b[${type === 'failed' ? 31 : 2}m${logSigns[type]} ${withoutControls(say(text, t))}\u001b[0m\n`;
 }
 
-/** Words as one types them in sh or PowerShell. */
-export const commandLine = (words: readonly string[]): string =>
-  words.map((word) => (/^[\p{L}\p{N}_./:=@,-]+$/u.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');
-
-function describeAddress({ object, url, port = 80 }: AppAddress, index: number): Message {
-  if (url !== undefined) return message('{0}', `  ${url}`);
-  const localPort = port < userPortMin ? port + 8000 + index : port;
-  const command = [
-    'kubectl',
-    'port-forward',
-    `service/${object.name}`,
-    `${localPort}:${port}`,
-    ...namespaceFlag(object.namespace),
-  ];
-  return message(
-    '{0} {1}',
-    ' ',
-    message('To reach {0} at {1}: {2}', object.name, `localhost:${localPort}`, commandLine(command)),
-  );
+/** Each port-forward gets a local port of its own, so that all can run at once. */
+function describeAddresses(addresses: readonly AppAddress[], platform: string): readonly Message[] {
+  const taken = new Set<number>();
+  return addresses.map(({ object, url, port = 80 }) => {
+    if (url !== undefined) return message('{0}', `  ${url}`);
+    let localPort = port < userPortMin ? port + 8000 : port;
+    while (taken.has(localPort)) localPort++;
+    taken.add(localPort);
+    const words = ['port-forward', `service/${object.name}`, `${localPort}:${port}`];
+    const command = commandText(['kubectl', ...words, ...namespaceFlag(object.namespace)], platform);
+    return message('{0} {1}', ' ', message('To reach {0} at {1}: {2}', object.name, `localhost:${localPort}`, command));
+  });
 }

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isFailedKubectl } from '../../../../../src/editor/extension/views/terminal/failed-kubectl.ts';
 import { parseShellEvent } from '../../../../../src/editor/extension/runtime/parse-shell-event.ts';
-import { quoteCommand, syntaxOf } from '../../../../../src/editor/extension/views/terminal/quote-command.ts';
+import { quoteCommand, syntaxOf } from '../../../../../src/formats/index.ts';
 import { ProtocolError } from '../../../../../src/formats/messages/index.ts';
 
 describe('a message of the terminal’s process', () => {

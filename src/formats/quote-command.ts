@@ -1,3 +1,5 @@
+import { withoutControls } from '../base/index.ts';
+
 /** The languages of the shells that a Drydock terminal may run on. fish reads what is quoted for `posix`. */
 export type ShellSyntax = 'posix' | 'powershell' | 'cmd';
 
@@ -16,6 +18,19 @@ export function quoteCommand(words: readonly string[], syntax: ShellSyntax): str
   const line = words.map((word) => (plainWord[syntax].test(word) ? word : quote[syntax](word))).join(' ');
   return syntax === 'powershell' && line.startsWith("'") ? `& ${line}` : line;
 }
+
+/** A command to show, as one types it in the usual shell of a platform: PowerShell on Windows, or else sh. */
+export function commandText(words: readonly string[], platform: string): string {
+  const syntax = platform === 'win32' ? 'powershell' : 'posix';
+  const isPlain = (word: string): boolean => readableWord.test(word) || plainWord[syntax].test(word);
+  return words
+    .map(withoutControls)
+    .map((word) => (isPlain(word) ? word : quote[syntax](word)))
+    .join(' ');
+}
+
+/** An argument that both take as it is. */
+const readableWord = /^(?:[\p{L}\p{N}_./][\p{L}\p{N}_./:=-]*|-[\w=-]*)$/u;
 
 /** PowerShell splits a flag such as `-a.b` in two. */
 const plainWord: Readonly<Record<ShellSyntax, RegExp>> = {
