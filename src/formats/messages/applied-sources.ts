@@ -14,6 +14,10 @@ export interface AppliedObject {
   readonly kind: string;
   readonly name: string;
   readonly namespace: string;
+  /** Empty for the core group. Undefined if it is unknown. */
+  readonly group?: string | undefined;
+  /** A digest of the object's uid and its applied manifest, as the apply has left them. */
+  readonly stamp?: string | undefined;
   /** The server has not taken it, so it keeps its earlier source. */
   readonly isRefused?: true;
 }
@@ -23,18 +27,36 @@ export interface ObjectName {
   readonly kind: string;
   readonly name: string;
   readonly namespace?: string | undefined;
+  readonly apiVersion?: string | undefined;
 }
 
 /** On the lab's HTTPS port. GET answers with a list of AppliedSource, oldest first. It grows with the applied files. */
 export const appliedSourcesPath = '/lab.drydock.dev/applied-sources';
 
-/** True if both name the same object. */
+/** True if both have the same kind, namespace and name. Their API groups may differ. */
 export const isSameObject = (a: ObjectName, b: ObjectName): boolean =>
   a.name === b.name && a.kind === b.kind && (a.namespace ?? '') === (b.namespace ?? '');
 
+/** True if a record may mean this object. An unknown group fits each. */
+export function isRecordOf(record: AppliedObject, object: ObjectName): boolean {
+  const { apiVersion } = object;
+  if (!isSameObject(record, object)) return false;
+  if (record.group === undefined || !apiVersion) return true;
+  return record.group === '' ? !apiVersion.includes('/') : apiVersion.startsWith(`${record.group}/`);
+}
+
+/** The resource of a recorded object. Undefined if there is none, or if it could be that of several groups. */
+export function resourceOfRecord<T extends { readonly group: string; readonly kind: string }>(
+  resources: readonly T[],
+  { kind, group }: AppliedObject,
+): T | undefined {
+  const [first, ...others] = resources.filter((each) => each.kind === kind && each.group === (group ?? each.group));
+  return others.some((other) => other.group !== first?.group) ? undefined : first;
+}
+
 /** The source from which an object was last applied. For a pod, ask with the workload that a person has written. */
 export function appliedSourceOf(all: readonly AppliedSource[], object: ObjectName): ProjectSource | undefined {
-  return all.find(({ objects }) => objects.some((each) => isSameObject(each, object)))?.source;
+  return all.find(({ objects }) => objects.some((each) => isRecordOf(each, object)))?.source;
 }
 
 /** Throws ProtocolError. */
@@ -50,10 +72,13 @@ export function parseAppliedSources(value: unknown): readonly AppliedSource[] {
 /** Throws ProtocolError. */
 export function parseAppliedObject(value: unknown): AppliedObject {
   const fields = parseFields(value);
+  const [group, stamp] = [parseOptionalText(fields, 'group'), parseOptionalText(fields, 'stamp')];
   return {
     kind: parseText(fields, 'kind'),
     name: parseText(fields, 'name'),
     namespace: parseText(fields, 'namespace'),
+    ...(group !== undefined && { group }),
+    ...(stamp !== undefined && { stamp }),
     ...(parseFlag(fields, 'isRefused') && { isRefused: true }),
   };
 }

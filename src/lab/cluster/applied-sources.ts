@@ -12,7 +12,7 @@ import type { Disk } from '../../platform/index.ts';
 const sourcesFile = 'applied-sources.json';
 const objectsMax = 5000;
 
-/** The source of each object that was applied to the lab. Its disk gets only paths and names. */
+/** The source of each object that was applied to the lab. Its disk gets only paths, names and stamps. */
 export class AppliedSources {
   readonly path: string = appliedSourcesPath;
   /** Resolves when all that was added is on the disk, or has failed to get there. */
@@ -57,7 +57,9 @@ export class AppliedSources {
   private assign(objects: readonly AppliedObject[], source: ProjectSource | undefined): void {
     const json = source && JSON.stringify(source);
     for (const object of objects) {
-      const key = JSON.stringify([object.kind, object.namespace, object.name]);
+      const keyIn = (group?: string): string => JSON.stringify([group, object.kind, object.namespace, object.name]);
+      const key = keyIn(object.group);
+      this.byObject.delete(keyIn()); // a record without a group may have meant this object
       this.byObject.delete(key);
       if (json !== undefined) this.byObject.set(key, { object, source: json });
       if (this.byObject.size > objectsMax) this.byObject.delete(this.byObject.keys().next().value ?? '');

@@ -23,7 +23,8 @@ export { isInSolutions } from './manifests/applied-file-recorder.ts';
 export { findUnmatchedPatch, traceKustomization } from './kustomize/trace/trace-kustomization.ts';
 export { openRemoteFiles, withDownloads } from './kustomize/with-downloads.ts';
 export { objectHeadType } from './manifests/object-head.ts';
-export { asAppliedChange, threeWayPatch, wasApplied, withoutNulls } from './resources/apply-patch.ts';
+export { appliedStampOf, isAsRecorded, recordOf, wasApplied } from './resources/applied-record.ts';
+export { asAppliedChange, threeWayPatch, withoutNulls } from './resources/apply-patch.ts';
 export { lastAppliedOf, withLastApplied } from './resources/last-applied.ts';
 export { manualJobOf } from './resources/manual-job.ts';
 export {

@@ -31,6 +31,21 @@ it('gives each object the source that has last changed it', async () => {
   ]);
 });
 
+it('tells API groups apart, and opens records without one', async () => {
+  const { disk, clock } = createSimulatedWorld(1);
+  const stored = [{ source: overlay('/old'), objects: [object('a'), object('b')] }];
+  await passUntil(clock, disk.writeAtomic('applied-sources.json', encodeText(JSON.stringify(stored))), 60_000);
+  const sources = await passUntil(clock, AppliedSources.open(disk), 60_000);
+  expect(sources.list()).toEqual(stored);
+
+  const objects = ['', 'example.dev'].map((group) => ({ ...object('a'), group, stamp: 'f00d' }));
+  apply(sources, { source: overlay('/new'), objects });
+  expect(sources.list()).toEqual([
+    { source: overlay('/old'), objects: [object('b')] },
+    { source: overlay('/new'), objects },
+  ]);
+});
+
 it('knows more files and objects than a report gets', async () => {
   const sources = await AppliedSources.open(undefined);
   const many = Array.from({ length: 200 }, (_, index) => object(`many-${index}`));

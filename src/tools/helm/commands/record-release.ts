@@ -41,7 +41,7 @@ export async function recordRelease(cluster: Cluster, release: Release, command:
       name: command.chartName,
       text: '', // the report reads the chart itself
       namespace: release.namespace,
-      objects: items.map(({ mapping: { kind }, name, namespace }) => ({ kind, name, namespace })),
+      objects: items.map(({ mapping: { group, kind }, name, namespace }) => ({ kind, name, namespace, group })),
       error: '',
       appliedAtMs: Math.floor(machine.clock.nowMs()),
       isSolution: isScripted || inSolutions.includes(true),

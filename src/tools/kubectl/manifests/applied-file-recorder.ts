@@ -2,14 +2,17 @@ import {
   type AppliedFile,
   type AppliedObject,
   appliedFilesPath,
-  isSameObject,
+  isRecordOf,
   lessonFileOfSolution,
   limitAppliedFiles,
+  type ObjectName,
   type ProjectSource,
 } from '../../../formats/messages/index.ts';
+import { apiVersionOf, type KubernetesObject } from '../../../kubernetes/api/index.ts';
 import { computerPathOf, type Machine } from '../../shared/index.ts';
 import type { ClientConfig } from '../config/client-config.ts';
 import { describeError, isAboutLab } from '../errors.ts';
+import { appliedStampOf, recordOf } from '../resources/applied-record.ts';
 import { callPrivateList } from '../server/private-lists.ts';
 
 interface WatchedSource {
@@ -25,9 +28,9 @@ interface Notes {
   readonly errors: unknown[];
 }
 
-interface RefusedTarget extends Pick<AppliedObject, 'name' | 'namespace'> {
+interface SentTarget extends Pick<AppliedObject, 'name' | 'namespace'> {
   readonly source?: string | undefined;
-  readonly mapping: { readonly kind: string };
+  readonly mapping: { readonly group: string; readonly version: string; readonly kind: string };
 }
 
 /** Notes the files that one command applies, and sends them to the lab for `drydock why`. */
@@ -45,8 +48,8 @@ export class AppliedFileRecorder {
     return { ...source, read };
   }
 
-  addObject(source: string, object: AppliedObject): void {
-    this.bySource.get(source)?.objects.push(object);
+  addObject(source: string, object: ObjectName): void {
+    this.bySource.get(source)?.objects.push(recordOf(object));
   }
 
   addError(source: string | undefined, error: unknown): void {
@@ -54,12 +57,21 @@ export class AppliedFileRecorder {
   }
 
   /** Notes that the server has not taken an object. */
-  addRefusal({ source, mapping, name, namespace }: RefusedTarget, error: unknown): void {
-    this.addError(source, error);
+  addRefusal(target: SentTarget, error: unknown): void {
+    this.addError(target.source, error);
+    this.amend(target, { isRefused: true });
+  }
+
+  /** Notes what an apply has made of an object. */
+  addApplied(target: SentTarget, live: KubernetesObject): void {
+    this.amend(target, { stamp: appliedStampOf(live) });
+  }
+
+  private amend({ source, mapping, name, namespace }: SentTarget, facts: Partial<AppliedObject>): void {
     const objects = this.bySource.get(source ?? '')?.objects ?? [];
-    const refused = { kind: mapping.kind, name, namespace };
-    const index = objects.findLastIndex((object) => isSameObject(object, refused));
-    if (index >= 0) objects[index] = { ...refused, isRefused: true };
+    const ref = { apiVersion: apiVersionOf(mapping), kind: mapping.kind, name, namespace };
+    const index = objects.findLastIndex((object) => isRecordOf(object, ref));
+    if (index >= 0) objects[index] = { ...recordOf(ref), ...facts };
   }
 
   /** Call it at the command's end, with what that has thrown. Never rejects. */

@@ -66,10 +66,6 @@ export function threeWayPatch(
   return { type: schema === undefined ? patchTypes.merge : patchTypes.strategic, text: toCompactJson(patch) };
 }
 
-/** False if nothing records what was applied to an object, so that an apply can remove none of its fields. */
-export const wasApplied = (live: KubernetesObject): boolean =>
-  lastAppliedOf(live) !== undefined || editorAppliedOf(live) !== undefined;
-
 /** Records a change of a live object in its annotation, as if the file had been changed and applied. */
 export function asAppliedChange(live: KubernetesObject, changed: KubernetesObject): KubernetesObject {
   const lastApplied = lastAppliedOf(live);

@@ -217,7 +217,8 @@ async function fromFiles(kubectl: Kubectl, selection: Selection): Promise<Target
         const { object, source } = entry;
         const found = await targetOf(kubectl, entry, selection).catch((error) => ({ error }));
         const namespace = 'error' in found ? object.metadata.namespace || kubectl.namespace : found.namespace;
-        appliedFiles?.addObject(source, { kind: object.kind ?? '', name: object.metadata.name ?? '', namespace });
+        const { apiVersion, kind, metadata } = object;
+        appliedFiles?.addObject(source, { apiVersion, kind: kind ?? '', name: metadata.name ?? '', namespace });
         if ('error' in found) appliedFiles?.addError(source, found.error);
         yield found;
       }

@@ -41,6 +41,8 @@ export interface ImagePlan {
   readonly type: 'planned';
   readonly request: ImageRequest;
   readonly images: readonly PlannedImage[];
+  /** The images that the user has chosen to pull. */
+  readonly pulled: readonly string[];
   /** For the user. `buildImages` tells them. */
   readonly notes: readonly Message[];
   /** The Dockerfiles, Compose files and folders of contexts. */
@@ -102,7 +104,11 @@ export async function planImages(
     }
   }
   const earlierBuilds = lab.builds.flatMap((build) => (build.project === project.root ? build.name : []));
-  return { type: 'planned', request, images, notes, inputs, earlierBuilds };
+  const pulled = request.images.filter((image) => {
+    const choice = answered.findLast((each) => isChoiceFor(each, image));
+    return choice !== undefined && choice.dockerfile === undefined;
+  });
+  return { type: 'planned', request, images, pulled, notes, inputs, earlierBuilds };
 }
 
 /** Lists what a build sends. `warn` gets docker's warnings. */

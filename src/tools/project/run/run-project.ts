@@ -9,6 +9,7 @@ import { rememberFinishedJobs } from './plan/finished-jobs.ts';
 import { type LiveObjects, readLiveObjects } from './plan/live-objects.ts';
 import { planRun, type RunPlan } from './plan/plan-run.ts';
 import { renderParts } from './plan/render-parts.ts';
+import { checkDroppedHolders, checkLostBuilds } from './plan/takeovers.ts';
 import { planProjectImages, type ProjectImages } from './project-images.ts';
 import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions } from './run.ts';
 import type { RunHost } from './run-host.ts';
@@ -64,12 +65,14 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   const parts = await renderParts(run, chosen.sources);
   const images = await planProjectImages(run, chosen, parts, memory);
   const jobMemory = { memory, folder: chosen.project.root };
-  const askAbout = createQuestioner(run);
+  const askAbout = createQuestioner(run, chosen.project);
   const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>
     askAbout(async (current) => {
       const plan = await planRun(run, current, names, live ?? readLiveObjects(run), jobMemory);
       live = undefined;
       onPlan(plan);
+      await checkLostBuilds(plan, images.isPulled);
+      await checkDroppedHolders(run, plan);
       return plan;
     }, parts);
   let plan = await decide(images.names);

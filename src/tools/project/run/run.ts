@@ -67,7 +67,7 @@ export function describeError(error: unknown): Message {
 export const joinLines = (first: Message, ...others: readonly (Message | undefined)[]): Message =>
   others.reduce<Message>((all, line) => (line === undefined ? all : message('{0}\n{1}', all, line)), first);
 
-/** An object as results and the lab's records name it. */
+/** An object as results name it. */
 export const appliedObjectOf = ({ kind, name, namespace = '' }: ObjectRef): AppliedObject => ({
   kind,
   name,

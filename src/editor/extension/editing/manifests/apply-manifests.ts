@@ -1,5 +1,6 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
+import { appliedStampOf } from '../../../../tools/kubectl/index.ts';
 import { sayError } from '../../../../base/index.ts';
 import { hasReason } from '../../../../kubernetes/api/index.ts';
 import {
@@ -182,10 +183,11 @@ async function outcomeOf(
   const { file } = written.step.item;
   const ref = refOfFile(file, session);
   if (written.result !== 'failed') {
-    const { result, warning, serverWarnings } = written;
+    const { result, warning, serverWarnings, object } = written;
+    const stamp = object && appliedStampOf(object);
     tools.refused.remove(ref);
     rememberAppliedFile(ref, file.uri);
-    return { name: kubectlNameOf(file), result, serverWarnings, ...(warning === undefined ? {} : { warning }) };
+    return { name: kubectlNameOf(file), result, serverWarnings, stamp, ...(warning === undefined ? {} : { warning }) };
   }
 
   const { error } = written;

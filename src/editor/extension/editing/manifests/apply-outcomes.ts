@@ -18,6 +18,8 @@ interface Success {
   readonly warning?: SentManifest['warning'];
   /** The Warning headers of the API server. */
   readonly serverWarnings: readonly string[];
+  /** For the lab's record of the object. */
+  readonly stamp?: string | undefined;
 }
 
 /** Without a message, the user has been told already. */

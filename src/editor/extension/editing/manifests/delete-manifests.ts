@@ -1,13 +1,9 @@
 import path from 'node:path';
 import { mapConcurrently, messageOf, say } from '../../../../base/index.ts';
-import { isSameObject, type ProjectSource } from '../../../../formats/messages/index.ts';
-import {
-  annotationLastApplied,
-  hasReason,
-  type KubernetesObject,
-  type ObjectRef,
-} from '../../../../kubernetes/api/index.ts';
+import { isRecordOf, type ProjectSource, resourceOfRecord } from '../../../../formats/messages/index.ts';
+import { apiVersionOf, hasReason, type KubernetesObject, type ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
+import { isAsRecorded } from '../../../../tools/kubectl/index.ts';
 import { describeDeleteLosses, inWriteOrder } from '../../../../tools/project/apply/index.ts';
 import { readUnseen } from '../../../../tools/project/apply/send/index.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
@@ -105,21 +101,20 @@ async function appliedEarlier(
         path.relative(target.folder, folder) === '' &&
         usualNamespace({ source: target }, session) === namespace,
     );
-  const refs = (await readAppliedSources(session))
+  const found = (await readAppliedSources(session))
     .flatMap(({ source, objects }) => (isTarget(source) ? objects : []))
-    .filter((object) => !named.some(({ ref }) => isSameObject(ref, object)))
-    .flatMap(({ kind, name, namespace }): readonly ObjectRef[] => {
-      // The record has no API group, so a kind that two groups have is left alone.
-      const [resource, ...others] = session.discovery.resources.filter((each) => each.kind === kind);
-      if (resource === undefined || others.some(({ group }) => group !== resource.group)) return [];
-      const apiVersion = [resource.group, resource.version].filter(Boolean).join('/');
-      return [{ apiVersion, kind, name, ...(namespace && { namespace }) }];
+    .filter((record) => !named.some(({ ref }) => isRecordOf(record, ref)))
+    .flatMap((record) => {
+      const { kind, name, namespace } = record;
+      const resource = resourceOfRecord(session.discovery.resources, record);
+      if (resource === undefined) return [];
+      return { record, ref: { apiVersion: apiVersionOf(resource), kind, name, ...(namespace && { namespace }) } };
     });
-  const live = await mapConcurrently(refs, readsMax, (ref) => readLive(session, ref).catch(() => undefined));
-  // One that no apply has written was created by someone else since.
-  return refs
-    .filter((_, at) => live[at]?.metadata.annotations?.[annotationLastApplied] !== undefined)
-    .map((ref) => ({ ref, title: `${ref.kind} ${ref.name}` }));
+  const areOwn = await mapConcurrently(found, readsMax, async ({ record, ref }) => {
+    const live = await readLive(session, ref).catch(() => undefined);
+    return live !== undefined && isAsRecorded(record, live);
+  });
+  return found.filter((_, at) => areOwn[at]).map(({ ref }) => ({ ref, title: `${ref.kind} ${ref.name}` }));
 }
 
 /** The lines of a question that name the Namespaces and claims that go with these objects. */

@@ -11,6 +11,7 @@ import {
   parseAppliedSources,
   type ProjectSource,
 } from '../../../../formats/messages/index.ts';
+import { recordOf } from '../../../../tools/kubectl/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { fileUri, isLocalFile } from '../../ui/local-files.ts';
 import type { ApplyOutcome } from './apply-outcomes.ts';
@@ -27,9 +28,13 @@ export async function recordAppliedFiles(
   outcomes: readonly ApplyOutcome[],
 ): Promise<void> {
   if (session.other !== undefined || outcomes.length === 0) return;
-  const byFile = new Map<string, (ManifestInFile & { readonly error: string })[]>();
+  const byFile = new Map<string, (ManifestInFile & { readonly error: string; readonly stamp: string | undefined })[]>();
   for (const [index, manifest] of manifests.slice(0, outcomes.length).entries())
-    addTo(byFile, manifest.uri.toString(), { ...manifest, error: errorOf(outcomes[index]) });
+    addTo(byFile, manifest.uri.toString(), {
+      ...manifest,
+      error: errorOf(outcomes[index]),
+      stamp: stampOf(outcomes[index]),
+    });
 
   try {
     const files: AppliedFile[] = [];
@@ -37,8 +42,10 @@ export async function recordAppliedFiles(
       const [{ uri, text, source }] = tried as [(typeof tried)[number]];
       const usual = usualNamespace({ uri, source }, session);
       const objects = tried.flatMap((each) => {
-        const { kind, name, namespace = '' } = refOfFile(each, session);
-        return kind === '' ? [] : { kind, name, namespace, ...(each.error !== '' && { isRefused: true as const }) };
+        const ref = refOfFile(each, session);
+        return ref.kind === ''
+          ? []
+          : { ...recordOf(ref, each.stamp), ...(each.error !== '' && { isRefused: true as const }) };
       });
       files.push({
         id: source?.folder ?? uri.fsPath,
@@ -72,6 +79,9 @@ function plainSource(uri: vscode.Uri, namespace: string): ProjectSource | undefi
   const file = uri.fsPath;
   return isLocalFile(uri) ? { type: 'manifests', folder: path.dirname(file), files: [file], namespace } : undefined;
 }
+
+const stampOf = (outcome: ApplyOutcome | undefined): string | undefined =>
+  outcome?.result === 'failed' ? undefined : outcome?.stamp;
 
 function errorOf(outcome: ApplyOutcome | undefined): string {
   return outcome?.result === 'failed' ? `${outcome.name}: ${outcome.message ?? 'failed'}` : '';

@@ -2,6 +2,7 @@ import path from 'node:path';
 import { jsonEqual, MessageError, say, shortText } from '../../../../base/index.ts';
 import { type AppliedFile, appliedFilesPath, limitAppliedFiles } from '../../../../formats/messages/index.ts';
 import { StatusError } from '../../../../kubernetes/api/index.ts';
+import { recordOf } from '../../../../tools/kubectl/index.ts';
 import type { ApplyPlan } from '../../../../tools/project/apply/index.ts';
 import {
   concernsOfRelease,
@@ -174,7 +175,7 @@ async function recordSource(lab: ClusterSession, { source, objects, draft }: Pre
     name: path.basename(source.folder),
     text: '', // the report reads the chart itself
     namespace,
-    objects: objects.map(({ ref }) => ({ kind: ref.kind, name: ref.name, namespace: ref.namespace ?? '' })),
+    objects: objects.map(({ ref }) => recordOf(ref)),
     error: '',
     appliedAtMs: Math.floor(lab.clock.nowMs()),
     isSolution: await isInSolutions(fileUri(path.join(source.folder, 'Chart.yaml'))),

@@ -127,6 +127,7 @@ export const apply = command({
             : await applyOnClient(kubectl, target, { ...options, overwrite }, force);
         createdInRow = operation === 'created' ? createdInRow + 1 : 0;
         done.push(object);
+        kubectl.appliedFiles?.addApplied(found, object);
         if (printsAtOnce) await print(object, operation);
       } catch (error) {
         createdInRow = 0;

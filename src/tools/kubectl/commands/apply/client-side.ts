@@ -1,7 +1,8 @@
 import { hasReason, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
 import { allowNotFound, Errors, throwWithSource } from '../../errors.ts';
 import type { Kubectl } from '../../kubectl.ts';
-import { wasApplied, withoutNulls } from '../../resources/apply-patch.ts';
+import { wasApplied } from '../../resources/applied-record.ts';
+import { withoutNulls } from '../../resources/apply-patch.ts';
 import { withLastApplied } from '../../resources/last-applied.ts';
 import type { LoadedTarget } from '../../resources/select.ts';
 import {

@@ -15,6 +15,7 @@ import {
   titleOfRef,
 } from '../../apply/index.ts';
 import { nameOfPath } from '../../paths.ts';
+import type { ProjectFiles } from '../../project-files.ts';
 import type { PreparedRelease } from '../../release/prepare-release.ts';
 import { concernsOfRelease, listObjects } from '../../release/release-concerns.ts';
 import { cancelRun, describeError, type Run } from '../run.ts';
@@ -22,6 +23,7 @@ import type { RunPlan } from './plan-run.ts';
 import { placeOfItem } from './refusals.ts';
 import type { Part } from './part.ts';
 import { forgetValues } from './render-parts.ts';
+import { concernOfOtherProjects } from './takeovers.ts';
 
 /** Asks one question, and resolves with the flag of the answer. */
 type Ask = (text: Message, details: readonly Message[], ...choices: readonly RunChoice[]) => Promise<string>;
@@ -32,7 +34,7 @@ type MakePlan = (parts: readonly Part[]) => Promise<RunPlan>;
 type AskAboutPlan = (makePlan: MakePlan, parts: readonly Part[]) => Promise<RunPlan>;
 
 /** Asks what Apply asks, and about the objects that have left the sources. A second plan repeats no question. */
-export function createQuestioner(run: Run): AskAboutPlan {
+export function createQuestioner(run: Run, project: ProjectFiles): AskAboutPlan {
   const answers = new Map<string, string>();
   const ask: Ask = async (text, details, ...choices) => {
     const question: RunQuestion = { type: 'choice', text, details, choices };
@@ -61,6 +63,7 @@ export function createQuestioner(run: Run): AskAboutPlan {
       );
     }
 
+    await confirm(ask, await concernOfOtherProjects(run, project, plan), '--yes');
     await askAboutObjects(ask, plan);
     for (const [{ source }, prepared] of releases) await askAboutRelease(run, ask, prepared, agreed.includes(source));
     const offered = await askAboutLeftovers(run, ask, plan);

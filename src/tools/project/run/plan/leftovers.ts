@@ -2,7 +2,9 @@
 import {
   type AppliedObject,
   type AppliedSource,
+  isRecordOf,
   isSameObject,
+  resourceOfRecord,
   type ProjectSource,
 } from '../../../../formats/messages/index.ts';
 import {
@@ -14,7 +16,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { hashSuffix } from '../../../../why/index.ts';
-import { type Mapping, preferredVersions, wasApplied } from '../../../kubectl/index.ts';
+import { type Mapping, preferredVersions, wasApplied, isAsRecorded, recordOf } from '../../../kubectl/index.ts';
 import { mountedSource } from '../../../shared/index.ts';
 import { readUnseen } from '../../apply/send/index.ts';
 import { isSamePath } from '../../paths.ts';
@@ -39,8 +41,8 @@ export interface Leftovers {
 
 /** Every namespace has these. */
 const defaultObjects = ['ServiceAccount default', 'ConfigMap kube-root-ca.crt'];
-/** These follow from other objects. The question names the claims. */
-const derivedKinds = ['Event', 'Endpoints', 'Lease', 'PersistentVolumeClaim'];
+/** These follow from other objects, unless somebody has applied them. */
+const derivedKinds = ['Event', 'Endpoints', 'Lease'];
 const permanentNamespaces = /^(default|kube-(system|public|node-lease))$/;
 
 /** Only reads. */
@@ -52,7 +54,7 @@ export async function findLeftovers(
 ): Promise<Leftovers> {
   const left: AppliedObject[] = [];
   for (const { source, objects } of records) {
-    const missing = objects.filter((object) => !items.some(({ ref }) => isSameObject(ref, object)));
+    const missing = objects.filter((object) => !items.some(({ ref }) => isRecordOf(object, ref)));
     if (missing.length > 0 && (await isEarlierForm(run, source, parts))) left.push(...missing);
   }
 
@@ -62,13 +64,12 @@ export async function findLeftovers(
       .filter((object) => !superseded.includes(object))
       .map(async (object) => ({ object, ref: await findApplied(run, object) })),
   );
-  const refs = found.flatMap(({ ref }) => ref ?? []);
+  const refs = found.flatMap(({ ref }) => ref ?? []).filter(({ uid = '' }) => !run.host.kept.has(uid));
+  const leaving = [...refs.map((ref) => recordOf(ref)), ...superseded];
   const inUse: ObjectRef[] = [];
-  for (const ref of refs)
-    if (!run.host.kept.has(ref.uid ?? '') && (await holdsOthers(run, ref, [...refs, ...superseded], items)))
-      inUse.push(ref);
+  for (const ref of refs) if (await holdsOthers(run, ref, leaving, items)) inUse.push(ref);
   return {
-    offered: refs.filter((ref) => !inUse.includes(ref) && !run.host.kept.has(ref.uid ?? '')),
+    offered: refs.filter((ref) => !inUse.includes(ref)),
     inUse,
     superseded,
     stale: found.flatMap(({ object, ref }) => (ref === undefined ? object : [])),
@@ -76,16 +77,16 @@ export async function findLeftovers(
   };
 }
 
-/** The live object of a record, with its uid. Undefined if it is gone, or if no apply has made it. */
-export async function findApplied(
-  { lab }: Run,
-  { kind, name, namespace }: AppliedObject,
-): Promise<ObjectRef | undefined> {
-  const mapping = await lab.kubectl.mapper.ofArgument(kind).catch(() => undefined);
+/** The live object of a record, with its uid. Undefined if it is gone, unclear, or somebody else's by now. */
+export async function findApplied({ lab }: Run, record: AppliedObject): Promise<ObjectRef | undefined> {
+  const { kind, name, namespace, group } = record;
+  const { mapper } = lab.kubectl;
+  if (group === undefined) mapper.forget(); // another group may have got this kind
+  const mapping = resourceOfRecord(preferredVersions(await mapper.all()), record);
   const place = { name, ...(namespace !== '' && { namespace }) };
   const live = mapping && (await unlessGone(readUnseen<KubernetesObject>(lab, mapping, place)));
   if (mapping === undefined || live === undefined) return undefined;
-  const isOwn = wasApplied(live) && controllerOf(live) === undefined && releaseOwning(live) === undefined;
+  const isOwn = isAsRecorded(record, live) && controllerOf(live) === undefined && releaseOwning(live) === undefined;
   return isOwn && !live.metadata.deletionTimestamp
     ? { apiVersion: apiVersionOf(mapping), kind, ...place, uid: live.metadata.uid }
     : undefined;
@@ -127,27 +128,30 @@ function isSuccessor({ kind, name, namespace }: ObjectRef, old: AppliedObject): 
 }
 
 /** True if the deletion of a Namespace or a definition would take objects that have not left the sources. */
-async function holdsOthers(
+export async function holdsOthers(
   { lab }: Run,
   { kind, name }: ObjectRef,
-  leaving: readonly Parameters<typeof isSameObject>[0][],
+  leaving: readonly AppliedObject[],
   items: readonly RunItem[],
 ): Promise<boolean> {
   const isNamespace = kind === 'Namespace';
   if (!isNamespace && kind !== 'CustomResourceDefinition') return false;
   if (isNamespace && (permanentNamespaces.test(name) || items.some(({ ref }) => ref.namespace === name))) return true;
 
-  const isHeld = ({ namespaced, verbs, resource, group, kind: own }: Mapping): boolean =>
+  const isHeld = ({ namespaced, verbs, resource, group }: Mapping): boolean =>
     isNamespace
-      ? namespaced && verbs.includes('delete') && group !== 'lab.drydock.dev' && !derivedKinds.includes(own)
+      ? namespaced && verbs.includes('delete') && group !== 'lab.drydock.dev'
       : `${resource}.${group}` === name;
+  lab.kubectl.mapper.forget(); // a kind may have come since the last run
   for (const mapping of preferredVersions(await lab.kubectl.mapper.all()).filter(isHeld)) {
     if (!isNamespace && items.some(({ ref }) => ref.kind === mapping.kind)) return true;
     const listed = await readUnseen<KubernetesList>(lab, mapping, { namespace: isNamespace ? name : undefined });
-    const isOther = ({ metadata }: KubernetesObject): boolean =>
-      !metadata.ownerReferences?.length &&
-      !defaultObjects.includes(`${mapping.kind} ${metadata.name}`) &&
-      !leaving.some((each) => isSameObject(each, { ...metadata, kind: mapping.kind }));
+    const kind = { apiVersion: apiVersionOf(mapping), kind: mapping.kind };
+    const isOther = (live: KubernetesObject): boolean =>
+      !live.metadata.ownerReferences?.length &&
+      !defaultObjects.includes(`${mapping.kind} ${live.metadata.name}`) &&
+      (!isNamespace || !derivedKinds.includes(mapping.kind) || wasApplied(live)) &&
+      !leaving.some((each) => isRecordOf(each, { ...live.metadata, ...kind }));
     if (listed.items.some(isOther)) return true;
   }
   return false;

@@ -1,28 +1,15 @@
 import { message } from '../../../../base/index.ts';
 import type { AppliedObject } from '../../../../formats/messages/index.ts';
-import type { KubernetesList, ObjectRef } from '../../../../kubernetes/api/index.ts';
+import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { ignoring } from '../../../../kubernetes/client/index.ts';
+import { recordOf } from '../../../kubectl/index.ts';
 import { inWriteOrder, titleOfRef } from '../../apply/index.ts';
-import { readUnseen } from '../../apply/send/index.ts';
+import { unusedNames } from '../../unused-names.ts';
 import { findApplied } from '../plan/leftovers.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
-import { appliedObjectOf, type Run } from '../run.ts';
+import type { Run } from '../run.ts';
 import { deleteCommand } from './commands.ts';
 import { forgetSources } from './record-sources.ts';
-
-/** What may name a ConfigMap or a Secret. ReplicaSets and ControllerRevisions are what a rollback returns to. */
-const userKinds = [
-  'pods',
-  'replicasets',
-  'controllerrevisions',
-  'deployments',
-  'statefulsets',
-  'daemonsets',
-  'jobs',
-  'cronjobs',
-  'ingresses',
-  'serviceaccounts',
-];
 
 /** Deletes objects by their uids, so that a namesake that has come meanwhile stays. */
 export async function deleteObjects(run: Run, refs: readonly ObjectRef[]): Promise<void> {
@@ -33,7 +20,10 @@ export async function deleteObjects(run: Run, refs: readonly ObjectRef[]): Promi
     const options = { propagationPolicy: 'Background', preconditions: { uid: ref.uid ?? '' } } as const;
     await ignoring(['NotFound', 'Conflict'], lab.client.resource(await lab.resourceOf(ref)).delete(ref, options));
   }
-  await forgetSources(run, refs.map(appliedObjectOf));
+  await forgetSources(
+    run,
+    refs.map((ref) => recordOf(ref)),
+  );
 }
 
 /** Deletes the earlier versions of generated ConfigMaps and Secrets, once nothing names them. */
@@ -41,11 +31,13 @@ export async function removeSuperseded(run: Run, { leftovers: { superseded } }: 
   const { lab } = run;
   const unused: AppliedObject[] = [];
   for (const namespace of new Set(superseded.map((object) => object.namespace))) {
-    const lists = userKinds.map(async (kind) =>
-      readUnseen<KubernetesList>(lab, await lab.kubectl.mapper.ofArgument(kind), { namespace }),
+    const own = superseded.filter((object) => object.namespace === namespace);
+    const names = await unusedNames(
+      (path) => lab.kubectl.api.text('GET', path),
+      own.map(({ name }) => name),
+      namespace,
     );
-    const users = JSON.stringify(await Promise.all(lists));
-    unused.push(...superseded.filter((object) => object.namespace === namespace && !users.includes(object.name)));
+    unused.push(...own.filter(({ name }) => names.includes(name)));
   }
 
   const refs = await Promise.all(unused.map((object) => findApplied(run, object)));

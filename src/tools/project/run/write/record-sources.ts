@@ -1,35 +1,52 @@
+import { jsonEqual } from '../../../../base/index.ts';
 import {
   type AppliedFile,
   appliedFilesPath,
   type AppliedObject,
-  appliedSourceOf,
+  isRecordOf,
   limitAppliedFiles,
   parseProjectSource,
   type ProjectSource,
 } from '../../../../formats/messages/index.ts';
-import { isInSolutions } from '../../../kubectl/index.ts';
+import type { KubernetesObject } from '../../../../kubernetes/api/index.ts';
+import { appliedStampOf, isInSolutions, recordOf } from '../../../kubectl/index.ts';
 import { computerPathOf, mountedSource } from '../../../shared/index.ts';
 import { nameOfPath } from '../../paths.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { Part } from '../plan/part.ts';
-import { appliedObjectOf, type Run } from '../run.ts';
+import type { RunItem } from '../plan/run-items.ts';
+import type { Run } from '../run.ts';
 import { hasOnlyNewBuilds } from './commands.ts';
 
 /** Tells the lab where the objects came from, as Apply does, unless it knows that already. Never rejects. */
-export async function recordSources(run: Run, plan: RunPlan, parts: ReadonlySet<Part>): Promise<void> {
+export async function recordSources(
+  run: Run,
+  plan: RunPlan,
+  parts: ReadonlySet<Part>,
+  written: ReadonlyMap<RunItem, KubernetesObject>,
+): Promise<void> {
   const { records, stale } = plan.leftovers;
+  const changing = new Set(plan.apply.steps.map(({ item }) => item));
+  const recordOfItem = (item: RunItem): AppliedObject => {
+    if (item.part.chart !== undefined) return recordOf(item.ref);
+    if (changing.has(item) && !written.has(item)) return { ...recordOf(item.ref), isRefused: true };
+    const live = written.get(item) ?? item.live;
+    return recordOf(item.ref, live && appliedStampOf(live));
+  };
   try {
     const files: AppliedFile[] = [];
     for (const part of parts) {
       const source = await onComputer(run, plan.releases.get(part)?.source ?? part.source);
       // An object with a generated name would seem to have left the sources at the next run.
-      const objects = plan.items
-        .filter((item) => item.part === part && item.ref.name !== '')
-        .map(({ ref }) => appliedObjectOf(ref));
+      const objects = plan.items.filter((item) => item.part === part && item.ref.name !== '').map(recordOfItem);
       const stored = source && parseProjectSource(source);
-      const isKnown = objects.every(
-        (object) => JSON.stringify(appliedSourceOf(records, object)) === JSON.stringify(stored),
+      const known = records.flatMap((each) =>
+        JSON.stringify(each.source) === JSON.stringify(stored) ? each.objects : [],
       );
+      const isKnown =
+        stored === undefined
+          ? !records.some((each) => each.objects.some((record) => objects.some((object) => isRecordOf(record, object))))
+          : objects.every((object) => known.some((record) => jsonEqual(record, object)));
       const hasOtherText =
         part.chart === undefined && plan.apply.steps.some(({ item }) => item.part === part && !hasOnlyNewBuilds(item));
       if (!isKnown || hasOtherText) files.push(await fileOf(run, part, source, objects));

@@ -56,7 +56,7 @@ export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
     }
     await deleteObjects(run, plan.leftovers.offered);
   } finally {
-    await recordSources(run, plan, begun);
+    await recordSources(run, plan, begun, writing.objects);
   }
   const { objects, startMs } = writing;
   return { hasChanged: plan.changed.size + plan.leftovers.offered.length > 0, objects, startMs };

@@ -235,7 +235,12 @@ describe('Apply of a chart in the lab', () => {
     expect((await live('ConfigMap', 'settings')).data).toEqual({ color: 'green', size: '1000000' });
     expect((await readAppliedSources(lab)).at(-1)).toEqual({
       source: { ...source, values: { color: 'green', size: 1_000_000 } },
-      objects: ['more', 'settings'].map((name) => ({ kind: 'ConfigMap', name, namespace: source.namespace })),
+      objects: ['more', 'settings'].map((name) => ({
+        group: '',
+        kind: 'ConfigMap',
+        name,
+        namespace: source.namespace,
+      })),
     });
     expect(await run('helm status web -o json')).not.toContain('values_files');
   });

@@ -1,0 +1,82 @@
+/** Finds what a run would take away although it has not left the sources: builds, and objects of others. */
+import { type Message, message } from '../../../../base/index.ts';
+import { dockerNameOf, hasBuildSuffix, withoutBuildSuffix } from '../../../../formats/index.ts';
+import { isRecordOf, type ProjectSource } from '../../../../formats/messages/index.ts';
+import { appliedStampOf, recordOf } from '../../../kubectl/index.ts';
+import { mountedSource } from '../../../shared/index.ts';
+import { type PlanConcern, titleOfRef } from '../../apply/index.ts';
+import { containerImagesOf } from '../../apply/send/index.ts';
+import { isInFolder } from '../../paths.ts';
+import type { ProjectFiles } from '../../project-files.ts';
+import { listObjects } from '../../release/release-concerns.ts';
+import { failRun, type Run } from '../run.ts';
+import { appFolderOf } from '../sources/project-folders.ts';
+import { shownPath, typedName } from '../write/commands.ts';
+import { holdsOthers } from './leftovers.ts';
+import type { RunPlan } from './plan-run.ts';
+import { placeOfItem } from './refusals.ts';
+
+/** Ends the run if a build would give way to the bare image, which a registry hardly has. */
+export async function checkLostBuilds({ apply }: RunPlan, isPulled: (image: string) => boolean): Promise<void> {
+  for (const { item } of apply.steps) {
+    const built = containerImagesOf(item.live).filter(hasBuildSuffix).map(withoutBuildSuffix);
+    const lost = containerImagesOf(item.body).find((image) => built.includes(dockerNameOf(image)) && !isPulled(image));
+    if (lost === undefined) continue;
+    const reason = message(
+      '{0} runs a build of {1}, but no Dockerfile builds that image now. Nothing was changed. Put the Dockerfile back, or to pull the image, add --pull {1} to drydock run.',
+      titleOfRef(item.ref),
+      lost,
+    );
+    failRun(reason, await placeOfItem(item));
+  }
+}
+
+/** Ends the run if an upgrade would delete a Namespace or a definition that holds other objects. Helm does not look. */
+export async function checkDroppedHolders(run: Run, { releases, items }: RunPlan): Promise<void> {
+  for (const { deleted, draft } of releases.values()) {
+    const leaving = deleted.map((ref) => recordOf(ref));
+    for (const ref of deleted)
+      if (await holdsOthers(run, ref, leaving, items))
+        failRun(
+          message(
+            'The upgrade of {0} would delete {1}, and other objects would go too. Nothing was changed. Delete those first, or keep it with: {2}',
+            draft.release.name,
+            titleOfRef(ref),
+            `kubectl annotate ${typedName(ref)} helm.sh/resource-policy=keep`,
+          ),
+        );
+  }
+}
+
+/** The objects that the run changes, and that were last applied from another app's folder that still exists. */
+export async function concernOfOtherProjects(
+  run: Run,
+  project: ProjectFiles,
+  { apply, parts, leftovers }: RunPlan,
+): Promise<PlanConcern | undefined> {
+  const { files } = run.host.machine;
+  const realPath = (path: string): Promise<string> => files.realPath(path).catch(() => path);
+  const otherFolderOf = async (source: ProjectSource): Promise<string | undefined> => {
+    const { folder = source.folder } = (await mountedSource(files, source)) ?? {};
+    if (parts.some((part) => part.source.folder === folder)) return undefined;
+    const real = await realPath(folder);
+    for (const part of parts)
+      if (isInFolder(files, await realPath(appFolderOf(project, part.source.folder)), real)) return undefined;
+    return (await files.stat(folder).catch(() => undefined)) && folder;
+  };
+
+  const lines: Message[] = [];
+  for (const { source, objects } of leftovers.records) {
+    const taken = apply.steps.filter(
+      ({ item: { ref, live } }) =>
+        live !== undefined &&
+        objects.some((each) => isRecordOf(each, ref) && [undefined, appliedStampOf(live)].includes(each.stamp)),
+    );
+    const folder = taken.length === 0 ? undefined : await otherFolderOf(source);
+    if (folder === undefined) continue;
+    const names = listObjects(taken.map(({ item }) => item.ref));
+    lines.push(message('Applied from {0}: {1}', shownPath(run, folder), names));
+  }
+  if (lines.length === 0) return undefined;
+  return { headline: message('This run replaces objects of another project.'), lines, button: message('Replace') };
+}
