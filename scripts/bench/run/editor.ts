@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { openFile, runCommand } from '../../browser.ts';
+import { openFile, runCommand, webviewWith } from '../../browser.ts';
 import type { Project } from './project.ts';
 import type { Watcher } from './watchers.ts';
 
@@ -18,4 +18,17 @@ export async function startRunOnSave(page: Page, { apps: [app] }: Project): Prom
     },
     stop: async () => undefined, // it follows only this window's saves, and ends with VS Code
   };
+}
+
+/** Waits for the graph that the first run opens, and closes it. */
+export async function closeGraph(page: Page): Promise<void> {
+  const tab = page.locator('.tab', { hasText: 'Cluster Graph' });
+  await tab.click({ button: 'middle' });
+  await tab.waitFor({ state: 'detached' });
+}
+
+/** Opens the graph beside the saved file, as a first run does. */
+export async function openGraph(page: Page): Promise<void> {
+  await runCommand(page, 'Drydock: Run in the Lab');
+  await webviewWith(page, '.summary');
 }
