@@ -303,16 +303,8 @@ function sendProblems(uri: string, problems: readonly Problem[]): void {
   sendDiagnostics(uri, problems, textOf(uri));
 }
 
-/** What was last sent for each open file. VS Code drops a request for quick fixes when diagnostics come, also equal ones. */
-const sent = new Map<string, { readonly file: TextFile; readonly json: string }>();
-
 function sendDiagnostics(uri: string, problems: readonly Problem[], file: TextFile): void {
-  const diagnostics = problems.map((problem) => toDiagnostic(problem, file));
-  const json = JSON.stringify(diagnostics);
-  const last = sent.get(uri);
-  if (files.get(uri) === file) sent.set(uri, { file, json });
-  else sent.delete(uri);
-  if (last?.file !== file || last.json !== json) void connection.sendDiagnostics({ uri, diagnostics });
+  void connection.sendDiagnostics({ uri, diagnostics: problems.map((problem) => toDiagnostic(problem, file)) });
 }
 
 const featuresOf = (uri: string) => (charts.has(uri) ? charts : workspace);

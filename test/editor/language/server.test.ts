@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { type CodeAction, createMessageConnection, type PublishDiagnosticsParams } from 'vscode-languageserver/node';
 import { root } from '../../../scripts/root.ts';
-import { type FileParams, questions, requests } from '../../../src/editor/language/index.ts';
+import { type FileParams, questions } from '../../../src/editor/language/index.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { autoscaler, deployment } from './project.ts';
 
@@ -84,19 +84,4 @@ it('marks a chart’s mistake once, where it was made, and leads from a live fie
     uri: uriOf('values.yaml'),
     range: { start: { line: 1, character: 6 } },
   });
-}, 60_000);
-
-it('sends the problems of an unchanged file only once, because VS Code closes the menu of fixes when they come', async () => {
-  const client = await startServer(() => ({ texts: {}, problems: [], objects: [] }));
-  const sent: string[] = [];
-  client.onNotification('textDocument/publishDiagnostics', ({ uri }: PublishDiagnosticsParams) => void sent.push(uri));
-  const text = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\ndata: {USER: "test!"}\n';
-  const open = async (uri: string) => {
-    await client.sendNotification('textDocument/didOpen', { textDocument: { uri, text } });
-    await expect.poll(() => sent, { timeout: 30_000 }).toContain(uri);
-  };
-  await open('file:///a.yaml');
-  await client.sendNotification(requests.customKinds, { kinds: [] });
-  await open('file:///b.yaml');
-  expect(sent.filter((uri) => uri === 'file:///a.yaml')).toHaveLength(1);
 }, 60_000);

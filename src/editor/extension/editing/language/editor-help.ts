@@ -4,6 +4,7 @@ import { type Disposable, Emitter, type Listen } from '../../../../base/index.ts
 import type { ProblemCode } from '../../../language/index.ts';
 import { isClosedLessonFile, onDidChangeLessonTab } from '../documents/closed-lesson-files.ts';
 import { onSettingChange, readSettings } from '../../settings.ts';
+import { openDocumentOf } from '../../ui/documents.ts';
 import { isLabText } from '../../ui/read-only-texts.ts';
 import { problemsWhileTyping } from '../typing/held-problems.ts';
 import { suggestForTyping } from '../typing/suggestions.ts';
@@ -36,7 +37,10 @@ const renderedCodes: ReadonlySet<unknown> = new Set([
 export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.Diagnostic) => boolean): EditorHelp {
   const isOn = (): boolean => readSettings().editorHelp;
   /** For each file with diagnostics, those on the screen, and a function that chooses them again. */
-  const files = new Map<string, { readonly shown: readonly vscode.Diagnostic[]; publish(): void }>();
+  const files = new Map<
+    string,
+    { readonly shown: readonly vscode.Diagnostic[]; readonly stamp: string; publish(): void }
+  >();
   const publishAll = (): void => {
     for (const { publish } of files.values()) publish();
   };
@@ -56,12 +60,13 @@ export function createEditorHelp(isShown: (uri: vscode.Uri, diagnostic: vscode.D
           const own = isServedByOther(uri) ? all.filter(({ code }) => renderedCodes.has(code)) : all;
           const found = isHelped ? own.filter((diagnostic) => isShown(uri, diagnostic)) : [];
           const typed = typing.lineOf(uri);
-          const before = files.get(uri.toString())?.shown ?? [];
+          const { shown: before = [], stamp: lastStamp } = files.get(uri.toString()) ?? {};
           const shown = typed ? problemsWhileTyping(found, before, typed) : found;
+          const stamp = JSON.stringify([openDocumentOf(uri)?.version, shown]);
           if (all.length === 0) files.delete(uri.toString());
-          else files.set(uri.toString(), { shown, publish });
-          // The server answers each key, and each `show` is a message to the window.
-          if (shown.length + before.length > 0) show(uri, [...shown]);
+          else files.set(uri.toString(), { shown, stamp, publish });
+          // Each `show` is a message to the window, which then drops a request for quick fixes.
+          if (shown.length + before.length > 0 && stamp !== lastStamp) show(uri, [...shown]);
         };
         publish();
         checked.fire(uri);

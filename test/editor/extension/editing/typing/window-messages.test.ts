@@ -59,6 +59,19 @@ it('an empty list of problems is sent only to remove some', () => {
   expect(show.mock.calls.map(([, shown]) => shown)).toEqual([[problem], []]);
 });
 
+it('equal problems are sent again only after an edit, so that a save does not close the menu of fixes', () => {
+  const document = { uri: '/a', version: 1 };
+  fake.workspace.textDocuments.push(document as never);
+  onTestFinished(() => void fake.workspace.textDocuments.pop());
+  const { middleware } = createEditorHelp(() => true);
+  const versions: number[] = [];
+  for (const version of [1, 1, 2, 2]) {
+    document.version = version;
+    middleware.handleDiagnostics('/a' as never, [{ ...problem }], () => versions.push(version));
+  }
+  expect(versions).toEqual([1, 2]);
+});
+
 it('previews hear of each check, also of one that the window is not told about', () => {
   const { middleware, onDidCheck } = createEditorHelp(() => true);
   const listener = vi.fn();
