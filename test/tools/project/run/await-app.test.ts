@@ -34,6 +34,15 @@ describe.concurrent('the wait', () => {
     expect((await run(['k8s'])).end).toMatch(/^not-ready at k8s\/all.yaml:14: .*Error: no luck/s);
   });
 
+  it('names no line of the manifest for a crash that no field has caused', async () => {
+    const { run } = createProject('code', {
+      'api/Dockerfile': 'FROM busybox\nCOPY start .\nCMD ["sh", "start"]\n',
+      'api/start': 'echo Error: no luck; exit 1',
+      'k8s/all.yaml': deployment('api', 'shop-api'),
+    });
+    expect((await run(['k8s'])).end).toMatch(/^not-ready: .*Error: no luck/s);
+  });
+
   it('outlasts an API that crashes until its database is up', async () => {
     const database = deployment('db').replace('periodSeconds: 1', 'periodSeconds: 1, initialDelaySeconds: 6');
     const { run, tool } = createProject('patient', {

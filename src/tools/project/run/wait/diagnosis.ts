@@ -2,7 +2,7 @@ import { formatDuration } from '../../../../formats/index.ts';
 import { type Message, message } from '../../../../base/index.ts';
 import { isSameObject } from '../../../../formats/messages/index.ts';
 import { type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { blamedFieldOf, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
+import { blamedFieldOf, blamesNoField, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
 import {
   createSnapshot,
   describeProof,
@@ -95,17 +95,15 @@ export class Diagnosis {
     return true;
   }
 
-  /** Ends the run at the blamed field, or else at the failing container, or else where the workload begins. */
+  /** Ends the run at the blamed field. A cause that blames none, such as a crash in the user's code, has no place. */
   async end(ref: ObjectRef, cause: Message, reason?: Reason): Promise<never> {
     const itemOf = (object: ObjectRef) => this.plan.items.find((item) => isSameObject(item.ref, object));
-    const finding =
-      reason && findOrigin(this.run.lab.kubectl, reason, async (object) => itemOf(object)?.part.rendering());
+    const blamed = reason && !blamesNoField(reason) ? blamedFieldOf(reason) : undefined;
+    const item = blamed?.field.length ? itemOf(blamed.object) : undefined;
+    const finding = reason && item && findOrigin(this.run.lab.kubectl, reason, async () => item.part.rendering());
     // Without its origin, the reason is still true.
     const origin = await finding?.catch(() => undefined);
-    const near = reason && blamedFieldOf(reason);
-    const nearItem = near && itemOf(near.object);
-    const item = nearItem ?? itemOf(ref);
-    const place = origin?.places[0] ?? (item && (await placeOfItem(item, nearItem && near?.field)));
+    const place = origin?.places[0] ?? (item && (await placeOfItem(item, blamed?.field)));
     throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place });
   }
 
