@@ -81,9 +81,11 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     const [pod = ''] = (await kubectl('get', 'pods', '-o', 'jsonpath={.items[*].metadata.name}')).split(' ');
     await openLogs(pod);
     await logs.getByRole('button', { name: t('Show all') }).waitFor();
-    assert.deepEqual([...new Set(await logs.locator('.source').allTextContents())], [`${pod} `]);
+    assert.deepEqual(await logs.locator('.source').allTextContents(), [`${pod} `]);
     assert.equal(await tabs.count(), 1);
-    await logs.getByRole('button', { name: t('Show all') }).click();
+    await picture('logs-2-one-pod');
+    await kubectl('delete', 'pod', pod);
+    await logs.getByRole('button', { name: t('Show all') }).waitFor({ state: 'detached' });
   });
 
   await step('it goes on after a restart of the lab', async () => {

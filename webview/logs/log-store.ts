@@ -28,6 +28,8 @@ const sizeOf = ({ entry }: Row): number => 1 + (entry.type === 'line' ? Math.flo
 export class LogStore {
   rows: Row[] = [];
   hasRemovedRows = false;
+  /** True until a second pod has come. */
+  hasOnePod = true;
   /** By their labels: those that have rows, and the pods that exist. */
   readonly sources = new Map<string, LogSource>();
   readonly livePods = new Set<string>();
@@ -48,7 +50,17 @@ export class LogStore {
       if (entry.type === 'added') this.livePods.add(entry.source.pod);
       if (entry.type === 'removed') this.livePods.delete(entry.source.pod);
     }
+    this.hasOnePod &&= new Set([...this.sources.values()].map(({ pod }) => pod)).size <= 1;
     if (this.size > sizeMax) this.trim();
+  }
+
+  /** True if entries that are about to be added end the interest in a pod: it is gone, or a new one follows its crash. */
+  isSuperseded(pod: string, entries: readonly LogEntry[]): boolean {
+    const hasCrashed = (): boolean =>
+      this.rows.findLast(({ entry }) => entry.source?.pod === pod)?.entry.type === 'failed';
+    return entries.some(({ type, source }) =>
+      source?.pod === pod ? type === 'removed' : type === 'added' && hasCrashed(),
+    );
   }
 
   /** The rows to show. A text also hides the marks, except those that tell of a problem. */
@@ -61,6 +73,14 @@ export class LogStore {
         (pod === undefined || source === undefined || isInScope(source)) &&
         (searched.includes(wanted) || problemMarks.has(type)),
     );
+  }
+
+  /** What tells a row's source from the others in sight. Only the marks of a pod's coming and going have its whole name. */
+  prefixOf({ type, source }: LogEntry, { pod, container }: LogScope): string {
+    if (source === undefined) return '';
+    if (type === 'added' || type === 'removed') return source.pod;
+    const podPart = pod === undefined && !this.hasOnePod ? (source.suffix ?? source.pod) : undefined;
+    return [podPart, container === undefined ? source.container : undefined].filter(Boolean).join('/');
   }
 
   /** Removes the oldest rows, first of a pod that has most of them. So one flood does not push out the other pods. */

@@ -25,11 +25,13 @@ export function LogsPage(props: LogsProps): ComponentChild {
   const skipped = rows.findLast(
     ({ entry }) => entry.type === 'skipped' && store.livePods.has(entry.source?.pod ?? ''),
   )?.entry;
+  const labelOf = (entry: LogEntry): string => store.prefixOf(entry, filter);
+  const hasOnePod = store.hasOnePod;
 
   return (
     <>
       <FilterBar {...props} rows={rows} />
-      {skipped !== undefined && <div class="flood">{drawEntry(skipped)}</div>}
+      {skipped !== undefined && <div class="flood">{drawEntry(skipped, labelOf(skipped))}</div>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must reach it to scroll */}
       <div class="log" role="log" aria-live="off" aria-label={translate('Logs')} tabIndex={0}>
         <div class="rows">
@@ -37,11 +39,15 @@ export function LogsPage(props: LogsProps): ComponentChild {
           {[...blocks].map(([key, block]) => (
             <Memo
               key={key}
-              values={[block.length, block.at(-1), filter, pageLanguage()]}
+              values={[block.length, block.at(-1), filter, hasOnePod, pageLanguage()]}
               draw={() => (
                 <div class={block.length > blockRows / 2 ? 'block' : undefined}>
                   {block.map(({ id, entry }) => (
-                    <Memo key={id} values={[pageLanguage()]} draw={() => drawEntry(entry)} />
+                    <Memo
+                      key={id}
+                      values={[labelOf(entry), pageLanguage()]}
+                      draw={() => drawEntry(entry, labelOf(entry))}
+                    />
                   ))}
                 </div>
               )}
@@ -107,11 +113,11 @@ export function focusFilter(): void {
   document.querySelector('input')?.focus();
 }
 
-function drawEntry(entry: LogEntry): ComponentChild {
+function drawEntry(entry: LogEntry, label: string): ComponentChild {
   const { source } = entry;
   return (
     <div class={`entry ${entry.type === 'line' ? '' : `mark ${entry.type}`} pod-${source?.colour ?? 'none'}`}>
-      {source && <span class="source">{`${labelOfLog(source)} `}</span>}
+      {label !== '' && <span class="source">{`${label} `}</span>}
       {entry.type === 'line' ? drawLine(entry.text) : `${logSigns[entry.type]} ${say(entry.text)}`}
     </div>
   );

@@ -16,7 +16,9 @@ let isDrawPending = false;
 
 const post = openChannel<LogsHostMessage, LogsPanelMessage>((message) => {
   if (message.type === 'entries') {
+    const widens = filter.pod !== undefined && store.isSuperseded(filter.pod, message.entries);
     store.add(message.entries);
+    if (widens) onFilter({ text: filter.text });
     post({ type: 'taken' });
     if (!isDrawPending) requestAnimationFrame(draw);
     isDrawPending = true;

@@ -13,6 +13,8 @@ export type LogMark = 'added' | 'removed' | 'ended' | 'failed' | 'skipped' | 'no
 /** The pod, or the container, that an entry is about. */
 export interface LogSource {
   readonly pod: string;
+  /** The random end of a generated name. Within one workload, it is enough to tell the pod. */
+  readonly suffix?: string;
   /** Only if the pod has several containers. */
   readonly container?: string;
   /** The index of the pod's colour, below `logColourCount`. */

@@ -26,6 +26,31 @@ it('filters old lines by text, pod and container, and hides no crash', () => {
   expect(textsOf(store, { text: '', pod: 'b', container: 'only' })).toEqual(['put']);
 });
 
+it('gives up a chosen pod that is gone, or that has crashed and gets a successor', () => {
+  const store = new LogStore();
+  const past = [mark('added', 'a'), mark('added', 'b'), mark('failed', 'a'), line('b', 'fine')];
+  expect(store.isSuperseded('a', past)).toBe(false);
+  store.add(past);
+  const supersededBy = (entry: LogEntry) => ['a', 'b'].filter((pod) => store.isSuperseded(pod, [entry]));
+  expect([mark('removed', 'b'), mark('added', 'c'), line('b', 'more')].map(supersededBy)).toEqual([['b'], ['a'], []]);
+});
+
+it('begins a line only with what tells its source from the others in sight', () => {
+  const store = new LogStore();
+  const source = { pod: 'web-7c5d-x2x2x', suffix: 'x2x2x', colour: 0 };
+  const entries: LogEntry[] = [
+    { ...mark('added', ''), source },
+    { type: 'line', source, text: '' },
+    { type: 'line', source: { ...source, container: 'proxy' }, text: '' },
+  ];
+  const prefixes = (scope = {}) => entries.map((entry) => store.prefixOf(entry, scope));
+  store.add(entries);
+  expect(prefixes()).toEqual([source.pod, '', 'proxy']);
+  store.add([mark('added', 'other')]);
+  expect(prefixes()).toEqual([source.pod, 'x2x2x', 'x2x2x/proxy']);
+  expect(prefixes({ pod: source.pod, container: 'proxy' })).toEqual([source.pod, '', '']);
+});
+
 it('keeps a quiet pod’s lines beside a flood, within its limit', () => {
   const store = new LogStore();
   store.add([line('quiet', 'early')]);

@@ -2,6 +2,7 @@ import { createDeferred, type Disposable, type Message, message, withOnlyColours
 import type { LogEntry, LogMark, LogSource } from '../../../formats/messages/index.ts';
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../platform/index.ts';
+import { logFacts } from '../../../why/index.ts';
 import { FloodLimit, linesAfterGap } from './flood-limit.ts';
 import { type LogTransport, type StampedLine, type StreamEnd, streamLog } from './log-stream.ts';
 import { SeenLines } from './seen-lines.ts';
@@ -34,6 +35,8 @@ const retryMsMin = 1000;
 const retryMsMax = 16_000;
 /** How long a flood is skipped before its newest lines are shown. */
 const gapMs = 1000;
+/** An error is searched in so many last lines, and is repeated at the exit unless it is among the nearest. */
+const lastLineCount = { searched: 60, near: 5 };
 /** A container waits for these reasons on its usual way, or has just told its exit. */
 const usualReasons: ReadonlySet<string> = new Set(['ContainerCreating', 'PodInitializing', 'CrashLoopBackOff']);
 
@@ -64,6 +67,7 @@ export class ContainerFollower implements Disposable {
   private isBehind = false;
   private retryMs = retryMsMin;
   private lastTime = '';
+  private lastLines: readonly StampedLine[] = [];
   private state: 'following' | 'finishing' | 'disposed' = 'following';
 
   /** Without `pastLines`, it begins at the first line. */
@@ -210,6 +214,7 @@ export class ContainerFollower implements Disposable {
     const last = lines.at(-1);
     if (last === undefined) return undefined;
     this.lastTime = last.time;
+    this.lastLines = [...this.lastLines, ...lines].slice(-lastLineCount.searched);
     this.retryMs = retryMsMin;
     const { source } = this;
     return this.host.emit(
@@ -224,7 +229,10 @@ export class ContainerFollower implements Disposable {
     if (Date.parse(finishedAt) > Date.parse(this.lastTime) || this.lastTime === '') this.lastTime = finishedAt;
     const hasFailed = exitCode !== 0 && this.pod.metadata.deletionTimestamp === undefined;
     const code = reason === undefined ? exitCode : `${exitCode} (${reason})`;
-    this.tell(hasFailed ? 'failed' : 'ended', message('The container has ended with exit code {0}.', code));
+    const ended = message('The container has ended with exit code {0}.', code);
+    const error = hasFailed ? buriedErrorOf(this.lastLines) : undefined;
+    this.lastLines = [];
+    this.tell(hasFailed ? 'failed' : 'ended', error === undefined ? ended : message('{0} {1}', ended, error));
   }
 
   private tellProblem(key: string, text: Message): void {
@@ -253,6 +261,14 @@ export class ContainerFollower implements Disposable {
     const { signal } = this.waiting;
     return new Promise((resolve) => (signal.aborted ? resolve() : signal.addEventListener('abort', () => resolve())));
   }
+}
+
+/** A program's last words, if a stack trace has pushed them out of sight. */
+function buriedErrorOf(lines: readonly StampedLine[]): string | undefined {
+  const lastWordsOf = (some: readonly StampedLine[]) =>
+    logFacts(some.map(({ text }) => `${withOnlyColours(text)}\n`).join('')).lastWords;
+  const words = lastWordsOf(lines);
+  return words === lastWordsOf(lines.slice(-lastLineCount.near)) ? undefined : words;
 }
 
 const cannotRead = (why: string): Message => message('The log can’t be read: {0}', why);

@@ -1,6 +1,6 @@
 import { type Disposable, jsonEqual, type Message, message, messageOf } from '../../../base/index.ts';
 import { logColourCount, type LogEntry, type LogMark, type LogSource } from '../../../formats/messages/index.ts';
-import { type Pod, StatusError } from '../../../kubernetes/api/index.ts';
+import { controllerOf, type Pod, StatusError } from '../../../kubernetes/api/index.ts';
 import type { Clock } from '../../../platform/index.ts';
 import { ContainerFollower, type ContainerHost, type TimedEntry } from './container-follower.ts';
 import type { LogTransport } from './log-stream.ts';
@@ -33,6 +33,8 @@ const pastMsMax = 2000;
 const drainMsMax = 5000;
 /** Between attempts to reach a server that is down. An informer's own back-off would notice its return 30 s late. */
 const reconnectMs = 1000;
+/** The API server adds so many characters to a `generateName`. */
+const suffixLength = 5;
 
 /**
  * Merges the logs of all containers of the targets' pods, as stern does. It begins with the newest lines of the pods
@@ -198,7 +200,9 @@ class Follower implements LogFollower, ContainerHost {
   }
 
   private add(pod: Pod, lineCount: number | undefined): void {
-    const source = { pod: pod.metadata.name, colour: this.takeColour() };
+    const { name, generateName } = pod.metadata;
+    const hasSuffix = generateName !== undefined && controllerOf(pod)?.kind !== 'StatefulSet';
+    const source = { pod: name, ...(hasSuffix && { suffix: name.slice(-suffixLength) }), colour: this.takeColour() };
     const followed: FollowedPod = { pod, source, containers: new Map() };
     this.pods.set(pod.metadata.uid, followed);
     this.tell('added', lineCount === undefined ? message('The pod is new.') : message('The pod exists.'), source);

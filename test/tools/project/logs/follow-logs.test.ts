@@ -156,6 +156,18 @@ it('follows a Deployment through a rollout, its deletion and its return with oth
   expect(entries.filter(({ type }) => type === 'added').map(({ source }) => source?.colour)).toEqual([0, 1, 2]);
 });
 
+it('repeats an error at the exit if its stack trace is long, and tells the end of a generated name', async () => {
+  const { deployments, entries, follow, rowsAfter } = await setUp();
+  follow({ kind: 'Deployment', name: 'web' });
+  const trace = 'for i in 1 2 3 4 5 6; do echo "    at step (/app/a.js:$i:1)"; done';
+  await deployments.create(workload('web', `echo "ReferenceError: no"; ${trace}; exit 1`));
+  expect(await rowsAfter(10_000)).toContain(
+    '1 [failed] The container has ended with exit code 1 (Error). ReferenceError: no',
+  );
+  const { pod: name, suffix } = entries.at(-1)?.source ?? {};
+  expect(name?.split('-')[2]).toBe(suffix);
+});
+
 it('shows a first line in the moment in which the status tells of its container', async () => {
   const { lab, pods, follow, rowsAfter } = await setUp();
   follow({ kind: 'Pod', name: 'solo' });
