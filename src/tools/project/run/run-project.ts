@@ -1,6 +1,7 @@
 import { jsonEqual, message, MessageError } from '../../../base/index.ts';
 import type { AppliedObject, RunOutcome, RunRequest, RunResult } from '../../../formats/messages/index.ts';
 import { describeError as describeCommandError } from '../../kubectl/index.ts';
+import { titleOfRef } from '../apply/index.ts';
 import { isWorkloadKind } from '../logs/index.ts';
 import { chooseSources } from './choose-sources.ts';
 import { openSession } from './lab-session.ts';
@@ -10,6 +11,7 @@ import { type LiveObjects, readLiveObjects } from './plan/live-objects.ts';
 import { planRun, type RunPlan } from './plan/plan-run.ts';
 import { renderParts } from './plan/render-parts.ts';
 import { checkDroppedHolders, checkLostBuilds } from './plan/takeovers.ts';
+import { takesBack } from './plan/taken-back.ts';
 import { planProjectImages, type ProjectImages } from './project-images.ts';
 import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions } from './run.ts';
 import type { RunHost } from './run-host.ts';
@@ -84,6 +86,13 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
 
   run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
+  for (const { ref } of plan.apply.steps.filter(takesBack)) {
+    const text = message(
+      '{0} was rolled back or given another image. It now follows the project again.',
+      titleOfRef(ref),
+    );
+    run.onEvent({ type: 'note', text });
+  }
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
   try {
     const states = await awaitApp(run, plan, written);

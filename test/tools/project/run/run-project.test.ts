@@ -69,6 +69,32 @@ describe.concurrent('a warm host', () => {
     expect(await command('shop -n upgrade')).toMatch(/^Nothing has changed.\nThe app is ready./);
   });
 
+  it.for(['k8s', 'shop'])('takes %s back from a rollback and from set image with a note', async (source) => {
+    const text = deployment('api', 'shop-api', 'env: [{ name: WORD, value: first }]').replace(
+      '{ name: api }',
+      '{ name: api, annotations: { word: first } }',
+    );
+    const files = source === 'k8s' ? { 'k8s/all.yaml': text } : chart('shop', text);
+    const { run, write, tool } = createProject(`undo-${source}`, { ...image, ...files });
+    const read = () => tool('kubectl get deployment api -o jsonpath={..word},{..value},{..image}');
+    await run([source]);
+    write('api/page', source);
+    write(source === 'k8s' ? 'k8s/all.yaml' : 'shop/templates/all.yaml', text.replaceAll('first', 'second'));
+    await run([source]);
+    const wanted = await read();
+
+    for (const change of ['rollout undo deployment/api', 'set image deployment/api main=nginx']) {
+      await tool(`kubectl ${change}`);
+      const { end, questions, notes } = await run([source]);
+      expect([end, questions, await read()]).toEqual(['ready', [], wanted]);
+      expect(notes).toContain(
+        'Deployment api was rolled back or given another image. It now follows the project again.',
+      );
+    }
+    await tool('kubectl set env deployment/api WORD=mine');
+    expect((await run([source])).questions.join()).toContain('last set by kubectl-set');
+  });
+
   it('repairs what somebody has deleted or changed meanwhile', async () => {
     const { run, tool } = createProject('drift', {
       'k8s/all.yaml': documents(configMap('gone'), configMap('edited')),

@@ -24,6 +24,7 @@ import { placeOfItem } from './refusals.ts';
 import type { Part } from './part.ts';
 import { forgetValues } from './render-parts.ts';
 import { concernOfOtherProjects } from './takeovers.ts';
+import { takesBack } from './taken-back.ts';
 
 /** Asks one question, and resolves with the flag of the answer. */
 type Ask = (text: Message, details: readonly Message[], ...choices: readonly RunChoice[]) => Promise<string>;
@@ -93,7 +94,8 @@ async function askAboutObjects(ask: Ask, { apply, duplicates, items }: RunPlan):
     return { name: titleOfRef(item.ref), place: message('{0}, line {1}', nameOfPath(file), line) };
   });
   await confirm(ask, concernOfDuplicates(await Promise.all(placed)), '--yes');
-  await confirm(ask, concernOfConflicts(apply, nameOf), '--force-conflicts');
+  const steps = apply.steps.filter((step) => !takesBack(step));
+  await confirm(ask, concernOfConflicts({ ...apply, steps }, nameOf), '--force-conflicts');
 }
 
 /** Resolves with undefined if there is none. */
