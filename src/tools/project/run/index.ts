@@ -1,4 +1,5 @@
 export { runCommand } from './command/run-command.ts';
+export { describeForward } from './describe-forward.ts';
 export { type RepeatedRuns, repeatRuns } from './repeat-runs.ts';
 export type { RunOptions } from './run.ts';
 export { createRunHost, type RunHost } from './run-host.ts';

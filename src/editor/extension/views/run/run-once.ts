@@ -47,8 +47,12 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
   const { tools, terminal, runner, request, isManual, stopping, outdated } = run;
   const { cluster } = tools;
   const { signal } = stopping;
-  if (cluster.own.session === undefined) showState(t('Starting the cluster'));
-  const session = cluster.own.session ?? (await cluster.own.start());
+  let { session } = cluster.own;
+  if (session === undefined) {
+    showState(t('Starting the cluster'));
+    session = await cluster.own.start();
+    showState('');
+  }
   const variables = {
     ...readNetworkVariables(),
     DRYDOCK_LAB: cluster.folderOf(undefined),
@@ -67,6 +71,7 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
   };
   let unanswered: Message | undefined;
   const ask = async (question: RunQuestion): Promise<unknown> => {
+    showState(''); // the last step is over
     if (isManual) return askRunQuestion(question, signal);
     unanswered = question.type === 'sources' ? message('What should run in the lab?') : question.text;
     return undefined;

@@ -12,6 +12,7 @@ import {
   type RunResult,
 } from '../../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
+import { describeForward } from '../../../../tools/project/run/index.ts';
 import { mayServePages } from '../../../../why/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { shownPath } from '../../editing/targets/target-names.ts';
@@ -59,7 +60,7 @@ function showReady(
   const ready = hasChanged ? t('{0} is ready.', name) : t('Nothing has changed, and {0} is ready.', name);
   const pages = addresses.filter(({ url, port }) => url?.startsWith('http') ?? mayServePages(port ?? 0));
   terminal.print(t('{0} is ready.', name));
-  for (const address of addresses) terminal.print(`  ${sayAddress(address)}`);
+  for (const address of addresses) terminal.print(`  ${sayAddress(address, addresses)}`);
   const limits = warnings.map((warning) => say(warning, t));
   for (const line of limits) terminal.print(line);
   hideErrorToasts();
@@ -121,10 +122,8 @@ const execute = (command: string, ...args: readonly unknown[]) => vscode.command
 
 const nameOf = ({ kind, name }: AppliedObject): string => `${kind} ${name}`;
 
-function sayAddress({ object, url, port }: AppAddress): string {
-  if (url !== undefined) return `${nameOf(object)}: ${url}`;
-  return t('{0}: only through a port-forward', port === undefined ? nameOf(object) : `${nameOf(object)}:${port}`);
-}
+const sayAddress = (address: AppAddress, all: readonly AppAddress[]): string =>
+  address.url === undefined ? say(describeForward(address, all), t) : `${nameOf(address.object)}: ${address.url}`;
 
 const rangeOf = ({ line, column }: SourcePlace): vscode.Range =>
   new vscode.Range(Math.max(0, line - 1), Math.max(0, column - 1), Math.max(0, line - 1), lineCharactersMax);

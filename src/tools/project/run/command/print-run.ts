@@ -11,7 +11,7 @@ import {
 import { type Machine, type Output, relaying } from '../../../shared/index.ts';
 import { showPath } from '../../../why/index.ts';
 import { titleOfRef } from '../../apply/index.ts';
-import { namespaceFlag } from '../write/commands.ts';
+import { describeForward } from '../describe-forward.ts';
 
 /** Prints a run in the order of the calls. Progress and success go to the output, and all else to the errors. */
 export interface RunPrinter {
@@ -23,8 +23,6 @@ export interface RunPrinter {
   tell(lines: readonly Message[]): Promise<void>;
 }
 
-/** Ports below this need rights on most computers. */
-const userPortMin = 1024;
 /** By the index of a pod's colour, as in the editor. Red is left to failures. */
 const podColours = [34, 32, 35, 33, 36, 90];
 
@@ -54,7 +52,7 @@ export function createPrinter(machine: Machine): RunPrinter {
       if (outcome.type === 'ready')
         return print(output, [
           message('The app is ready.'),
-          ...describeAddresses(outcome.addresses, platform),
+          ...describeAddresses(outcome.addresses),
           ...(outcome.warnings ?? []),
         ]);
       if (outcome.type === 'cancelled') return print(errors, [message('The run has stopped.')]);
@@ -83,16 +81,5 @@ function formatLogEntry({ type, source, text }: LogEntry, t: Translate): string 
   return `${label ?? ''}\u001b[${type === 'failed' ? 31 : 2}m${logSigns[type]} ${withoutControls(say(text, t))}\u001b[0m\n`;
 }
 
-/** Each port-forward gets a local port of its own, so that all can run at once. */
-function describeAddresses(addresses: readonly AppAddress[], platform: string): readonly Message[] {
-  const taken = new Set<number>();
-  return addresses.map(({ object, url, port = 80 }) => {
-    if (url !== undefined) return message('{0}', `  ${url}`);
-    let localPort = port < userPortMin ? port + 8000 : port;
-    while (taken.has(localPort)) localPort++;
-    taken.add(localPort);
-    const words = ['port-forward', `service/${object.name}`, `${localPort}:${port}`];
-    const command = commandText(['kubectl', ...words, ...namespaceFlag(object.namespace)], platform);
-    return message('{0} {1}', ' ', message('To reach {0} at {1}: {2}', object.name, `localhost:${localPort}`, command));
-  });
-}
+const describeAddresses = (addresses: readonly AppAddress[]): readonly Message[] =>
+  addresses.map((address) => message('{0} {1}', ' ', address.url ?? describeForward(address, addresses)));

@@ -157,7 +157,7 @@ describe('Run in the Lab', () => {
       '  Service api: http://localhost:8080/',
       '',
     ]);
-    expect(shown.progress).toEqual(['Running board in your lab', 'Starting the cluster', 'Building']);
+    expect(shown.progress).toEqual(['Running board in your lab', 'Starting the cluster', '', 'Building']);
     expect(shown.toasts).toMatchObject([
       { text: 'board is ready. http://localhost:8080/', buttons: ['Open in Browser', 'Logs', 'Run on Save'] },
     ]);
@@ -171,6 +171,9 @@ describe('Run in the Lab', () => {
     const database = { object: { ...service, name: 'db' }, port: 5432 };
     await window.begin();
     await window.end({ ...ready, addresses: [database, { object: service, port: 80 }] });
+    expect(screen.terminal).toContain(
+      'To reach api at localhost:8080: kubectl port-forward service/api 8080:80 -n board',
+    );
     await click('Open in Browser');
     expect(window.objects.openInBrowser).toHaveBeenCalledWith(window.own.session, { apiVersion: 'v1', ...service });
   });
