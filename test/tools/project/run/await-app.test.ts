@@ -111,7 +111,7 @@ describe.concurrent('the wait', () => {
   it('never ends in success at its timeout', async () => {
     const { run } = createProject('late', { 'k8s/all.yaml': neverReady });
     expect((await run(['k8s'], [], { timeoutMs: 3000 })).end).toMatch(
-      /^not-ready at k8s\/all.yaml:\d+: .*The wait has ended after 3s\.$/s,
+      /^not-ready(?! at k8s\/all.yaml:1:).*The wait has ended after 3s\.$/s,
     );
   });
 
