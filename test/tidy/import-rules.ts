@@ -192,7 +192,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
     'platform',
   ],
   'tools/project/apply': ['tools/kubectl', 'why', 'kubernetes/api', 'kubernetes/client', 'platform'],
-  'tools/project/logs': ['formats/messages', 'kubernetes/api', 'kubernetes/client', 'platform'],
+  'tools/project/logs': ['formats/messages', 'kubernetes/api', 'kubernetes/client', 'platform', 'why'],
   'tools/remote': ['tools/shared', 'platform'],
   'tools/shared': ['formats/messages', 'platform'],
   'tools/why': [
