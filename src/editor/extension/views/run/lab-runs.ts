@@ -21,17 +21,22 @@ interface WantedRun {
   readonly isManual: boolean;
 }
 
-/** The runs of a window, one at a time. They share a terminal, a thread and the marks in Problems. */
+/** The runs of a window, one at a time. They share a terminal and a thread. */
 export class LabRuns implements Disposable {
   private readonly tools: LabRunTools;
   private readonly disposables = new DisposableStore();
   private readonly terminal: RunTerminal;
   private readonly runner: WarmRunner;
-  private readonly problems = this.disposables.add(vscode.languages.createDiagnosticCollection('drydock-run'));
+  /** By the project's folder. */
+  private readonly problems = new Map<string, vscode.DiagnosticCollection>();
   /** By the project's folder. */
   private readonly wanted = new Map<string, WantedRun>();
-  private readonly repeated = this.disposables.add(repeatRuns(({ outdated }) => this.runAllWanted(outdated)));
+  private readonly repeated = this.disposables.add(repeatRuns(() => this.runAllWanted()));
   private current: AbortController | undefined;
+  /** Only another run of its own folder ends the present run's wait. */
+  private waiting: { readonly root: string; readonly outdated: AbortController } | undefined;
+  /** The folders whose manual run has given way to another, so the user still waits for an outcome. */
+  private readonly awaited = new Set<string>();
   private onSave: RunOnSave | undefined;
   /** The window's last run, if it has succeeded. */
   private ready: RunRequest | undefined;
@@ -89,24 +94,33 @@ export class LabRuns implements Disposable {
     const { root } = run.request;
     if (run.isManual || !this.wanted.has(root)) this.wanted.set(root, run);
     if (run.isManual) this.terminal.show(true);
+    if (this.waiting?.root === root) this.waiting.outdated.abort();
     return this.repeated.trigger();
   }
 
-  private async runAllWanted(outdated: AbortSignal): Promise<void> {
-    const runs = [...this.wanted.values()];
-    this.wanted.clear();
-    for (const run of runs) await this.runAndShow(run, outdated).catch(this.tools.complain);
+  private async runAllWanted(): Promise<void> {
+    for (const root of [...this.wanted.keys()]) {
+      const run = this.wanted.get(root);
+      this.wanted.delete(root);
+      const outdated = new AbortController();
+      this.waiting = { root, outdated };
+      if (run !== undefined) await this.runAndShow(run, outdated.signal).catch(this.tools.complain);
+    }
   }
 
   private async runAndShow({ request, isManual }: WantedRun, outdated: AbortSignal): Promise<void> {
-    const { tools, terminal, runner, problems } = this;
+    const { tools, terminal, runner } = this;
     const { root } = request;
     const onSave = this.onSave?.root === root ? this.onSave : undefined;
+    const isAwaited = this.awaited.delete(root) || isManual;
     if (tools.lessonMode.isOn || (!isManual && (onSave === undefined || onSave.isPaused))) return;
-    const notifiesOfFailure = isManual || onSave?.hasFailed !== true;
+    const notifiesOfFailure = isAwaited || onSave?.hasFailed !== true;
 
     const stopping = new AbortController();
     this.current = stopping;
+    const problems =
+      this.problems.get(root) ?? this.disposables.add(vscode.languages.createDiagnosticCollection('drydock-run'));
+    this.problems.set(root, problems);
     problems.clear();
     if (notifiesOfFailure) hideErrorToasts();
     onSave?.beginRun();
@@ -115,11 +129,24 @@ export class LabRuns implements Disposable {
     this.current = undefined;
     this.ready = result.outcome.type === 'ready' ? request : undefined;
     if (result.outcome.type === 'cancelled') {
-      if (outdated.aborted && !stopping.signal.aborted) return; // the next run follows at once
+      if (outdated.aborted && !stopping.signal.aborted) {
+        if (isAwaited) this.awaited.add(root);
+        return; // the next run follows
+      }
       if (onSave === this.onSave && onSave?.hasRun === false) this.stopOnSave();
     }
 
+    // A failure after a save must not open its file while the user types.
+    const isLoud = isManual || (isAwaited && result.outcome.type === 'ready');
     const offersRunOnSave = this.onSave?.root !== root;
-    await showOutcome(result, { tools, request, terminal, problems, isManual, notifiesOfFailure, offersRunOnSave });
+    await showOutcome(result, {
+      tools,
+      request,
+      terminal,
+      problems,
+      isManual: isLoud,
+      notifiesOfFailure,
+      offersRunOnSave,
+    });
   }
 }

@@ -213,6 +213,20 @@ describe('Run in the Lab', () => {
     expect([shown.marks, shown.terminalCount, window.thread.started]).toEqual([[], 1, 1]);
   });
 
+  it('shows the outcome of each folder, and keeps its mark', async () => {
+    const window = openWindow();
+    const other = Uri.file(path.resolve('/other'));
+    Object.assign(workspace, { workspaceFolders: [{ uri: Uri.file(root) }, { uri: other }] });
+    await window.begin();
+    void window.runs.run(other);
+    await settle();
+    expect(window.thread.sent.map(({ type }) => type)).toEqual(['run']);
+    await window.end(failed);
+    await window.end(ready);
+    expect(shown.toasts.map(({ text }) => text.split('.')[0])).toEqual(['The run has failed', 'other is ready']);
+    expect(shown.marks).toHaveLength(1);
+  });
+
   it('shows only the last of several failures', async () => {
     const window = openWindow();
     for (const reason of ['first', 'second']) {
@@ -407,6 +421,19 @@ describe('Run on Save', () => {
     await window.end(ready);
     await settle(1000);
     expect(window.requests()).toHaveLength(3);
+  });
+
+  it('notifies of the end of a manual run that saves have taken over', async () => {
+    const window = await turnedOn();
+    await window.begin();
+    for (let count = 0; count < 2; count++) {
+      await save('api/server.js');
+      await window.end({ type: 'cancelled' });
+    }
+    await window.end(ready);
+    await save('api/server.js');
+    await window.end(ready);
+    expect(shown.toasts).toMatchObject([{ text: 'board is ready. http://localhost:8080/' }]);
   });
 
   it('does not run again for the saves that Run itself has made', async () => {

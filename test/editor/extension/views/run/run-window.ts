@@ -79,12 +79,20 @@ export const fakeVsCode = {
     },
   },
   languages: {
-    createDiagnosticCollection: () => ({
-      set: (uri: fake.Uri, marks: Diagnostic[]) =>
-        shown.marks.push(...marks.map(({ text }) => `${fake.workspace.asRelativePath(uri)}:${text}`)),
-      clear: () => shown.marks.splice(0),
-      dispose: () => undefined,
-    }),
+    createDiagnosticCollection() {
+      const own: string[] = [];
+      return {
+        set(uri: fake.Uri, marks: Diagnostic[]) {
+          const added = marks.map(({ text }) => `${fake.workspace.asRelativePath(uri)}:${text}`);
+          own.push(...added);
+          shown.marks.push(...added);
+        },
+        clear() {
+          for (const mark of own.splice(0)) shown.marks.splice(shown.marks.indexOf(mark), 1);
+        },
+        dispose: () => undefined,
+      };
+    },
   },
   window: {
     ...fake.window,
