@@ -4,7 +4,6 @@ import { createDeferred, type Deferred, type Disposable } from '../../../base/in
 export interface RepeatedRuns extends Disposable {
   /** Starts a run, or else one more after the present one. Settles as that run does, or at once after disposal. */
   trigger(): Promise<void>;
-  readonly isRunning: boolean;
 }
 
 /**
@@ -38,9 +37,6 @@ export function repeatRuns(run: (signals: Record<'signal' | 'outdated', AbortSig
       if (outdated === undefined) void runAll();
       else outdated.abort();
       return promise;
-    },
-    get isRunning() {
-      return outdated !== undefined;
     },
     dispose: () => disposed.abort(),
   };

@@ -23,7 +23,8 @@ it('runs exactly once more after any number of triggers, also after a failure', 
   started[1]?.end.resolve();
   await Promise.all(later);
   expect(started.map(({ outdated }) => outdated.aborted)).toEqual([true, false]);
-  expect(runs.isRunning).toBe(false);
+  void runs.trigger();
+  expect(started).toHaveLength(3);
 });
 
 it('aborts the present run at its disposal, and starts no other', async () => {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Emitter, inEnglish } from '../../../../src/base/index.ts';
 import { runCommand } from '../../../../src/tools/project/run/index.ts';
-import { createNodeMachine } from '../../../../src/tools/shared/index.ts';
+import { createNodeMachine, type Machine } from '../../../../src/tools/shared/index.ts';
 import { startLabInProcess } from '../../../support/in-process-lab.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
@@ -65,7 +65,23 @@ function watch(
     },
   };
   const environment = { HOME: home, DRYDOCK_KUBECONFIG: kubeconfig };
-  const machine = { ...real, environment, homeFolder: home, output, errors: output, onInterrupt: interrupts.event };
+  const network = { isDown: false };
+  const connect: Machine['connect'] = (server) => {
+    const client = real.connect(server);
+    return {
+      ...client,
+      send: (request) => (network.isDown ? Promise.reject(new Error('down')) : client.send(request)),
+    };
+  };
+  const machine = {
+    ...real,
+    connect,
+    environment,
+    homeFolder: home,
+    output,
+    errors: output,
+    onInterrupt: interrupts.event,
+  };
   async function* chunks(): AsyncIterable<Uint8Array> {
     yield Buffer.from(user?.types ?? '');
   }
@@ -79,6 +95,7 @@ function watch(
   onTestFinished(async () => void (await stop()));
   return {
     folder,
+    network,
     write,
     ended,
     stop,
@@ -133,6 +150,17 @@ it('makes one more run for all saves during a run', async () => {
   await shows(/has changed[\s\S]*has changed[\s\S]*Watching for changes/);
   await shows(/says last/);
   expect(count('web.yaml has changed')).toBe(2);
+});
+
+it('runs a save that was made while the lab was down, once it is back', async () => {
+  const { write, shows, count, network } = watch('down', { 'k8s/web.yaml': app('web', 'one') });
+  await shows(/Watching for changes/);
+  network.isDown = true;
+  write('k8s/web.yaml', app('web', 'two'));
+  await shows(/error: [\s\S]*Watching for changes/);
+  network.isDown = false;
+  await shows(/says two/);
+  expect(count('error: ')).toBe(1);
 });
 
 it('ends with code 2 at a question that it can’t ask, or without anything to watch', async () => {

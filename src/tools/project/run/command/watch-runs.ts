@@ -26,6 +26,8 @@ export interface WatchConsole {
 
 /** One save is several events, such as a truncation and a write. */
 const saveMs = 3;
+/** Between attempts to reach a lab that is down. */
+const reconnectMs = 1000;
 
 /**
  * Runs a project again at each change of its inputs, and prints its logs, until the signal aborts. It ends earlier,
@@ -54,6 +56,8 @@ class RunWatch {
   /** The newest change that no run has begun with. An editor's temporary file comes before the saved one. */
   private changed: string | undefined;
   private saveTimer: Disposable | undefined;
+  /** Aborts when the next run begins. */
+  private superseded = new AbortController();
   /** Logs wait for it, because they would bury the question. */
   private answered: Promise<unknown> = Promise.resolve();
 
@@ -90,6 +94,8 @@ class RunWatch {
     const { clock, files } = this.host.machine;
     const { printer, answerer } = this.terminal;
     const startMs = clock.nowMs();
+    this.superseded.abort();
+    this.superseded = new AbortController();
     this.saveTimer?.dispose(); // this run reads that change too
     this.saveTimer = undefined;
     if (this.changed !== undefined) {
@@ -120,10 +126,28 @@ class RunWatch {
     if (!isWriting) await this.watchInputs([...this.inputs, ...inputs], startMs);
     if (signals.signal.aborted || (outcome.type === 'cancelled' && signals.outdated.aborted)) return;
 
+    if (outcome.type === 'failed' && outcome.isUntried && !(await this.isLabUp()))
+      this.runWhenLabIsBack(AbortSignal.any([signals.signal, this.superseded.signal])).catch(this.ended.reject);
     await printer.outcome(outcome);
     if (this.inputs.length === 0 || (outcome.type === 'cancelled' && !answerer.canAsk)) this.ended.resolve(outcome);
     else if (!signals.outdated.aborted)
       printer.event({ type: 'note', text: message('Watching for changes. Press Ctrl-C to stop.') });
+  }
+
+  private async runWhenLabIsBack(signal: AbortSignal): Promise<void> {
+    do await this.host.machine.clock.sleep(reconnectMs, signal);
+    while (!signal.aborted && !(await this.isLabUp()));
+    if (!signal.aborted) await this.runs.trigger();
+  }
+
+  private isLabUp(): Promise<boolean> {
+    return this.host
+      .connect()
+      .then((lab) => lab.kubectl('', () => undefined).api.text('GET', '/readyz'))
+      .then(
+        () => true,
+        () => false,
+      );
   }
 
   private watchInputs(inputs: readonly string[], readMs: number): Promise<void> {
