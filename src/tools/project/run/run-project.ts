@@ -6,7 +6,7 @@ import { isWorkloadKind } from '../logs/index.ts';
 import { chooseSources } from './choose-sources.ts';
 import { openSession } from './lab-session.ts';
 import { createQuestioner } from './plan/ask-about-plan.ts';
-import { rememberFinishedJobs } from './plan/finished-jobs.ts';
+import { rememberJobs } from './plan/finished-jobs.ts';
 import { type LiveObjects, readLiveObjects } from './plan/live-objects.ts';
 import { planRun, type RunPlan } from './plan/plan-run.ts';
 import { renderParts } from './plan/render-parts.ts';
@@ -95,8 +95,7 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   }
   if (!written.hasChanged) run.onEvent({ type: 'note', text: message('Nothing has changed.') });
   try {
-    const states = await awaitApp(run, plan, written);
-    await rememberFinishedJobs(run, plan.items, jobMemory);
+    const states = await awaitApp(run, plan, written).finally(() => rememberJobs(run, plan, written.lastSeen));
     const warnings = [...describePlaceholders(states), ...(await awaitPorts(run, plan, states))];
     return { type: 'ready', hasChanged: written.hasChanged, addresses: await findAddresses(run, plan), warnings };
   } finally {

@@ -294,6 +294,66 @@ describe.concurrent('a Job', () => {
     edit('k8s/all.yaml', 'sleep 1', 'sleep 2');
     expect((await run(['k8s'])).writes.at(-1)).toBe('POST ttl/jobs');
   });
+
+  const fleeting = (script: string, seconds = 0): string =>
+    job('seed', script, { spec: `ttlSecondsAfterFinished: ${seconds}` });
+  const interrupted = { outdated: AbortSignal.abort() };
+  const gone = 'kubectl wait --for=delete job/seed';
+
+  it('stays done although the rest of the app has not become ready', async () => {
+    const { run, edit, tool } = createProject('ttlbroken', {
+      'k8s/all.yaml': documents(fleeting('true'), deployment('api', 'nginx:nope')),
+    });
+    expect((await run(['k8s'])).end).toMatch(/^not-ready/);
+    await tool(gone);
+    edit('k8s/all.yaml', ':nope', '');
+    const { end, writes } = await run(['k8s']);
+    expect([end, writes]).toEqual(['ready', expect.not.arrayContaining(['POST ttlbroken/jobs'])]);
+  });
+
+  it.each([
+    ['done', 'sleep 1', false],
+    ['failed', 'sleep 1; exit 1', true],
+  ])('that is %s after an interrupted run', async (name, script, runsAgain) => {
+    const { run, tool } = createProject(`ttl${name}`, { 'k8s/all.yaml': fleeting(script) });
+    await run(['k8s'], [], interrupted);
+    await tool(gone);
+    expect((await run(['k8s'], [], interrupted)).writes.includes(`POST ttl${name}/jobs`)).toBe(runsAgain);
+  });
+
+  it('is not repeated if nothing tells how it has ended', async () => {
+    const { run, tool } = createProject('ttlunknown', { 'k8s/all.yaml': fleeting('sleep 1') });
+    await run(['k8s'], [], interrupted);
+    await tool(gone);
+    await tool('kubectl delete events --all');
+    expect(await run(['k8s'])).toMatchObject({
+      end: 'unchanged',
+      notes: [expect.stringContaining('its result is unknown'), 'Nothing has changed.'],
+    });
+  });
+
+  it('that has failed runs again after its TTL, and always ends with a cause', async () => {
+    const { run, tool } = createProject('ttlcause', { 'k8s/all.yaml': fleeting('exit 1') });
+    for (let count = 0; count < 3; count++) {
+      const { end, writes } = await run(['k8s']);
+      expect([end, writes.at(-1)]).toEqual([expect.stringMatching(/^not-ready(?!.*No cause)/), 'POST ttlcause/jobs']);
+      await tool(gone);
+    }
+  });
+
+  it('or a pod with a generated name is created once, and the next run waits for it', async () => {
+    const pod =
+      'apiVersion: v1\nkind: Pod\nmetadata: { generateName: p- }\nspec: { containers: [{ name: main, image: nginx }] }\n';
+    const generated = job('x', 'sleep 3').replace('name: x', 'generateName: x-');
+    const { run, tool } = createProject('unnamed', {
+      'k8s/all.yaml': documents(pod, generated, generated.replace('sleep 3', 'true')),
+    });
+    await run(['k8s'], [], interrupted);
+    expect((await run(['k8s'])).end).toBe('unchanged');
+    expect(await tool('kubectl get jobs -o jsonpath={..succeeded}')).toBe('1 1');
+    await tool('kubectl delete pods --all --now');
+    expect((await run(['k8s'])).writes.at(-1)).toBe('POST unnamed/pods');
+  });
 });
 
 describe.concurrent('replicas', () => {

@@ -1,10 +1,10 @@
 import { fieldsOf, jsonEqual, message } from '../../../../base/index.ts';
-import { refKey, StatusError } from '../../../../kubernetes/api/index.ts';
+import { type KubernetesObject, refKey, StatusError } from '../../../../kubernetes/api/index.ts';
 import { addOnOfKind, type ApplyPlan, planApply, type Step, titleOfRef } from '../../apply/index.ts';
 import type { PreparedRelease } from '../../release/prepare-release.ts';
 import { isUnchanged, refusalOfRelease } from '../../release/release-concerns.ts';
 import { describeError, failRun, type Run } from '../run.ts';
-import { findFinishedJobs, type JobMemory } from './finished-jobs.ts';
+import { findStartedJobs, type JobMemory } from './finished-jobs.ts';
 import { findLeftovers, type Leftovers } from './leftovers.ts';
 import { isSettled, type LiveObjects, noteSettled } from './live-objects.ts';
 import { failForRefusals, placeOfItem } from './refusals.ts';
@@ -25,6 +25,9 @@ export interface RunPlan {
   /** Changing objects whose earlier definitions are dropped. */
   readonly duplicates: readonly RunItem[];
   readonly leftovers: Leftovers;
+  /** What an earlier run has started and this one leaves out, with the object if it has a generated name and is left. */
+  readonly earlier: ReadonlyMap<RunItem, KubernetesObject | undefined>;
+  readonly jobMemory: JobMemory;
 }
 
 /** Plans all parts as one set. It only reads and sends dry runs. Ends the run if the plan can't be written whole. */
@@ -51,12 +54,12 @@ export async function planRun(
   for (const key of run.host.settled.keys()) if (!keys.has(key)) run.host.settled.delete(key);
 
   // An upgrade creates all objects of its release.
-  const finished = await findFinishedJobs(
+  const earlier = await findStartedJobs(
     run,
     items.filter(({ part }) => releases.get(part)?.isSame !== false),
     jobMemory,
   );
-  const wanted = items.filter((item) => !finished.has(item));
+  const wanted = items.filter((item) => !earlier.has(item));
   const [apply, leftovers] = await Promise.all([
     planChanges(run, wanted, releases),
     findLeftovers(run, parts, items, await live.records),
@@ -68,7 +71,7 @@ export async function planRun(
     (part) => releases.get(part)?.isSame === false || changing.some((item) => item.part === part),
   );
   const duplicates = changing.filter((item) => overriding.has(item));
-  return { parts, items, apply, releases, changed: new Set(changed), duplicates, leftovers };
+  return { parts, items, apply, releases, changed: new Set(changed), duplicates, leftovers, earlier, jobMemory };
 }
 
 /** Keeps the last definition of each object. `overriding` are those that differ from an earlier one. */

@@ -1,15 +1,22 @@
 import { message } from '../../../../base/index.ts';
-import { type KubernetesObject, type ObjectRef, type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import {
+  controllerRevisions,
+  type KubernetesObject,
+  type ObjectRef,
+  type Pod,
+  resourceRefs,
+} from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
 import { startDeadline } from '../../../../platform/index.ts';
 import { titleOfRef } from '../../apply/index.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import type { Part } from '../plan/part.ts';
 import type { RunItem } from '../plan/run-items.ts';
-import { cancelRun, type Run } from '../run.ts';
+import { cancelRun, joinLines, type Run } from '../run.ts';
 import { waitCommand } from '../write/commands.ts';
 import { AppWatch } from './app-watch.ts';
 import { Diagnosis } from './diagnosis.ts';
+import { describeHold, holdFields, notesAboutPods } from './old-pods.ts';
 import { describePlaceholders } from './placeholders.ts';
 import { awaitedKinds, stateOfWorkload, type WorkloadState } from './workload-state.ts';
 
@@ -20,6 +27,8 @@ export interface WrittenRun {
   readonly startMs: number;
   /** The written objects, as they were just afterwards. */
   readonly objects: Map<RunItem, KubernetesObject>;
+  /** The workloads, as the wait has last seen them. */
+  readonly lastSeen: Map<RunItem, KubernetesObject>;
 }
 
 /** A workload that a run waits for. */
@@ -57,10 +66,12 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
   const announced = new Set<Target>();
   const startedAtMs = new Map<string, number>();
   let states: readonly WorkloadState[] = [];
+  for (const text of notesAboutPods(plan.items, written.objects)) run.onEvent({ type: 'note', text });
   try {
     for (;;) {
       states = targets.map((target) => observe(target, watch, diagnosis));
       for (const [at, target] of targets.entries()) {
+        if (states[at]?.live) written.lastSeen.set(target.item, states[at].live);
         if (
           announced.has(target) ||
           !(written.objects.has(target.item) || (states[at]?.uids.length && states[at].phase !== 'ready'))
@@ -76,7 +87,10 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
 
       const open = states.filter(({ phase }) => phase !== 'ready');
       const unsteadyMs = Math.max(0, ...states.map((state) => remainingMsOf(run, state, startedAtMs)));
-      if (open.length === 0 && unsteadyMs === 0) return states;
+      if (open.length === 0 && unsteadyMs === 0) {
+        await endIfHeld(states, diagnosis);
+        return states;
+      }
       if (stop.aborted) cancelRun();
       if (open.length > 0 && (await diagnosis.check(open, deadline.hasPassed ? timeoutMs : undefined)))
         await refreshUnseen(run, targets, states, diagnosis);
@@ -91,11 +105,20 @@ export async function awaitApp(run: Run, plan: RunPlan, written: WrittenRun): Pr
   }
 }
 
+/** Ready pods are no success if they run the old code. */
+async function endIfHeld(states: readonly WorkloadState[], diagnosis: Diagnosis): Promise<void> {
+  const [first, ...others] = states.flatMap(({ ref, held }) =>
+    held ? { ref, held, text: describeHold(ref, held) } : [],
+  );
+  if (first === undefined) return;
+  await diagnosis.endAt(first.ref, joinLines(first.text, ...others.map(({ text }) => text)), holdFields[first.held.by]);
+}
+
 /** Runs Helm, which waits for the hooks of a part. If one of them can't succeed, it stops Helm and ends the run. */
 export async function watchHooks(
   run: Run,
   plan: RunPlan,
-  written: Omit<WrittenRun, 'hasChanged'>,
+  written: Pick<WrittenRun, 'objects' | 'startMs'>,
   part: Part,
   write: (signal: AbortSignal) => Promise<void>,
 ): Promise<void> {
@@ -141,11 +164,11 @@ export async function watchHooks(
   return writing;
 }
 
-function targetsOf({ items }: RunPlan, { objects }: Pick<WrittenRun, 'objects'>): readonly Target[] {
+function targetsOf({ items, earlier }: RunPlan, { objects }: Pick<WrittenRun, 'objects'>): readonly Target[] {
   return items
     .filter(({ ref }) => awaitedKinds.get(ref.kind) === ref.apiVersion)
     .map((item) => {
-      const least = objects.get(item) ?? item.live;
+      const least = objects.get(item) ?? item.live ?? earlier.get(item);
       return {
         item,
         ref: { ...item.ref, name: least?.metadata.name ?? item.ref.name },
@@ -163,7 +186,8 @@ function observe(target: Target, watch: AppWatch, diagnosis: Diagnosis): Workloa
     (seen?.metadata.uid === least.metadata.uid && (seen.metadata.generation ?? 0) >= (least.metadata.generation ?? 0));
   const pods = watch.list(resourceRefs.Pod, ref.namespace);
   const replicaSets = ref.kind === 'Deployment' ? watch.list(resourceRefs.ReplicaSet, ref.namespace) : [];
-  const state = stateOfWorkload(ref, isCurrent && watch.hasSynced ? seen : undefined, { pods, replicaSets });
+  const revisions = ref.kind === 'DaemonSet' ? watch.list(controllerRevisions, ref.namespace) : [];
+  const state = stateOfWorkload(ref, isCurrent && watch.hasSynced ? seen : undefined, { pods, replicaSets, revisions });
 
   if (state.phase === 'ready' && target.isComing) diagnosis.noteProgress(ref);
   if (state.uids.length > 0) target.isComing = state.phase !== 'ready';

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../../../formats/index.ts';
 import { type Message, message } from '../../../../base/index.ts';
 import { isSameObject } from '../../../../formats/messages/index.ts';
-import { type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { type Job, jobCondition, type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { blamedFieldOf, blamesNoField, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
 import {
   createSnapshot,
@@ -37,6 +37,8 @@ export class Diagnosis {
   /** When each reason was first given. */
   private firstSeenMs = new Map<string, number>();
   private readonly told = new Set<string>();
+  /** By workload: its last reason. */
+  private readonly lastReasons = new Map<string, Reason>();
   private troubles = '';
   private pauseMs = pauseMsMin;
   private lookedAtMs: number;
@@ -91,6 +93,7 @@ export class Diagnosis {
     const likely = blames.find(({ reason }) => reason !== undefined) ?? blames[0];
     if (passedMs !== undefined && likely !== undefined)
       await this.endWith(likely, message('The wait has ended after {0}.', formatDuration(passedMs)));
+    for (const { state, reason } of blames) if (reason) this.lastReasons.set(refKey(state.ref), reason);
     for (const blame of blames) this.tell(blame);
     return true;
   }
@@ -104,6 +107,13 @@ export class Diagnosis {
     // Without its origin, the reason is still true.
     const origin = await finding?.catch(() => undefined);
     const place = origin?.places[0] ?? (item && (await placeOfItem(item, blamed?.field)));
+    throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place });
+  }
+
+  /** Ends the run at a field of a workload. */
+  async endAt(ref: ObjectRef, cause: Message, field: readonly string[]): Promise<never> {
+    const item = this.plan.items.find((each) => isSameObject(each.ref, ref));
+    const place = item && (await placeOfItem(item, field));
     throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place });
   }
 
@@ -137,20 +147,28 @@ export class Diagnosis {
     }
   }
 
-  private endWith({ state: { ref, phase }, reason }: Blame, ending?: Message): Promise<never> {
+  private endWith({ state: { ref, phase, live }, reason: present }: Blame, ending?: Message): Promise<never> {
+    // A TTL may delete a failed Job and its pods before *Why?* has read them.
+    const reason = present ?? (phase === 'failed' ? this.lastReasons.get(refKey(ref)) : undefined);
+    const failure = ref.kind === 'Job' && live ? jobCondition(live as Job, 'Failed') : undefined;
     if (this.isHidden(ref))
       throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause: hiddenCauseMessage });
     const isOldJob =
       ref.kind === 'Job' &&
       phase === 'failed' &&
-      !this.plan.apply.steps.some(({ item }) => isSameObject(item.ref, ref));
+      this.plan.items.some(
+        (item) => isSameObject(item.ref, ref) && !this.plan.apply.steps.some((step) => step.item === item),
+      );
     const rerun = isOldJob
       ? message(
           'The Job has not changed, so it has not run again. To repeat it, delete it first: {0}',
           deleteCommand(ref).join(' '),
         )
       : undefined;
-    const own = reason === undefined ? message('No cause is known.') : describeReason(reason);
+    const unexplained = failure
+      ? message('{0}: {1}', failure.reason ?? '', failure.message ?? '')
+      : message('No cause is known.');
+    const own = reason === undefined ? unexplained : describeReason(reason);
     return this.end(ref, joinLines(own, rerun, ending), reason);
   }
 

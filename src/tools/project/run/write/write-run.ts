@@ -7,6 +7,7 @@ import { createNamespace } from '../../apply/send/index.ts';
 import type { PreparedRelease } from '../../release/prepare-release.ts';
 import { keepRelease, writeRelease } from '../../release/write-release.ts';
 import { missingNamespacesOf } from '../plan/ask-about-plan.ts';
+import { rememberJobs } from '../plan/finished-jobs.ts';
 import { noteSettled } from '../plan/live-objects.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import { placeOfItem } from '../plan/refusals.ts';
@@ -56,10 +57,10 @@ export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
     }
     await deleteObjects(run, plan.leftovers.offered);
   } finally {
-    await recordSources(run, plan, begun, writing.objects);
+    await Promise.all([recordSources(run, plan, begun, writing.objects), rememberJobs(run, plan, writing.objects)]);
   }
   const { objects, startMs } = writing;
-  return { hasChanged: plan.changed.size + plan.leftovers.offered.length > 0, objects, startMs };
+  return { hasChanged: plan.changed.size + plan.leftovers.offered.length > 0, objects, startMs, lastSeen: new Map() };
 }
 
 async function provideMissing({ lab, onEvent }: Run, plan: RunPlan): Promise<void> {
