@@ -321,10 +321,11 @@ describe.concurrent('a Job', () => {
     expect((await run(['k8s'], [], interrupted)).writes.includes(`POST ttl${name}/jobs`)).toBe(runsAgain);
   });
 
-  it('is not repeated if nothing tells how it has ended', async () => {
+  it('is not repeated if nothing tells how it has ended', async ({ expect }) => {
     const { run, tool } = createProject('ttlunknown', { 'k8s/all.yaml': fleeting('sleep 1') });
     await run(['k8s'], [], interrupted);
     await tool(gone);
+    await expect.poll(() => tool('kubectl get events'), { timeout: 50_000 }).toContain('Job completed');
     await tool('kubectl delete events --all');
     expect(await run(['k8s'])).toMatchObject({
       end: 'unchanged',

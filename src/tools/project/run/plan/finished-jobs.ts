@@ -33,6 +33,8 @@ interface StartedJob {
 
 const topic = 'jobs';
 const jobsMax = 100;
+/** Events are written in the background, so the last one of a Job may come after its deletion. */
+const eventDelayMs = 1000;
 
 /** The items that an earlier run has started as they are now, and that must not start again. Each with its object, if that is left. */
 export async function findStartedJobs(
@@ -55,13 +57,17 @@ export async function findStartedJobs(
 }
 
 /** For a Job that is gone. If no run has seen its end, its events tell, as long as they last. */
-async function isDone({ lab, onEvent }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
+async function isDone({ lab, onEvent, signal }: Run, { ref }: RunItem, job: StartedJob): Promise<boolean> {
   if (ref.kind === 'Pod' || job.goneAtMs > lab.kubectl.api.nowMs()) return false;
   if (job.hasSucceeded) return true;
-  const { items: events } = await lab.client
-    .resource(resourceRefs.Event)
-    .list({ namespace: ref.namespace ?? '', fieldSelector: `involvedObject.uid=${job.uid}` });
-  if (events.length > 0) return events.some(({ reason }) => reason === 'Completed');
+  const readReasons = async (): Promise<readonly unknown[]> => {
+    const query = { namespace: ref.namespace ?? '', fieldSelector: `involvedObject.uid=${job.uid}` };
+    return (await lab.client.resource(resourceRefs.Event).list(query)).items.map(({ reason }) => reason);
+  };
+  if ((await readReasons()).includes('Completed')) return true;
+  await lab.clock.sleep(eventDelayMs, signal);
+  const reasons = await readReasons();
+  if (reasons.length > 0) return reasons.includes('Completed');
   const text = message(
     '{0} has been started before, and its result is unknown. It runs again only when you change its spec.',
     titleOfRef({ ...ref, name: job.name }),
