@@ -39,6 +39,7 @@ describe.concurrent('a run', () => {
       'api/page': 'one',
       'k8s/all.yaml': documents(
         unprobed(deployment('api', 'shop-api')),
+        unprobed(deployment('db', 'mongo')),
         service('api').replace('{ port: 80 }', '{ name: a, port: 80 }, { name: b, port: 81 }'),
       ),
     });
@@ -47,7 +48,7 @@ describe.concurrent('a run', () => {
     expect((await shell('kubectl -n silent exec deployment/api -- ls /tmp/late'.split(' '))).output).toBe(
       '/tmp/late\n',
     );
-    expect(output).toContain('Waiting until Deployment api listens on port 80, 81');
+    expect(output).toMatch(/only a placeholder[\s\S]*Waiting until Deployment api listens on port 80, 81/);
     expect(output).toContain('Service api sends requests to port 81, where Deployment api does not');
     expect(output).not.toContain('to port 80');
   });

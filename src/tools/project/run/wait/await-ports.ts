@@ -14,6 +14,7 @@ import { titleOfRef } from '../../apply/index.ts';
 import type { RunPlan } from '../plan/plan-run.ts';
 import { cancelRun, type Run } from '../run.ts';
 import { timeoutOf } from './await-app.ts';
+import { describePlaceholders } from './placeholders.ts';
 import type { WorkloadState } from './workload-state.ts';
 
 /** The ports of a workload to which a Service sends requests. */
@@ -43,6 +44,7 @@ export async function awaitPorts(
   const stop = AbortSignal.any([signal, outdated]);
   const beginMs = lab.clock.elapsedMs();
   const warnings: Message[] = [];
+  const untold = [...describePlaceholders(states)];
   for (const { service, workload, pods, ports } of states.flatMap((state) => backendsOf(plan, state))) {
     const startsMs = pods.flatMap(({ status }) =>
       (status?.containerStatuses ?? []).map(({ state }) => Date.parse(state?.running?.startedAt ?? '') || 0),
@@ -54,11 +56,14 @@ export async function awaitPorts(
       lab.clock.elapsedMs() - beginMs >= (timeoutOf(run) || Infinity);
 
     let open = await readOpenPorts(run, pods);
-    if (open !== undefined && !isOver(open))
+    if (open !== undefined && !isOver(open)) {
+      // The program may be waiting for one of them.
+      for (const text of untold.splice(0)) run.onEvent({ type: 'note', text });
       run.onEvent({
         type: 'step',
         title: message('Waiting until {0} listens on port {1}', titleOfRef(workload), ports.join(', ')),
       });
+    }
     for (; open !== undefined && !isOver(open); open = await readOpenPorts(run, pods)) {
       await lab.clock.sleep(pollMs, stop);
       if (stop.aborted) cancelRun();
