@@ -105,7 +105,13 @@ function waitsForName(symptom: Reason, lookup: Reason): boolean {
   );
 }
 
-function inPlaceOf<R extends Reason>({ object, alike, health, sentence }: R, lookup: R): R {
+function inPlaceOf<R extends Reason>({ object, alike, health, sentence, more }: R, lookup: R): R {
   const { advice: _, alike: __, affects: ___, facts = [], ...rest } = lookup;
-  return { ...rest, object, ...(alike && { alike }), health, facts: [sentence, ...facts] } as unknown as R;
+  return {
+    ...rest,
+    object,
+    ...(alike && { alike }),
+    health,
+    facts: [sentence, more ?? [], facts].flat(),
+  } as unknown as R;
 }

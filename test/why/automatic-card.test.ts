@@ -26,7 +26,7 @@ it('says that facts are still collected, until a new program has run for a while
   expect(await ask('postgres')).toBeUndefined();
 });
 
-it('gives the card of a failing probe the misspelled host behind it, with its fix', async () => {
+it('gives one card for a failing probe and the misspelled host behind it, with its fix', async () => {
   const script = `echo 'server { return 503; }' > /etc/nginx/conf.d/default.conf; nginx
     while :; do wget -q -T1 -O- $PGHOST:5432; sleep 5; done`;
   await apply(
@@ -37,15 +37,16 @@ it('gives the card of a failing probe the misspelled host behind it, with its fi
       readinessProbe: { httpGet: { port: 80 }, periodSeconds: 5 },
     }),
   );
-  const { object } = await lab.reason('not-ready');
+  await lab.run('sleep 60s'); // until the probe is a problem too
+  const { object } = await lab.reason('name-unknown');
   const options = { t: inEnglish, placeOf: () => undefined, isRunning: () => false, lessons: new Map() };
   const { reasons, problemCount } = toGraphReasons(lab.shown(), options);
 
   expect(problemCount).toBe(1);
-  expect(reasons[0]).toMatchObject({ id: 'not-ready', more: expect.stringContaining('503') });
-  expect(reasons[0]?.facts?.[0]).toContain('“postgers”');
+  expect(reasons[0]).toMatchObject({ id: 'name-unknown', sentence: expect.stringContaining('“postgers”') });
+  expect(reasons[0]?.facts?.join()).toContain('503');
   expect(reasons[0]?.fixes[0]).toBe('Change to postgres');
-  expect(fixOf(lab.shown(), { type: 'fix', reason: 'not-ready', object, fix: 0 }, () => undefined)).toMatchObject({
+  expect(fixOf(lab.shown(), { type: 'fix', reason: 'name-unknown', object, fix: 0 }, () => undefined)).toMatchObject({
     changes: [{ value: 'postgres' }],
   });
 });

@@ -172,7 +172,7 @@ describe.concurrent('drydock run', () => {
 
   it('ends with 1 for a mistake of the project, and with 2 for one of the command line', async () => {
     const { command } = createProject('codes', { 'k8s/all.yaml': `${configMap('a')}dta: {}\n` });
-    expect(await command('k8s')).toMatch(/unknown field "dta".*\nSee k8s\/all.yaml:5\n\[exit 1\]$/);
+    expect(await command('k8s')).toMatch(/unknown field "dta".*\nLocation: k8s\/all.yaml:5\n\[exit 1\]$/);
     expect(await command('k8s --wait')).toBe('error: unknown flag: --wait\n[exit 2]');
     expect(await command('nope')).toBe('error: nope does not exist.\n[exit 2]');
   });

@@ -35,7 +35,7 @@ export function createPrinter(machine: Machine): RunPrinter {
   const print = (stream: Output, lines: readonly Message[]): Promise<void> =>
     write(stream, lines.map((line) => `${linesOf(say(line, stream.t))}\n`).join(''));
   const placeLines = async (place: SourcePlace | undefined): Promise<readonly Message[]> =>
-    place === undefined ? [] : [message('See {0}', `${await showPath(machine, place.file)}:${place.line}`)];
+    place === undefined ? [] : [message('Location: {0}', `${await showPath(machine, place.file)}:${place.line}`)];
 
   return {
     event(event) {

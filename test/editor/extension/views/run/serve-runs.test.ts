@@ -35,8 +35,8 @@ it('cancels a run at its open question, and the same thread then asks once and r
 
   expect([cancelled, first, second].map(({ outcome }) => outcome)).toEqual([
     { type: 'cancelled' },
-    { type: 'ready', hasChanged: true, addresses: [] },
-    { type: 'ready', hasChanged: false, addresses: [] },
+    { type: 'ready', hasChanged: true, addresses: [], warnings: [] },
+    { type: 'ready', hasChanged: false, addresses: [], warnings: [] },
   ]);
   expect(threadCount).toBe(1);
 });
