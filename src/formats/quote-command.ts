@@ -30,7 +30,7 @@ export function commandText(words: readonly string[], platform: string): string 
 }
 
 /** An argument that both take as it is. */
-const readableWord = /^(?:[\p{L}\p{N}_./][\p{L}\p{N}_./:=-]*|-[\w=-]*)$/u;
+const readableWord = /^(?:(?:[\p{L}\p{N}_./]|--\w)[\p{L}\p{N}_./:=-]*|-[\w=-]*)$/u;
 
 /** PowerShell splits a flag such as `-a.b` in two. */
 const plainWord: Readonly<Record<ShellSyntax, RegExp>> = {
