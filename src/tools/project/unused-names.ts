@@ -1,8 +1,8 @@
 import { releaseInSecret } from '../helm/index.ts';
 
 /**
- * All that names an image, a ConfigMap or a Secret, also for a rollback. Owners come first, so that what they create
- * meanwhile is seen too.
+ * The built-in resources that name an image, a ConfigMap or a Secret, also for a rollback. Owners come first, so that
+ * what they create meanwhile is seen too.
  */
 const userResources = [
   ['/apis/batch/v1', ['cronjobs', 'jobs']],
@@ -10,6 +10,15 @@ const userResources = [
   ['/api/v1', ['replicationcontrollers', 'podtemplates', 'serviceaccounts', 'pods']],
   ['/apis/networking.k8s.io/v1', ['ingresses']],
 ] as const;
+
+interface Definition {
+  readonly spec: {
+    readonly group: string;
+    readonly scope: string;
+    readonly names: { readonly plural: string };
+    readonly versions: readonly { readonly name: string; readonly served: boolean }[];
+  };
+}
 
 /**
  * The names that no object and no revision of a release has, in one namespace or in all. Any field counts, since an app
@@ -33,5 +42,14 @@ export async function unusedNames(
     items: Parameters<typeof releaseInSecret>[0][];
   };
   for (const release of items.map(releaseInSecret)) keepNamedIn(JSON.stringify([release?.manifest, release?.hooks]));
+  if (unused.length === 0) return unused;
+
+  const definitions = await read('/apis/apiextensions.k8s.io/v1/customresourcedefinitions?dryRun=All');
+  for (const { spec } of (JSON.parse(definitions) as { items: readonly Definition[] }).items) {
+    const version = spec.versions.find(({ served }) => served);
+    if (version === undefined) continue;
+    const place = spec.scope === 'Namespaced' ? scope : '';
+    keepNamedIn(await read(`/apis/${spec.group}/${version.name}${place}/${spec.names.plural}?dryRun=All`));
+  }
   return unused;
 }
