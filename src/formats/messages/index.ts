@@ -13,23 +13,5 @@ export * from './workflow.ts';
 export * from './project-source.ts';
 export type * from './run.ts';
 export * from './run-answers.ts';
-export type {
-  Finding,
-  FindingCause,
-  FindingFix,
-  ScenarioResult,
-  TrialEvent,
-  TrialRequest,
-  TrialResult,
-} from './trial.ts';
-export type {
-  PodEvent,
-  PodEventType,
-  PodRecord,
-  RequestFailure,
-  RequestRecord,
-  ScenarioKey,
-  ScenarioRecord,
-  TrialTarget,
-  Weakness,
-} from './trial-record.ts';
+export type * from './trial.ts';
+export type * from './trial-record.ts';
