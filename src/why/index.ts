@@ -60,3 +60,5 @@ export type { Mistake } from './mistakes/mistake.ts';
 export { monitorKinds } from './rules/unselected-monitor.ts';
 export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
+export { describeWeakness } from './trial/measurement.ts';
+export { titleOfScenario } from './trial/titles.ts';

@@ -31,7 +31,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   'kubernetes/api': ['formats/template'],
   'kubernetes/cel': ['kubernetes/api'],
   'kubernetes/client': ['kubernetes/api', 'platform'],
-  why: ['kubernetes/api'],
+  why: ['kubernetes/api', 'formats/messages'],
   'why/keeper': ['why', 'kubernetes/api', 'kubernetes/client', 'platform'],
   'control-plane/apiserver': [
     'control-plane/etcd',
