@@ -1,7 +1,7 @@
 import { message } from '../../../../base/index.ts';
 import { type Pod, resourceRefs, StatusError } from '../../../../kubernetes/api/index.ts';
 import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import { setCordon } from '../../cluster/lab/trial-leftovers.ts';
+import { setCordon } from '../../../../tools/project/trial/disruptions/index.ts';
 import { isServing, TrialFailure, type TrialRun } from './trial-run.ts';
 
 /** A budget that refuses so often in a row, while all pods are ready, will never allow an eviction. */

@@ -7,7 +7,7 @@ import { byLesson, type TrialReport } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand } from '../scene/lesson-scene.ts';
 import { chooseCause, isStuck, readReasons, type Suspects } from './trial-cause.ts';
-import { trialLabel } from '../../cluster/lab/trial-leftovers.ts';
+import { trialLabel } from '../../../../tools/project/trial/disruptions/index.ts';
 import { createPodRunner } from '../../cluster/connection/run-command.ts';
 
 export interface TrialOptions {

@@ -1,0 +1,16 @@
+import { fieldsOf, numberOf } from '../../../../base/index.ts';
+import { isPodReady, type KubernetesObject, type Pod } from '../../../../kubernetes/api/index.ts';
+import { readiness } from '../../../helm/index.ts';
+
+/** True if a pod is ready and not terminating. */
+export const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
+
+/** True if a workload has rolled out its template, and has just its ready pods. `pods` includes terminating ones. */
+export const isRolledOut = (kind: string, workload: KubernetesObject, pods: readonly Pod[]): boolean =>
+  pods.length === wantedPodsOf(workload) &&
+  pods.every(isServing) &&
+  readiness({ ...workload, kind }, true).status === 'Current';
+
+/** How many pods a workload asks for. */
+export const wantedPodsOf = (workload: KubernetesObject): number =>
+  numberOf(fieldsOf(workload, 'spec')['replicas'] ?? fieldsOf(workload, 'status')['desiredNumberScheduled']) ?? 1;
