@@ -18,6 +18,7 @@ export * from './disposable.ts';
 export * from './emitter.ts';
 export * from './etcd-door.ts';
 export * from './source-obstacle.ts';
+export * from './trial-endpoint-delay.ts';
 export * from './trust-hold.ts';
 export * from './open-ports.ts';
 export * from './freeze.ts';

@@ -4,6 +4,7 @@ export { checkPort, ComputerPorts, type PortClaim, type PortNeighbours } from '.
 export { DiskReserve, isDiskFull, type Reservation } from './disk-reserve.ts';
 export { pollUntil } from './poll.ts';
 export * from './real/hashes.ts';
+export { createStallFreeClock } from './stall-free-clock.ts';
 export { createSteadyClock } from './steady-clock.ts';
 export { subDisk } from './sub-disk.ts';
 export * from './proxy.ts';

@@ -19,6 +19,7 @@ import {
   type Transport,
 } from '../../kubernetes/client/index.ts';
 import { controllerList, type ControllerNeeds } from './controller-list.ts';
+import type { ControllerContext } from './shared/context.ts';
 
 export type { ControllerContext, StartController } from './shared/context.ts';
 export { swapTaints } from './shared/taints.ts';
@@ -32,7 +33,7 @@ export interface ControllerUser {
   readonly groups: readonly string[];
 }
 
-export interface ControllersOptions extends ControllerNeeds {
+export interface ControllersOptions extends ControllerNeeds, Pick<ControllerContext, 'scheduleEndpointRemoval'> {
   /** Returns a connection to the API server with the identity of user. */
   readonly transportFor: (user: ControllerUser) => Transport;
   /** The controllers work only while this candidate leads in the Lease kube-system/kube-controller-manager. */
@@ -84,7 +85,7 @@ function serviceAccountUser(account: string): ControllerUser {
 
 function runControllers(options: ControllersOptions): Disposable {
   const { clock, random } = options.world;
-  const { onError = () => undefined, metrics = new MetricsRegistry() } = options;
+  const { onError = () => undefined, metrics = new MetricsRegistry(), scheduleEndpointRemoval } = options;
   const disposables = new DisposableStore();
   const informers = disposables.add(
     createInformerFactory({
@@ -104,7 +105,7 @@ function runControllers(options: ControllersOptions): Disposable {
       onError: log,
       metrics: { registry: metrics, name: queueNames[name] ?? name.replaceAll('-', '_') },
     };
-    const tools = { client, informers, recorder, clock, random, metrics, onError: log };
+    const tools = { client, informers, recorder, clock, random, metrics, scheduleEndpointRemoval, onError: log };
     disposables.add(start({ ...tools, runWorkers: (workers) => runWorkers({ ...defaults, ...workers }) }));
   }
   informers.start();

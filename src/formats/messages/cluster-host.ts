@@ -15,6 +15,9 @@ const messages = {
   stopFailed: { message: parseText },
 };
 
+/** The command of cli.js that runs the temporary lab of a trial. It is not for users: it needs the message channel. */
+export const trialLabVerb = 'trial-lab';
+
 /** Asks the cluster host to stop. Closing the channel stops it too, but then it can't report a failure. */
 export const stopRequest = 'stop';
 

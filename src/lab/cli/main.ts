@@ -1,5 +1,5 @@
 import { drydockVersion, messageOf } from '../../base/index.ts';
-import type { ClusterHostMessage } from '../../formats/messages/index.ts';
+import { type ClusterHostMessage, trialLabVerb } from '../../formats/messages/index.ts';
 import { DamagedDataError, NewerDataError } from '../cluster/index.ts';
 import { formatEtcdFiles } from '../../tools/shared/index.ts';
 import { printEtcdVariables } from './etcd-env.ts';
@@ -9,6 +9,8 @@ import { tellWindow } from './tell-window.ts';
 
 const [verb, ...args] = process.argv.slice(2);
 if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOptions(args)));
+else if (verb === trialLabVerb && process.send !== undefined)
+  void orExit(() => runUp({ ...parseUpOptions(['--memory', '--unknown-images=placeholder']), isForTrial: true }));
 else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
 else if (verb === 'files' && !args.includes('--help')) void orExit(printFiles);
 else if (verb === '--version') process.stdout.write(`drydock ${drydockVersion}\n`);

@@ -50,6 +50,8 @@ export interface UpOptions {
   readonly encryptionFile: string | undefined;
   /** A real etcd for the cluster's objects. Undefined: the lab has its own. */
   readonly etcd: EtcdFlags | undefined;
+  /** Set for the temporary lab of a trial. No flag sets it. */
+  readonly isForTrial?: boolean;
 }
 
 interface EtcdFlags {

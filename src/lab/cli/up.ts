@@ -73,6 +73,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       strictInit: options.strictInit,
       untrusted: options.untrusted,
       trust: options.trust,
+      isForTrial: options.isForTrial === true,
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       jq: createJq(),

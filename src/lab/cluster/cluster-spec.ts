@@ -8,7 +8,7 @@ import type {
   UserInfo,
 } from '../../control-plane/apiserver/index.ts';
 import type { ClusterDialer, Transport } from '../../kubernetes/client/index.ts';
-import type { CertificateSigner } from '../../control-plane/controllers/index.ts';
+import type { CertificateSigner, ControllersOptions } from '../../control-plane/controllers/index.ts';
 import type { Store } from '../../control-plane/etcd/index.ts';
 import type { Disk, ComputerPorts, RepoServer } from '../../platform/index.ts';
 import type { MachinesSpec } from './boot-machine.ts';
@@ -39,6 +39,10 @@ export interface ClusterSpec extends MachinesSpec, Pick<ApiServerOptions, 'encry
   readonly docker?: DockerLists;
   /** The ports that the cluster shares with Docker. Default: its own. */
   readonly computerPorts?: ComputerPorts;
+  /** Delays the removal of endpoints. Default: they go at once. */
+  readonly scheduleEndpointRemoval?: ControllersOptions['scheduleEndpointRemoval'];
+  /** After this time, a connection to an address that no pod has fails. Default: as in Linux. */
+  readonly arpTimeoutMs?: number;
   /** Where a port of the computer leads, if Docker or a port-forward has it. */
   readonly localPort?: (port: number) => LocalPort | undefined;
   /** The images that the user has built, pushed or loaded. Default: none. */

@@ -114,8 +114,8 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const { keptTime, catchUp } = await continueTime(components, spec, clock, steadyClock);
   const logs = createClusterLogs(clock, spec.log ?? (() => undefined));
   const clusterCidr = podRangeFor(spec.nodes).cidr;
-  const computerPorts = spec.computerPorts ?? new ComputerPorts(machineWorld);
-  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr, computerPorts }));
+  const { computerPorts = new ComputerPorts(machineWorld), arpTimeoutMs } = spec;
+  const network = components.add(createNetwork({ world, clusterCidr, serviceCidr, computerPorts, arpTimeoutMs }));
   const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools, spec.runtime?.trustHold));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));

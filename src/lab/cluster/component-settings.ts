@@ -52,6 +52,7 @@ export function leadingComponentsOf(spec: ClusterSpec, surroundings: Surrounding
     controllers: {
       rootCertificatePem: spec.authorityPem ?? '',
       loadBalancers,
+      scheduleEndpointRemoval: spec.scheduleEndpointRemoval,
       ...(!spec.emptyMachines && { clusterCidr }),
       isEnabled: (name) => holds.settingsOf('kube-controller-manager')?.isEnabled?.(name) ?? true,
       applications: repoServer && {

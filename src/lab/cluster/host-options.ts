@@ -28,6 +28,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly untrusted?: boolean;
   /** If true, the user trusts what untrusted folders have left in the stored lab or in the snapshot. */
   readonly trust?: boolean;
+  /** Makes it the temporary lab of a trial: see trial-conditions.ts. */
+  readonly isForTrial?: boolean;
   readonly unknownImages: 'error' | 'placeholder';
   readonly preloadPath: string;
   /** The jq of containers. Default: they have none. */

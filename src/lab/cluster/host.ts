@@ -38,6 +38,7 @@ import { AppliedSources } from './applied-sources.ts';
 import { RunAnswers } from './run-answers.ts';
 import { RecentCommands } from './recent-commands.ts';
 import { labFactsOf } from './restore/restore-objects.ts';
+import { createTrialConditions, type TrialConditions } from './trial-conditions.ts';
 import { LabTrustHold } from './trust-hold.ts';
 import { version } from './version.ts';
 
@@ -82,11 +83,14 @@ export async function startHost(options: HostOptions): Promise<ClusterHost> {
 }
 
 /** The steps of a start. The host stops in the opposite order. */
-async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<ClusterHost, 'stop'>> {
+async function openHost(given: HostOptions, onOpen: OnOpen): Promise<Omit<ClusterHost, 'stop'>> {
+  const trial = given.isForTrial === true ? createTrialConditions(given.world) : undefined;
+  onOpen(() => trial?.dispose());
+  const options = { ...given, world: trial?.world ?? given.world };
   const { world, log } = options;
   const start = await openLabFolder(options, onOpen);
-  const computerPorts = new ComputerPorts(world, options.neighbours);
-  onOpen(listOpenPorts(computerPorts, options));
+  const computerPorts = trial?.computerPorts ?? new ComputerPorts(world, options.neighbours);
+  if (trial === undefined) onOpen(listOpenPorts(computerPorts, options));
   const outerEtcd = await connectOuterEtcd(start);
   const trustHold = new LabTrustHold(options);
   onOpen(() => trustHold.dispose());
@@ -98,6 +102,7 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   const diskWatch = watchDiskAtStart(options.folder);
   const portForwards: PortForwards = new Map();
   const foundation = {
+    trial,
     outerEtcd,
     trustHold,
     computerPorts,
@@ -112,7 +117,7 @@ async function openHost(options: HostOptions, onOpen: OnOpen): Promise<Omit<Clus
   onOpen(() => lessons.dispose());
   if (options.strictInit !== false) lessons.watch(cluster.labTransport);
   onOpen(docker.stopContainers);
-  onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log }));
+  if (trial === undefined) onOpen(openEtcdDoor({ world, etcd: cluster.controlPlanes, ready: cluster.ready, log }));
   https.port = await serveHttps(start, cluster, foundation);
   const server = `https://127.0.0.1:${https.port}`;
   const { authority, admin } = start.certificates;
@@ -147,6 +152,7 @@ interface HttpsParts {
 
 /** What the cluster is built on. */
 interface Foundation {
+  readonly trial: TrialConditions | undefined;
   readonly outerEtcd: OuterEtcd | undefined;
   readonly trustHold: LabTrustHold;
   readonly runtime: LabDockerOptions['runtime'];
@@ -224,7 +230,7 @@ async function startDocker(
 
 async function startKubernetes(
   start: Start,
-  { outerEtcd, trustHold, runtime, computerPorts, portForwards, docker, https, onDiskFailure }: Foundation,
+  { trial, outerEtcd, trustHold, runtime, computerPorts, portForwards, docker, https, onDiskFailure }: Foundation,
 ): Promise<Cluster> {
   const { options, onOpen, certificates, hasRun } = start;
   const { world, log, nodes, encryption, controlPlanes, repoServer } = options;
@@ -234,6 +240,7 @@ async function startKubernetes(
     repoServer: repoServer && trustHold.guard(repoServer),
     ...credentialsSpec(start),
     ...disksSpec(options),
+    ...trial?.spec,
     emptyMachines: await hasEmptyMachines(options, hasRun),
     isNew: !(hasRun && options.persistent) && outerEtcd === undefined && options.snapshot === undefined,
     folder: options.folder,

@@ -1,4 +1,4 @@
-import { arpTimeoutMs, formatRoute, isLoopback, rangeContains, type Route } from '../../linux/kernel/net/index.ts';
+import { formatRoute, isLoopback, rangeContains, type Route } from '../../linux/kernel/net/index.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Arrival, Hop, Packet, Trace, Translation, Verdict } from './packet.ts';
 import { newRecord } from './packet-record.ts';
@@ -161,7 +161,11 @@ class Walk {
     // Without a rule, a packet for a Service address leaves through the default route and nobody answers.
     const verdict = rangeContains(this.topology.services, address) ? 'dropped' : 'unreachable';
     if (this.trace !== undefined) this.tell(route.device, formatRoute(route), verdict);
-    return this.end(verdict, undefined, rangeContains(this.topology.pods, address) ? arpTimeoutMs : 0);
+    return this.end(
+      verdict,
+      undefined,
+      rangeContains(this.topology.pods, address) ? this.topology.unreachableAfterMs : 0,
+    );
   }
 
   end(verdict: Verdict, receiver?: NetNamespace, delayMs = 0): Fate {

@@ -42,6 +42,8 @@ export interface NetworkOptions {
   readonly exposeNodePorts?: boolean;
   /** Default: ports that the network shares with nothing else in the lab. */
   readonly computerPorts?: ComputerPorts;
+  /** After this time, a connection to an address that no pod has fails. Default: as in Linux. */
+  readonly arpTimeoutMs?: number | undefined;
 }
 
 /** Creates the network of one cluster. CNI adds the pods later, and kube-proxy the rules. */
@@ -83,10 +85,17 @@ export class Network implements ClusterDialer, Disposable {
   private readonly dnsViews = new Map<NetNamespace, ServiceView>();
   private standIn: Disposable | undefined;
 
-  constructor({ world, clusterCidr, serviceCidr, exposeNodePorts = true, computerPorts }: NetworkOptions) {
+  constructor({
+    world,
+    clusterCidr,
+    serviceCidr,
+    exposeNodePorts = true,
+    computerPorts,
+    arpTimeoutMs,
+  }: NetworkOptions) {
     const { store, clusterDomain } = this;
     this.computerPorts = computerPorts ?? new ComputerPorts(world);
-    this.topology = new Topology(clusterCidr, serviceCidr);
+    this.topology = new Topology(clusterCidr, serviceCidr, arpTimeoutMs);
     this.wire = new Wire(this.topology, world);
     this.dnsIp = formatIpv4(this.topology.services.first + 10);
     this.parts = { world, topology: this.topology, wire: this.wire, clusterDomain, dnsIp: this.dnsIp };

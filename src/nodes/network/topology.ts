@@ -1,5 +1,12 @@
 import { formatIpv4 } from '../../formats/index.ts';
-import { type Cidr, parseCidr, rangeContains, type Route, type ShownRules } from '../../linux/kernel/net/index.ts';
+import {
+  arpTimeoutMs,
+  type Cidr,
+  parseCidr,
+  rangeContains,
+  type Route,
+  type ShownRules,
+} from '../../linux/kernel/net/index.ts';
 import type { NetNamespace } from './net-namespace.ts';
 import type { Packet, PacketFilter, PacketRecorder, Translation, Translator, Verdict } from './packet.ts';
 import type { RuleTable } from './proxy/rule-table.ts';
@@ -37,13 +44,16 @@ export class Topology {
   trouble: Trouble | undefined;
   /** The real machine. It is the default gateway of the nodes. kind: the gateway of the containers' network. */
   readonly machineIp = '172.18.0.1';
+  /** After this time, a connection to an address that no pod has fails. */
+  readonly unreachableAfterMs: number;
   readonly services: Cidr;
   pods: Cidr;
   /** The namespace behind each address of a pod or a node. */
   readonly namespaces = new Map<string, NetNamespace>();
   private readonly nodes = new Map<string, { readonly router: Router; readonly pods: Cidr }>();
 
-  constructor(clusterCidr: string, serviceCidr: string) {
+  constructor(clusterCidr: string, serviceCidr: string, unreachableAfterMs: number = arpTimeoutMs) {
+    this.unreachableAfterMs = unreachableAfterMs;
     this.pods = parseCidr(clusterCidr);
     this.services = parseCidr(serviceCidr);
   }

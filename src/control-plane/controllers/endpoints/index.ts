@@ -40,7 +40,7 @@ export const startEndpointsController: StartController = (context) => {
   const triggerTimes = new TriggerTimes();
   const replaced = new ReplacedVersions();
 
-  const servicePods = loop.add(watchServicePods(informers, (key, delayMs) => loop.queue.addAfter(key, delayMs)));
+  const servicePods = loop.add(watchServicePods(context, (key, delayMs) => loop.queue.addAfter(key, delayMs)));
   /** The Services whose deletion this controller has seen, until their Endpoints are gone too. */
   const deleted = new Set<string>();
   loop.on(serviceInformer, {

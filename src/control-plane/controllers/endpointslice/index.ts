@@ -43,7 +43,7 @@ export const startEndpointSliceController: StartController = (context) => {
     for (const key of hintMessages.keys()) loop.queue.add(key);
   };
 
-  const servicePods = loop.add(watchServicePods(informers, (key, delayMs) => loop.queue.addAfter(key, delayMs)));
+  const servicePods = loop.add(watchServicePods(context, (key, delayMs) => loop.queue.addAfter(key, delayMs)));
   managed.wake(loop, 'awaited');
   loop.on(nodeInformer, {
     onAdd: rehint,

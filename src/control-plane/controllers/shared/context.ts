@@ -10,6 +10,8 @@ export interface ControllerContext {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: MetricsRegistry;
+  /** If set, a pod that stops serving stays an endpoint until this calls `remove`. */
+  readonly scheduleEndpointRemoval?: ((remove: () => void) => Disposable) | undefined;
   /** Works on the keys of a queue, with this controller's clock, log and metrics. */
   readonly runWorkers: <K>(options: Omit<RunWorkersOptions<K>, 'clock' | 'metrics'>) => Disposable;
   /** Called for the log after each failed pass, and for anything that a controller could not do. */

@@ -10,7 +10,9 @@ import {
   type ServicePort,
   services,
 } from '../../../kubernetes/api/index.ts';
-import { type InformerFactory, objectKey } from '../../../kubernetes/client/index.ts';
+import { objectKey } from '../../../kubernetes/client/index.ts';
+import type { ControllerContext } from './context.ts';
+import { LingeringPods } from './lingering-pods.ts';
 
 /**
  * Changes of a Service's pods are collected for 1 ms per pod, and at most half a second. Otherwise, if a thousand pods
@@ -38,7 +40,7 @@ export interface ServicePods extends Disposable {
 
 /** Calls enqueue with the key of each Service that changed, or whose pods changed in a way that endpoints show. */
 export function watchServicePods(
-  informers: InformerFactory,
+  { informers, scheduleEndpointRemoval }: ControllerContext,
   enqueue: (key: string, delayMs: number) => void,
 ): ServicePods {
   const disposables = new DisposableStore();
@@ -61,6 +63,8 @@ export function watchServicePods(
       changes.get(key)?.names.add(pod.metadata.name);
       enqueue(key, Math.min(batchMsMax, count * batchMsPerPod));
     });
+  const lingering =
+    scheduleEndpointRemoval && disposables.add(new LingeringPods(scheduleEndpointRemoval, (pod) => enqueueOf(pod, 0)));
 
   disposables.add(
     serviceInformer.addEventHandler({
@@ -83,10 +87,12 @@ export function watchServicePods(
       },
       onUpdate(old, pod) {
         if (!endpointChanged(old, pod)) return;
+        if (isServing(old) && !isServing(pod)) lingering?.add(old);
         if (!hasSameLabels(old, pod)) enqueueOf(old, 0);
         enqueueOf(pod, Number(hasAddress(pod)) - Number(hasAddress(old)));
       },
       onDelete(pod) {
+        if (isServing(pod)) lingering?.add(pod);
         if (hasAddress(pod)) enqueueOf(pod, -1);
       },
     }),
@@ -113,7 +119,7 @@ export function watchServicePods(
       const selector = selectorOfMap(service.spec.selector);
       return {
         names,
-        pods: candidates.filter(
+        pods: (lingering?.among(candidates, names) ?? candidates).filter(
           ({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels),
         ),
       };
@@ -151,6 +157,8 @@ export function hostnameIn(service: Service, pod: Pod): string | undefined {
 }
 
 export const isHeadless = (service: Service) => service.spec.clusterIP === 'None';
+
+const isServing = (pod: Pod): boolean => hasAddress(pod, false) && isPodReady(pod);
 
 function endpointChanged(old: Pod, pod: Pod): boolean {
   return (

@@ -160,12 +160,13 @@ export class PodContainers {
     const spec = containerSpec(this.owner.pod, name);
     const containerId = container?.newestRun?.containerId;
     if (containerId === undefined || spec === undefined) return this.owner.input({ type: 'stopped', container: name });
-    const begunMs = clock.nowMs();
+    const begunMs = clock.elapsedMs(); // as the timers count, which in a trial's lab leave out stalls
     if (message !== '') {
       this.owner.tell('Normal', 'Killing', message, name);
       if (spec.lifecycle?.preStop !== undefined) await this.preStop(spec, containerId, graceMs);
     }
-    const restMs = clock.nowMs() === begunMs ? graceMs : Math.max(graceMsMin, graceMs - (clock.nowMs() - begunMs));
+    const usedMs = Math.round(clock.elapsedMs() - begunMs);
+    const restMs = usedMs === 0 ? graceMs : Math.max(graceMsMin, graceMs - usedMs);
     await runtime.stopContainer(containerId, restMs).catch(() => undefined); // it has already ended
     await this.exitsTold; // otherwise the worker would ask again and again to stop a container that has ended
     if (message !== '') this.owner.input({ type: 'stopped', container: name });
