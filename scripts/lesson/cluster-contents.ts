@@ -22,6 +22,7 @@ const records = [
   'failedcalls',
   'staleinputs',
   'usedsecrets',
+  'podchanges',
   'accessreports',
   'csinodes',
   'nodeconfigs',

@@ -62,3 +62,4 @@ export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
 export { describeWeakness } from './trial/measurement.ts';
 export { titleOfScenario } from './trial/titles.ts';
+export { type Database, databaseOf } from './mistakes/known-images.ts';

@@ -61,7 +61,9 @@ export interface PodEvent {
   readonly atMs: number;
   /** Where it is about one container. */
   readonly container?: string | undefined;
-  /** Of `exited`, `killed` and `probe-restart`. */
+  /** Of `listening` and `closed`, which come once for each port. */
+  readonly port?: number | undefined;
+  /** Of `exited` and `killed`. */
   readonly exitCode?: number | undefined;
 }
 
@@ -82,17 +84,18 @@ export type PodEventType =
   /** The end of `listening`. */
   | 'closed'
   | 'unrouted'
-  /** A container has ended by itself. */
+  /** A container has ended by itself, also after its stop signal or for lack of memory. */
   | 'exited'
   /** A container was killed at the end of the grace period. */
   | 'killed'
-  /** The kubelet has stopped a container because a probe failed. */
+  /** The kubelet begins to stop a container because a probe failed. No `exited` or `killed` follows. */
   | 'probe-restart'
   | 'gone';
 
 /** What fails a scenario. It is measured, and never taken from a manifest. */
-export type Weakness = { readonly workload: AppliedObject } & /** `durationMs` is how long requests were being lost. */
-(
+export type Weakness = {
+  readonly workload: AppliedObject;
+} /** `durationMs` is how long requests were being lost. */ & (
   | { readonly type: 'lost-requests'; readonly lost: number; readonly sent: number; readonly durationMs: number }
   /** The rollout or the drain can't end. `pods` has the uids of those that block it. */
   | { readonly type: 'stuck'; readonly pods: readonly string[]; readonly node?: string | undefined }

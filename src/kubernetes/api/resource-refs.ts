@@ -6,6 +6,7 @@ import type { FailedCall } from './lab/failed-call.ts';
 import type { AccessReport } from './lab/access-report.ts';
 import type { NodeConfig } from './lab/node-config.ts';
 import type { StaleInput } from './lab/stale-input.ts';
+import type { PodChange } from './lab/pod-change.ts';
 import type { UsedSecret } from './lab/used-secret.ts';
 import type { Fault } from './lab/fault.ts';
 import type { LabClock } from './lab/clock.ts';
@@ -86,6 +87,7 @@ export const resourceRefs = {
   FailedCall: ref<FailedCall>(lab, 'FailedCall', 'failedcalls', false),
   AccessReport: ref<AccessReport>(lab, 'AccessReport', 'accessreports', false),
   StaleInput: ref<StaleInput>(lab, 'StaleInput', 'staleinputs', false),
+  PodChange: ref<PodChange>(lab, 'PodChange', 'podchanges', false),
   UsedSecret: ref<UsedSecret>(lab, 'UsedSecret', 'usedsecrets', false),
   NodeConfig: ref<NodeConfig>(lab, 'NodeConfig', 'nodeconfigs', false),
   Fault: ref<Fault>(lab, 'Fault', 'faults', false),

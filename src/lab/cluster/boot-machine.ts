@@ -14,7 +14,7 @@ import type { KubeletOptions, StaticPod } from '../../nodes/kubelet/index.ts';
 import type { Network, NetworkNode, Troubles } from '../../nodes/network/index.ts';
 import type { Clock, World } from '../../platform/index.ts';
 import type { ComponentPorts, OpenPorts } from './component-ports.ts';
-import { ControlWire, type Damage } from '../controllers/index.ts';
+import { ControlWire, type Damage, type PodChanges } from '../controllers/index.ts';
 import { KubeletService } from './kubelet-service.ts';
 import type { NetworkPods } from './network-pods.ts';
 import type { Holds } from './control-planes/holds.ts';
@@ -53,6 +53,7 @@ export interface MachinesOptions {
   readonly labClient: Client;
   readonly openPorts: OpenPorts;
   readonly usedSecrets: UsedSecrets;
+  readonly podChanges: PodChanges;
   /** Connects a node's kubelet to the API server. */
   readonly transportOf: (node: string) => Transport;
 }
@@ -122,6 +123,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       dialer: node.dialer,
       onPodRemoved: (inputs) => machine.privateFiles.remember(inputs),
       onSecretRead: (secret) => options.usedSecrets.remember(secret),
+      onContainerChange: (change) => options.podChanges.noteContainer(change),
       runtimeVersion: drydockVersion,
       staticPods,
       trustHold: spec.runtime?.trustHold,

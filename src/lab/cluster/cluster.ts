@@ -41,6 +41,8 @@ import {
   keepTime,
   noDamage,
   PacketTraces,
+  PodChanges,
+  type PodSources,
   FailedCalls,
   TrafficFlows,
   writeClockStatus,
@@ -119,7 +121,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
   const loadBalancers = components.add(new LoadBalancers(world, network, spec.savePools, spec.runtime?.trustHold));
   const decisions = new Decisions();
   const trafficFlows = components.add(new TrafficFlows(network, clock, machineClock));
-  const usedSecrets = new UsedSecrets();
+  const records = { usedSecrets: new UsedSecrets(), podChanges: components.add(new PodChanges(() => podSources)) };
   const setup = components.add(new ClusterSetup(clock, spec));
   const reinstall = (): Promise<void> => setup.reinstall(labTransport, network.dnsIp);
   const restores = restoreObjects(world, {
@@ -139,7 +141,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
       await setup.unlessWebhook(showTime()); // the time may have jumped
     },
   });
-  const parts = { world, machineClock, spec, network, loadBalancers, decisions, holds, keyring, restores };
+  const parts = { world, machineClock, spec, network, loadBalancers, decisions, holds, keyring, restores, ...records };
   const later = { machines: () => machines, labClient: () => labClient };
   const overTransport = spec.overTransport ?? ((transport: Transport) => transport);
   const started = await startControlPlanes({
@@ -148,7 +150,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     count: spec.controlPlanes,
     checkStore: async (opened) => spec.checkStore?.(opened, catchUp, keyring),
     fullFolders: () => fullFoldersOf(spec, machineWorld),
-    apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows, usedSecrets, setup }),
+    apiServer: serverOptionsOf(components, { ...parts, ...later, machineWorld, trafficFlows, setup }),
     node: controlPlaneNode,
     holds,
     logsOf: logs.ofPlane,
@@ -180,12 +182,12 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     policyTransport: waitingForApi(transportAs('system:network-policy'), holds),
     onPolicyChange: () => trafficFlows.judgeAgain(),
   });
+  const podSources: PodSources = { client: labClient, clock, network, catalog: networkPods.catalog };
   const leading = leadingComponentsOf(spec, { ...parts, clusterCidr, disks, nodeAuthority });
   const handles = { ...parts, disks, planes, labClient, transportFor };
   components.add(toDisposable(() => planes.run({})));
   const machines = await createMachines(
     {
-      usedSecrets,
       ...handles,
       networkPods,
       troubles,
@@ -262,6 +264,7 @@ interface ServerSources
   readonly holds: Holds;
   readonly trafficFlows: TrafficFlows;
   readonly usedSecrets: UsedSecrets;
+  readonly podChanges: PodChanges;
   readonly setup: ClusterSetup;
   /** These two exist only after the API servers have started. */
   readonly machines: () => Machines;
@@ -283,6 +286,7 @@ function serverOptionsOf(
       ['trafficflows.lab.drydock.dev', trafficFlows],
       ['failedcalls.lab.drydock.dev', failedCalls],
       ['usedsecrets.lab.drydock.dev', sources.usedSecrets],
+      ['podchanges.lab.drydock.dev', sources.podChanges],
       [
         'packettraces.lab.drydock.dev',
         new PacketTraces(network, clock, labClient, machineWorld, { loadBalancers, localPort: spec.localPort }),

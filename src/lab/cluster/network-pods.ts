@@ -56,6 +56,11 @@ export class NetworkPods implements Disposable {
     this.dns.standIn(true);
   }
 
+  /** The Services, as kube-proxy and the DNS know them. */
+  get catalog(): ServiceCatalog {
+    return this.sources.catalog;
+  }
+
   /** Stops standing in for a workload that the user edits or deletes. Without this call, no workloads are needed. */
   followWorkloads(): void {
     this.follow(deployments, 'coredns', (isExpected) => {

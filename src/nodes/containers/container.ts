@@ -128,9 +128,16 @@ export class Container {
 
   /** Sends the stop signal, and reports if PID 1 ignores it. */
   askToStop(name: SignalName): void {
+    this.tell('signalled');
     this.signal(name);
     if (this.main?.unhandledSignal !== name || !this.main.ignoresUnhandledSignals) return;
     this.events.fire({ type: 'ignoredStop', sandboxId: this.sandboxId, containerId: this.id });
+  }
+
+  /** Kills the container because its grace period is over. */
+  endAfterGrace(): void {
+    this.tell('graceOver');
+    this.signal('KILL');
   }
 
   /** Kills the container as the kernel does if its memory is full. */
@@ -174,7 +181,7 @@ export class Container {
     timer.dispose();
   }
 
-  private tell(type: 'started' | 'exited'): void {
+  private tell(type: ContainerEvent['type']): void {
     this.events.fire({ type, sandboxId: this.sandboxId, containerId: this.id });
   }
 

@@ -215,9 +215,9 @@ export interface ContainerOwner {
 export interface ContainerEvent {
   /**
    * limited: the container has come to one of the lab's limits for the first time. ignoredStop: its PID 1 has no handler
-   * for the stop signal.
+   * for the stop signal. signalled, graceOver: a stop is about to send its stop signal, or SIGKILL.
    */
-  readonly type: 'started' | 'exited' | 'limited' | 'ignoredStop';
+  readonly type: 'started' | 'exited' | 'signalled' | 'graceOver' | 'limited' | 'ignoredStop';
   readonly sandboxId: string;
   readonly containerId: string;
   /** Which limit, in a sentence. */

@@ -52,11 +52,11 @@ export async function stopMain(container: Container, graceMs: number, clock: Clo
   if (graceMs > 0) {
     container.askToStop(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
     if (!container.isRunning) return;
-    const timer = clock.schedule(graceMs, () => container.signal('KILL'));
+    const timer = clock.schedule(graceMs, () => container.endAfterGrace());
     await exited;
     timer.dispose();
   } else {
-    container.signal('KILL');
+    container.endAfterGrace();
     await exited;
   }
 }

@@ -19,3 +19,4 @@ export { nodeFiles } from './volumes/node-files.ts';
 export type { NfsAnswer } from './volumes/stored-volumes.ts';
 export { httpGet } from './probes/http-get.ts';
 export { AccessLog } from './pod/access-log.ts';
+export type { ContainerChange } from './pod/node-context.ts';

@@ -86,6 +86,7 @@ export interface KubeletOptions {
   readonly onRegistrationRefused?: () => void;
   /** Called for each event that it records, even if the API server can't be reached. */
   readonly onEvent?: EventRecorder['event'];
+  readonly onContainerChange?: NodeContext['onContainerChange'];
   /** Called when the object of one of its pods is gone. */
   readonly onPodRemoved?: (inputs: PodInputs) => void;
   /** Called for each version of a Secret that its pods refer to, before they get it. */
@@ -192,6 +193,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     secrets: store.add(createObjectCache(client, retryClock, secrets, options.onSecretRead)),
     tokens: store.add(createTokenManager(transport, clock)),
     trustHold: options.trustHold,
+    onContainerChange: options.onContainerChange,
     nodeName: settings.name,
     hostIp: settings.internalIp,
     dns: { ...defaultDns, ...options.dns },

@@ -1,3 +1,4 @@
+import type { Emitter } from '../../base/index.ts';
 import {
   addressInUseError,
   hashOf,
@@ -41,8 +42,10 @@ export class NetNamespace {
   private listeners: Map<number, readonly Listener[]> | undefined;
   private connections: Map<Connection, ConnectionEnd> | undefined;
   private nextEphemeralPort = ephemeralPortFirst;
+  private readonly portChanges: Emitter<NetNamespace> | undefined;
 
-  constructor(ip: string, nodeName: string, pod?: PodIdentity) {
+  constructor(ip: string, nodeName: string, pod?: PodIdentity, portChanges?: Emitter<NetNamespace>) {
+    this.portChanges = portChanges;
     this.ip = ip;
     this.nodeName = nodeName;
     this.pod = pod;
@@ -67,6 +70,7 @@ export class NetNamespace {
       throw addressInUseError(address, chosen);
     const listener: Listener = { owner, address, onConnection };
     (this.listeners ??= new Map()).set(chosen, others.concat(listener));
+    this.portChanges?.fire(this);
     return { port: chosen, dispose: () => this.keepListeners(chosen, (other) => other !== listener) };
   }
 
@@ -74,6 +78,7 @@ export class NetNamespace {
     const kept = this.listeners?.get(port)?.filter(isKept) ?? [];
     if (kept.length === 0) this.listeners?.delete(port);
     else this.listeners?.set(port, kept);
+    this.portChanges?.fire(this);
   }
 
   /** The listener of a port. Returns undefined if nothing listens, so that the connection is refused. */

@@ -167,7 +167,12 @@ export class NetworkNode implements Router {
         `failed to allocate for range 0: no IP addresses available in range set: ${this.podCidr}`,
       );
     const { name, uid, labels } = pod;
-    const namespace = new NetNamespace(ip, this.name, { namespace: pod.namespace, name, uid, labels });
+    const namespace = new NetNamespace(
+      ip,
+      this.name,
+      { namespace: pod.namespace, name, uid, labels },
+      this.parts.wire.portChanges,
+    );
     this.parts.topology.namespaces.set(ip, namespace);
     return namespace;
   }

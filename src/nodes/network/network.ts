@@ -66,6 +66,8 @@ export class Network implements ClusterDialer, Disposable {
   readonly onAnsweredRequest: Listen<HttpFlow>;
   /** Reports names that pods do not find, ports that they open only on loopback, and the errors that an ingress controller sends. */
   readonly onPodCall: Listen<PodCall>;
+  /** Reports a pod that has opened or closed a TCP port. */
+  readonly onPortChange: Listen<Pick<NetNamespace, 'pod' | 'openPorts'>>;
   /** Reports each node port that could not be opened on the real machine. */
   readonly onNodePortProblem: Listen<NodePortProblem>;
   readonly computerPorts: ComputerPorts;
@@ -106,6 +108,7 @@ export class Network implements ClusterDialer, Disposable {
     this.onFailedRequest = store.add(this.wire.failedRequests).event;
     this.onAnsweredRequest = store.add(this.wire.answeredRequests).event;
     this.onPodCall = store.add(this.wire.podCalls).event;
+    this.onPortChange = store.add(this.wire.portChanges).event;
     if (!exposeNodePorts) return;
     this.gateway = store.add(
       createNodePortGateway({

@@ -68,6 +68,7 @@ export class Wire {
   readonly failedRequests = new Emitter<HttpFlow>();
   readonly answeredRequests = new Emitter<HttpFlow>();
   readonly podCalls = new Emitter<PodCall>();
+  readonly portChanges = new Emitter<NetNamespace>();
   readonly troubles: Troubles<Trouble>;
   private travellingCount = 0;
   private readonly topology: Topology;

@@ -20,6 +20,7 @@ export {
 } from './names-and-limits.ts';
 export * from './packet-parts.ts';
 export * from './packet-trace.ts';
+export * from './pod-change.ts';
 export * from './raft-entry.ts';
 export * from './raft-member.ts';
 export * from './request-trace.ts';

@@ -194,6 +194,7 @@ export class ContainerWorker {
       (probe === 'liveness' ? spec?.livenessProbe : spec?.startupProbe)?.terminationGracePeriodSeconds ??
       graceSecondsOf(this.worker.pod);
     this.effects.push({ type: 'stopProbes', container: container.name });
+    this.effects.push({ type: 'probeFailed', container: container.name });
     this.stop(container, graceSeconds * 1_000, `Container ${container.name} failed ${probe} probe, will be restarted`);
   }
 

@@ -62,6 +62,8 @@ export type PodEffect =
   | { readonly type: 'start'; readonly container: string; readonly attempt: number }
   /** Runs preStop, and stops the container within graceMs. */
   | { readonly type: 'stop'; readonly container: string; readonly graceMs: number; readonly message: string }
+  /** Says that the stop which follows is for a failed probe. */
+  | { readonly type: 'probeFailed'; readonly container: string }
   /** Gives a running container the limits that the node has allocated. */
   | { readonly type: 'setLimits'; readonly container: string }
   | { readonly type: 'startProbes'; readonly container: string }

@@ -11,6 +11,14 @@ import type { PodInput } from './effects.ts';
 import type { PodWorker } from './pod-worker.ts';
 import type { DnsSettings } from './sandbox-config.ts';
 
+/** A step in the life of a container. graceOver: SIGKILL follows. probeFailed: the kubelet stops it for a probe. */
+export interface ContainerChange {
+  readonly type: 'started' | 'probeFailed' | 'signalled' | 'graceOver' | 'exited';
+  readonly pod: Pod;
+  readonly container: string;
+  readonly exitCode?: number | undefined;
+}
+
 /** What all pods of a node share. */
 export interface NodeContext {
   readonly clock: Clock;
@@ -30,6 +38,8 @@ export interface NodeContext {
   readonly hostIp: string;
   readonly allocatable: Readonly<Record<string, string>>;
   readonly dns: DnsSettings;
+  /** Called at the moment of the change. A status comes later, and has only seconds. */
+  readonly onContainerChange?: ((change: ContainerChange) => void) | undefined;
   /** Variables for the Services that a pod may use. Resolves when Services are known. */
   serviceVariables(pod: Pod): Promise<ReadonlyMap<string, string>>;
 }

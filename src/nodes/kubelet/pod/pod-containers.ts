@@ -6,7 +6,7 @@ import { syncBackoffMs } from './crash-and-pull-backoff.ts';
 import { ContainerConfigError } from './config-error.ts';
 import { containerConfig } from './container-config.ts';
 import { endOfLog, runOf } from './container-run.ts';
-import type { DrivenPod } from './node-context.ts';
+import type { ContainerChange, DrivenPod } from './node-context.ts';
 import { type ContainerRun, containersOf, containerSpec, graceMsMin, graceSecondsOf } from './pod-facts.ts';
 import type { PodVolumes } from './pod-volumes.ts';
 
@@ -187,6 +187,14 @@ export class PodContainers {
       { container, containerId, podIp: this.owner.podIp },
       this.owner.context,
     );
+  }
+
+  /** Called when the runtime reports a step in the life of a container of this pod. */
+  changed(containerId: string, type: ContainerChange['type']): void {
+    const { pod, context } = this.owner;
+    const state = context.runtime.containerStatus(containerId);
+    if (state !== undefined)
+      context.onContainerChange?.({ type, pod, container: state.name, exitCode: state.exitCode });
   }
 
   /** Called when the runtime reports that a container of this pod ended. */

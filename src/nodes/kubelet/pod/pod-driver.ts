@@ -130,6 +130,8 @@ export class PodDriver implements DrivenPod {
         return void this.containers.start(effect.container, effect.attempt);
       case 'stop':
         return void this.containers.stop(effect.container, effect.graceMs, effect.message);
+      case 'probeFailed':
+        return this.context.onContainerChange?.({ ...effect, pod: this.pod });
       case 'setLimits':
         return this.context.runtime.updateContainerResources(
           this.worker.container(effect.container)?.newestRun?.containerId ?? '',

@@ -12,3 +12,4 @@ export * from './kube-proxy.ts';
 export { emptyRuleTable, type RuleTable, updateRuleTable } from './rule-table.ts';
 export * from './service-catalog.ts';
 export { compileService } from './service-ports.ts';
+export { routedPods } from './usable-endpoints.ts';

@@ -1,7 +1,9 @@
 import {
   type Disposable,
   DisposableStore,
+  Emitter,
   exponentialBounds,
+  type Listen,
   MetricsRegistry,
   toDisposable,
 } from '../../../base/index.ts';
@@ -38,6 +40,8 @@ export interface ServiceCatalog extends ServiceView, Disposable {
   readonly table: RuleTable;
   /** Calls the listener with each new table, and at once with the current one if both lists have arrived. */
   onTable(listener: (table: RuleTable) => void): Disposable;
+  /** Fires after each batch of changes, also of headless Services, which have no rules. */
+  readonly onChange: Listen<void>;
   /** Counts its work, under the names of kube-proxy. */
   readonly metrics: MetricsRegistry;
   /** Makes a new table with other settings. */
@@ -83,6 +87,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
   }
 
   const listeners = new Set<(table: RuleTable) => void>();
+  const changed = store.add(new Emitter<void>());
   const dirty = new Set<string>();
   let table = emptyRuleTable;
   let scheduled = false;
@@ -106,6 +111,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
     }
     dirty.clear();
     publish(updateRuleTable(table, changes));
+    changed.fire();
     durations.observe((world.clock.elapsedMs() - startedMs) / 1000);
   };
   const touch = (key: string | undefined) => {
@@ -147,6 +153,7 @@ export function createServiceCatalog({ transport, world, machineIp, onError }: S
   });
   return {
     metrics,
+    onChange: changed.event,
     waitForSync: () => ready,
     service: (namespace, name) => serviceInformer.lister.get(namespace, name),
     services: () => serviceInformer.lister.list(),

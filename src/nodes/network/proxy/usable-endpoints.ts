@@ -1,4 +1,5 @@
-import type { ProxiedPort, RuleEndpoint } from './service-ports.ts';
+import type { ServiceView } from '../dns/cluster-zone.ts';
+import { endpointIsReady, type ProxiedPort, type RuleEndpoint } from './service-ports.ts';
 
 /** The endpoints of a port that one node uses. */
 export interface UsableEndpoints {
@@ -26,6 +27,17 @@ export function usableEndpoints(port: ProxiedPort, nodeName: string, zone: strin
     internal: port.isInternalLocal ? local : cluster,
     external: port.isExternalLocal ? local : cluster,
   };
+}
+
+/** The uids of the pods to which some Service leads, by its rules or, if it is headless, by its name. */
+export function routedPods(view: ServiceView): ReadonlySet<string | undefined> {
+  const routed = [...view.services()].flatMap(({ metadata, spec }) => {
+    const all = view.slices(metadata.namespace ?? '', metadata.name).flatMap(({ endpoints }) => endpoints ?? []);
+    const ready = all.filter(endpointIsReady);
+    if (ready.length > 0 || spec.clusterIP === 'None') return ready;
+    return all.filter(({ conditions }) => conditions?.serving !== false && conditions?.terminating === true);
+  });
+  return new Set(routed.map(({ targetRef }) => targetRef?.uid));
 }
 
 /** Hints count only if every ready endpoint has them, and if one of them names this node or its zone. */
