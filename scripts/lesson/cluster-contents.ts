@@ -14,6 +14,7 @@ const records = [
   'moments',
   'schedulingdecisions',
   'trafficflows',
+  'trafficgenerators',
   'controlplanes',
   'raftmembers',
   'raftentries',

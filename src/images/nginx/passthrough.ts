@@ -33,7 +33,10 @@ export async function passThrough(
     // The limit also ends the loop if the Service leads back to this nginx.
     if (2 * count(1) > config.connectionsMax)
       throw new Error(`${config.connectionsMax} worker_connections are not enough`);
-    const backend = await process.block(process.system.network.connect(address.host, address.port));
+    const { network } = process.system;
+    const backend = await process.block(
+      network.connect(address.host, address.port, undefined, undefined, undefined, `${remoteIp}:${remotePort}`),
+    );
     await process.block(joinDuplexes(client, backend)).finally(() => hangUp(backend));
   } catch (error) {
     if (process.exitCode === undefined)

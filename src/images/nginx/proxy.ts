@@ -48,6 +48,7 @@ export async function proxy(exchange: Exchange, pass: string): Promise<Outcome> 
     headers: await requestHeaders(exchange, url),
     body: exchange.request.body,
     tls: url.scheme === 'https' ? {} : undefined,
+    client: `${exchange.request.remoteIp}:${exchange.request.remotePort}`,
   };
   exchange.backendTarget = request.target;
   const { upstreams } = exchange.config;

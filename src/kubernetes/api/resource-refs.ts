@@ -13,6 +13,7 @@ import type { LabClock } from './lab/clock.ts';
 import type { Machine } from './lab/machine.ts';
 import type { Moment } from './lab/moment.ts';
 import type { PacketTrace } from './lab/packet-trace.ts';
+import type { TrafficGenerator } from './lab/traffic-generator.ts';
 import type { RaftEntry } from './lab/raft-entry.ts';
 import type { RaftMember } from './lab/raft-member.ts';
 import type { RequestTrace } from './lab/request-trace.ts';
@@ -111,6 +112,7 @@ export const resourceRefs = {
   Namespace: ref<Namespace>('v1', 'Namespace', 'namespaces', false),
   NetworkPolicy: ref<NetworkPolicy>('networking.k8s.io/v1', 'NetworkPolicy', 'networkpolicies'),
   Node: ref<Node>('v1', 'Node', 'nodes', false),
+  TrafficGenerator: ref<TrafficGenerator>(lab, 'TrafficGenerator', 'trafficgenerators', false),
   PacketTrace: ref<PacketTrace>(lab, 'PacketTrace', 'packettraces', false),
   PersistentVolume: ref<PersistentVolume>('v1', 'PersistentVolume', 'persistentvolumes', false),
   PersistentVolumeClaim: ref<PersistentVolumeClaim>('v1', 'PersistentVolumeClaim', 'persistentvolumeclaims'),

@@ -45,6 +45,7 @@ import {
   type PodSources,
   FailedCalls,
   TrafficFlows,
+  TrafficGenerators,
   writeClockStatus,
 } from '../controllers/index.ts';
 import { startLab } from '../controllers/index.ts';
@@ -280,10 +281,12 @@ function serverOptionsOf(
   const { decisions, holds, keyring, restores, trafficFlows } = sources;
   const { clock } = sources.world;
   const failedCalls = components.add(new FailedCalls(network, clock, machineClock));
+  const trafficTools = { network, clock, machineClock, tls: machineWorld.tls, client: labClient };
   return {
     labResources: new Map<string, ComputedResource>([
       ['restores.lab.drydock.dev', restores],
       ['trafficflows.lab.drydock.dev', trafficFlows],
+      ['trafficgenerators.lab.drydock.dev', components.add(new TrafficGenerators(trafficTools))],
       ['failedcalls.lab.drydock.dev', failedCalls],
       ['usedsecrets.lab.drydock.dev', sources.usedSecrets],
       ['podchanges.lab.drydock.dev', sources.podChanges],

@@ -9,6 +9,7 @@ export * from './pod-changes.ts';
 export * from './shown-objects.ts';
 export * from './start-lab.ts';
 export * from './traffic-flows.ts';
+export * from './traffic-generators.ts';
 export { FailedCalls } from './failed-calls.ts';
 export type { LocalPort } from './try-request.ts';
 export type { PodSources } from './pod-observer.ts';

@@ -122,11 +122,13 @@ export class PodView implements PodNetwork {
     onResolved?: () => void,
     sourceIp?: string,
     sourcePort?: number,
+    client?: string,
   ): Promise<ByteDuplex> {
     const ip = this.knownAddressOf(host) ?? (await this.lookup(host))[0] ?? host;
     onResolved?.();
     checkSource(sourceIp, ip, port);
-    const sender = host === ip ? this.sender : { ...this.sender, calledName: host };
+    const named = host === ip ? this.sender : { ...this.sender, calledName: host };
+    const sender = client === undefined ? named : { ...named, client };
     return this.parts.wire.connect(sender, ip, port, sourceIp, sourcePort);
   }
 

@@ -150,6 +150,8 @@ export interface Sender {
   readonly isCheck?: boolean;
   /** The name that the program has looked up for this connection. */
   readonly calledName?: string;
+  /** See Flow. */
+  readonly client?: string | undefined;
 }
 
 /** What became of a packet. */

@@ -38,6 +38,8 @@ export interface Flow {
   readonly endpoint?: { readonly ip: string; readonly port: number };
   readonly outcome: 'connected' | 'refused' | 'unreachable' | 'dropped';
   readonly origin?: Sender['origin'];
+  /** The address and port of the client whose request it carries, if the sender has named them. */
+  readonly client?: string;
 }
 
 /** An HTTP request, with the connection that has carried it. */
@@ -232,7 +234,7 @@ export class Wire {
   }
 
   private flowOf(
-    { node, namespace, origin }: Sender,
+    { node, namespace, origin, client }: Sender,
     sent: Packet,
     { translation }: Fate,
     outcome: Flow['outcome'],
@@ -245,6 +247,7 @@ export class Wire {
       port: sent.destinationPort,
       outcome,
       ...(origin && { origin }),
+      ...(client && { client }),
       ...(sent.protocol === 'UDP' ? { isUdp: true } : {}),
       ...(translation?.servicePortName === undefined ? {} : { servicePortName: translation.servicePortName }),
       ...(translation?.kind === 'forward' ? { endpoint: { ip: translation.ip, port: translation.port } } : {}),

@@ -74,7 +74,7 @@ export function garbageCollector(resources: ServedResources): StartController {
 }
 
 /** There are many of these, and they own nothing. Kubernetes: DefaultIgnoredResources. */
-const ignored = ['events', 'packettraces'];
+const ignored = ['events', 'packettraces', 'trafficgenerators'];
 
 function isCollected(resource: ServedResource): boolean {
   return (

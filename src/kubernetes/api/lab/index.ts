@@ -29,6 +29,7 @@ export * from './scheduling-decision.ts';
 export * from './node-config.ts';
 export * from './stale-input.ts';
 export * from './traffic-flow.ts';
+export * from './traffic-generator.ts';
 export * from './used-secret.ts';
 export * from './docker-objects.ts';
 export * from './docker-overview.ts';

@@ -22,7 +22,8 @@ export interface PodNetwork {
    * Connects to host (an IP, localhost, or a name that the cluster DNS or /etc/hosts knows) through the Service rules.
    * Rejects with a NetworkError: ENOTFOUND, ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT. onResolved is called when the
    * host's address is known. sourceIp must be an address of `interfaces()`; by default the route decides. The caller
-   * checks that sourcePort is free; by default it is an ephemeral port.
+   * checks that sourcePort is free; by default it is an ephemeral port. A proxy names its client as `IP:PORT`, so that
+   * the lab can tell which pod has got a request.
    */
   connect(
     host: string,
@@ -30,6 +31,7 @@ export interface PodNetwork {
     onResolved?: () => void,
     sourceIp?: string,
     sourcePort?: number,
+    client?: string,
   ): Promise<ByteDuplex>;
   /** The same network for a lesson's checks, whose traffic the lab does not record. */
   forChecks?(): PodNetwork;

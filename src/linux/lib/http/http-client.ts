@@ -75,6 +75,8 @@ export interface ClientRequest {
   readonly proxy?: ProxyRoute | undefined;
   /** The local address to connect from. Default: that of the route. */
   readonly sourceIp?: string | undefined;
+  /** See `PodNetwork.connect`. */
+  readonly client?: string | undefined;
   /** Called when the host's address is known. */
   readonly onResolved?: () => void;
   /** Called when the connection is there, with a function that closes it. */
@@ -103,11 +105,11 @@ export async function sendRequest(
   request: ClientRequest,
   onSent?: (head: Uint8Array) => void,
 ): Promise<ClientResponse> {
-  const { proxy } = request;
+  const { proxy, host, port, onResolved, sourceIp, client } = request;
   let connection = await process.block(
     proxy !== undefined
       ? connectUntilExit(process, proxy)
-      : process.system.network.connect(request.host, request.port, request.onResolved, request.sourceIp),
+      : process.system.network.connect(host, port, onResolved, sourceIp, undefined, client),
   );
   process.throttle.noteWait();
   const closers = closersOf(process);
