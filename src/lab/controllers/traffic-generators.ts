@@ -1,4 +1,4 @@
-import { type Disposable, Emitter, toDisposable } from '../../base/index.ts';
+import { type Disposable, Emitter, serverText, toDisposable } from '../../base/index.ts';
 import type { ComputedResource } from '../../control-plane/apiserver/index.ts';
 import {
   formatTime,
@@ -50,7 +50,7 @@ export class TrafficGenerators implements ComputedResource, Disposable {
     const object = Object.freeze({ ...(asked as TrafficGenerator), metadata, status: { requests: [] } });
     if (isDryRun) return object;
     if (this.entries.size >= generatorsMax)
-      throw newStatusError(403, 'Forbidden', `the lab runs at most ${generatorsMax} TrafficGenerators`);
+      throw newStatusError(403, 'Forbidden', serverText('the lab runs at most {0} TrafficGenerators', generatorsMax));
 
     const loading = import('./traffic-sender.ts');
     machineClock.holdFor?.(loading);

@@ -1,5 +1,5 @@
 // The traffic of trials and of *Start or Stop Load*. The lab sends it, as a TrafficGenerator describes.
-import { createDeferred } from '../../../../base/index.ts';
+import { createDeferred, MessageError, message } from '../../../../base/index.ts';
 import {
   resourceRefs,
   type SentRequest,
@@ -53,7 +53,7 @@ export async function startTraffic(client: Client, options: TrafficOptions): Pro
           if (type === 'DELETED') ending.resolve();
         }
       },
-      onClose: (error) => ending.reject(error ?? new Error('the lab has closed the watch of the traffic')),
+      onClose: (error) => ending.reject(error ?? new MessageError(message('The lab has stopped sending requests.'))),
     },
   );
   const ended = ending.promise.finally(() => watch.dispose());
