@@ -1,4 +1,4 @@
-import { listOf } from '../../base/index.ts';
+import { decodeText, encodeText, fieldsOf, listOf } from '../../base/index.ts';
 import { parseFields, parseText } from './parse.ts';
 
 /** What the user has answered to a question of a run. */
@@ -23,4 +23,23 @@ export function parseRunAnswers(list: unknown): readonly RunAnswer[] {
       topic: parseText(fields, 'topic'),
       value: fields['value'],
     }));
+}
+
+/** In the lab's folder. Only the lab writes it. */
+export const runAnswersFile = 'run-answers.json';
+const formatVersion = 1;
+
+/** The content of `runAnswersFile`. */
+export const encodeStoredAnswers = (answers: readonly RunAnswer[]): Uint8Array =>
+  encodeText(JSON.stringify({ formatVersion, answers }));
+
+/** Reads the content of `runAnswersFile`. */
+export function parseStoredAnswers(bytes: Uint8Array): readonly RunAnswer[] | 'newer' | 'damaged' {
+  try {
+    const { formatVersion: version, answers } = fieldsOf(JSON.parse(decodeText(bytes)));
+    if (typeof version === 'number' && version > formatVersion) return 'newer';
+    return version === formatVersion && Array.isArray(answers) ? parseRunAnswers(answers) : 'damaged';
+  } catch {
+    return 'damaged';
+  }
 }

@@ -13,6 +13,8 @@ export interface TrialRequest {
   readonly workloads?: readonly string[] | undefined;
   /** Only this scenario runs. */
   readonly scenario?: ScenarioKey | undefined;
+  /** The same as a command line names it, such as `rollout/shop`. `runTrial` turns it into `scenario`. */
+  readonly scenarioName?: string | undefined;
 }
 
 /** What a trial tells while it works. */
@@ -29,7 +31,10 @@ export type TrialEvent =
 
 /** How a trial has ended. */
 export interface TrialResult {
-  /** passed: no weakness was measured. untried: it could not be tried, and `problem` says why. */
+  /**
+   * passed: no weakness was measured. untried: it could not be tried, and `problem` says why. A project that
+   * does not start has `failed`, with a `problem` and no scenarios.
+   */
   readonly verdict: 'passed' | 'failed' | 'untried' | 'cancelled';
   /** Why no scenario, or not every one, has run. */
   readonly problem?: { readonly reason: Message; readonly place?: SourcePlace | undefined } | undefined;

@@ -14,6 +14,7 @@ if (process.argv[2] === 'docker-env') process.argv.splice(2, 1, 'docker', 'env')
 if (process.argv[2] === 'restore') process.argv.splice(2, 1, 'kubectl', '--drydock-restore');
 if (process.argv[2] === 'ssh') process.argv.splice(2, 1, 'kubectl', '--drydock-ssh');
 if (process.argv[2] === 'repair-nodes') process.argv.splice(2, 1, 'kubectl', '--drydock-repair-nodes');
+if (process.argv[2] === 'trial') process.argv.splice(2, 1, 'run', '--drydock-trial');
 const verb = process.argv[2];
 
 // The error is from scripts/split/linker.ts. Node.js would bury it under a line of minified code.

@@ -124,6 +124,9 @@ It prints one JSON line when the cluster is ready and runs until SIGINT or SIGTE
 
 drydock run [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]… [--watch]
                       builds and applies a project (see drydock run --help)
+drydock trial [[RELEASE=]PATH…] [-n NAMESPACE] [--values FILE]… [--url URL]… [--json]
+                      tries if a project survives rollouts, drains and outages,
+                      in a temporary lab (see drydock trial --help)
 drydock why [KIND/NAME | URL] [-n NAMESPACE]
                       says why objects are not well (see drydock why --help)
 drydock restore FILE | FOLDER | --revision N

@@ -1,9 +1,14 @@
-import { decodeText, encodeText, fieldsOf, messageOf } from '../../base/index.ts';
-import { parseRunAnswers, type RunAnswer, runAnswersPath } from '../../formats/messages/index.ts';
+import { messageOf } from '../../base/index.ts';
+import {
+  encodeStoredAnswers,
+  parseRunAnswers,
+  parseStoredAnswers,
+  type RunAnswer,
+  runAnswersFile,
+  runAnswersPath,
+} from '../../formats/messages/index.ts';
 import type { Disk } from '../../platform/index.ts';
 
-const answersFile = 'run-answers.json';
-const formatVersion = 1;
 /** The oldest answer is forgotten first. */
 const answersMax = 1000;
 
@@ -29,7 +34,7 @@ export class RunAnswers {
     try {
       return new RunAnswers(disk === undefined ? [] : await readAnswers(disk, log), disk, log);
     } catch (error) {
-      log(`${answersFile} is not used, so Run asks again after each start: ${messageOf(error)}`);
+      log(`${runAnswersFile} is not used, so Run asks again after each start: ${messageOf(error)}`);
       return new RunAnswers([], undefined, log);
     }
   }
@@ -43,35 +48,25 @@ export class RunAnswers {
     const isReplaced = (old: RunAnswer): boolean =>
       given.some(({ folder, topic }) => folder === old.folder && topic === old.topic);
     this.answers = [...this.answers.filter((old) => !isReplaced(old)), ...given].slice(-answersMax);
-    const bytes = encodeText(JSON.stringify({ formatVersion, answers: this.answers }));
+    const bytes = encodeStoredAnswers(this.answers);
     this.saved = this.saved
-      .then(() => this.disk?.writeAtomic(answersFile, bytes))
-      .catch((error: unknown) => this.log(`${answersFile} is not saved: ${messageOf(error)}`));
+      .then(() => this.disk?.writeAtomic(runAnswersFile, bytes))
+      .catch((error: unknown) => this.log(`${runAnswersFile} is not saved: ${messageOf(error)}`));
   }
 }
 
 /** A damaged file gets another name, and counts as empty. Rejects for a newer format. */
 async function readAnswers(disk: Disk, log: Log): Promise<readonly RunAnswer[]> {
-  const bytes = await disk.read(answersFile);
+  const bytes = await disk.read(runAnswersFile);
   if (bytes === undefined) return [];
-  const stored = parseStored(bytes);
+  const stored = parseStoredAnswers(bytes);
   if (stored === 'newer') throw new Error('a newer Drydock has written it');
   if (stored !== 'damaged') return stored;
 
-  const earlier = (await disk.list('')).filter((name) => name.startsWith(`${answersFile}.damaged-`));
-  const copy = `${answersFile}.damaged-${Math.max(0, ...earlier.map((name) => Number(name.split('-').at(-1)) || 0)) + 1}`;
+  const earlier = (await disk.list('')).filter((name) => name.startsWith(`${runAnswersFile}.damaged-`));
+  const copy = `${runAnswersFile}.damaged-${Math.max(0, ...earlier.map((name) => Number(name.split('-').at(-1)) || 0)) + 1}`;
   await disk.writeAtomic(copy, bytes);
-  await disk.remove(answersFile);
-  log(`${answersFile} is damaged, so Run asks again. A copy is in ${copy}`);
+  await disk.remove(runAnswersFile);
+  log(`${runAnswersFile} is damaged, so Run asks again. A copy is in ${copy}`);
   return [];
-}
-
-function parseStored(bytes: Uint8Array): readonly RunAnswer[] | 'newer' | 'damaged' {
-  try {
-    const { formatVersion: version, answers } = fieldsOf(JSON.parse(decodeText(bytes)));
-    if (typeof version === 'number' && version > formatVersion) return 'newer';
-    return version === formatVersion && Array.isArray(answers) ? parseRunAnswers(answers) : 'damaged';
-  } catch {
-    return 'damaged';
-  }
 }

@@ -39,7 +39,7 @@ const shared =
 
 const toolNames = ['kubectl', 'docker', 'helm', 'etcdctl'];
 /** The commands of `drydock` that run in a tool's thread. */
-const drydockTools: readonly string[] = [...toolNames, 'repair-nodes', 'restore', 'run', 'ssh', 'why'];
+const drydockTools: readonly string[] = [...toolNames, 'repair-nodes', 'restore', 'run', 'ssh', 'trial', 'why'];
 
 /** All programs of the terminal, by their names. */
 export function terminalPrograms(
@@ -135,7 +135,7 @@ export function terminalPrograms(
 async function completeDrydock(process: Process, tools: ToolPool): Promise<number> {
   const [verb = '', ...rest] = process.args.slice(2);
   if (rest.length > 0)
-    return ['docker', 'helm', 'kubectl', 'run'].includes(verb)
+    return ['docker', 'helm', 'kubectl', 'run', 'trial'].includes(verb)
       ? (await tools.run(process, [verb, '__complete', ...rest])).exitCode
       : 0;
   const fitting = [...drydockTools, 'doctor', 'files', 'workflow'].filter((name) => name.startsWith(verb));

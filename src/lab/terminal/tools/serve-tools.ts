@@ -27,6 +27,7 @@ type Tool = (machine: DockerMachine, args: readonly string[]) => Promise<number>
 
 const loadMinikube = () => import('../../../tools/minikube/index.ts');
 const loadRun = () => import('../../../tools/project/run/index.ts');
+const loadTrial = () => import('../../../tools/project/trial/index.ts');
 
 const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonly<Record<string, Tool>> => ({
   kubectl: runKubectl,
@@ -38,6 +39,7 @@ const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonl
   restore: runRestore,
   run: async (machine, args) => (await loadRun()).runCommand(machine, args),
   ssh: runSsh,
+  trial: async (machine, args) => (await loadTrial()).trialCommand(machine, args),
   why: runWhy,
   minikube: async (machine, args) => (await loadMinikube()).runMinikube(machine, args, askWindow),
   kind: async (machine, args) => (await loadMinikube()).runKind(machine, args, askWindow),

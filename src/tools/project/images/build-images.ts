@@ -86,7 +86,7 @@ async function buildAll(
         names.set(dockerNameOf(planned.image), end.builtImage);
         return channel.close();
       }
-      failure = buildFailure(plan.request.project, planned, end.error, end.line);
+      failure = buildFailure(plan.request, planned, end.error, end.line);
       channel.closeAsLast();
       stop.abort();
     }),

@@ -25,6 +25,8 @@ export interface ImageRequest
   readonly given?: readonly ImageChoice[] | undefined;
   /** Lists where each image comes from, and lets the user change it. */
   readonly choosesAgain?: boolean | undefined;
+  /** What advice says to type before a flag. Default: `drydock run`. */
+  readonly command?: string | undefined;
 }
 
 /** One of the project's own images. */
@@ -100,7 +102,7 @@ export async function planImages(
       images.push({ image, recipe, settings, ...findBuild(lab, image, fingerprint) });
       notes.push(...packagesNote(project, recipe, context));
     } catch (error) {
-      return { ...buildFailure(project, { image, recipe }, error), inputs };
+      return { ...buildFailure(request, { image, recipe }, error), inputs };
     }
   }
   const earlierBuilds = lab.builds.flatMap((build) => (build.project === project.root ? build.name : []));
@@ -132,7 +134,7 @@ function withCachedListings(files: Files): Files {
 
 /** The end of a run whose image can't be built. Without a line, it leads to the start of the Dockerfile. */
 export function buildFailure(
-  { paths, root }: ProjectFiles,
+  { project: { paths, root }, command = 'drydock run' }: ImageRequest,
   { image, recipe: { dockerfile, context } }: PairedImage,
   error: unknown,
   line = 1,
@@ -145,7 +147,7 @@ export function buildFailure(
     message(
       'Its build context is “{0}”. To name another: {1}',
       relativePath(paths, root, context),
-      `drydock run --build-context ${image}=FOLDER`,
+      `${command} --build-context ${image}=FOLDER`,
     ),
   );
   return { type: 'failed', reason, place };

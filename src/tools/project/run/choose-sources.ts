@@ -40,12 +40,11 @@ export async function chooseSources(
   request: RunRequest,
   { ask, onEvent }: SourcesDialog,
 ): Promise<ChosenSources | undefined> {
-  const { machine, client, memory } = host;
-  const { files } = machine;
+  const { files } = host.machine;
   const { root, given } = request;
   const start = request.start ?? given?.paths[0]?.path ?? request.sources?.[0]?.folder ?? root;
   const listed = await listProjectFiles(files, root, { wanted: start });
-  const choosing = { machine, files, client, memory, ask, onEvent, request, listed };
+  const choosing = { ...host, files, ask, onEvent, request, listed };
   const chosen =
     request.sources ?? (await (given?.paths.length ? chooseByPaths(choosing, given) : chooseAround(choosing, start)));
   if (chosen === undefined) return undefined;

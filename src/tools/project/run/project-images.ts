@@ -37,6 +37,7 @@ export async function planProjectImages(
       given: request.images,
       contexts: request.contexts,
       choosesAgain: request.choosesAgain,
+      command: run.trial && 'drydock trial',
     },
     run.ask,
   );

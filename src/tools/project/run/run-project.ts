@@ -13,11 +13,11 @@ import { renderParts } from './plan/render-parts.ts';
 import { checkDroppedHolders, checkLostBuilds } from './plan/takeovers.ts';
 import { takesBack } from './plan/taken-back.ts';
 import { planProjectImages, type ProjectImages } from './project-images.ts';
-import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions } from './run.ts';
+import { appliedObjectOf, cancelRun, type Run, RunEnd, type RunOptions, type WrittenObject } from './run.ts';
 import type { RunHost } from './run-host.ts';
 import { createRunMemory } from './run-memory.ts';
 import { findAddresses } from './wait/addresses.ts';
-import { awaitApp } from './wait/await-app.ts';
+import { awaitApp, type WrittenRun } from './wait/await-app.ts';
 import { awaitPorts } from './wait/await-ports.ts';
 import { describePlaceholders } from './wait/placeholders.ts';
 import { removeSuperseded } from './write/prune.ts';
@@ -56,15 +56,17 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   // The lab is read beside the files. After a question, that is out of date.
   let live: LiveObjects | undefined = readLiveObjects(given);
   const run: Run = { ...given, ask: (question) => given.ask(question).finally(() => (live = undefined)) };
-  const { host, lab, signal } = run;
+  const { host, lab, signal, trial } = run;
   const { machine } = host;
   const { api } = lab.kubectl;
-  const memory = createRunMemory(machine.files, (path, body) =>
-    body ? api.text('POST', path, { body }) : api.get(path),
-  );
-  const chosen = (await chooseSources({ machine, client: lab.client, memory }, run.request, run)) ?? cancelRun();
+  const memory =
+    trial?.memory ??
+    createRunMemory(machine.files, (path, body) => (body ? api.text('POST', path, { body }) : api.get(path)));
+  const sourcesHost = { machine, client: lab.client, memory, isReadOnly: trial !== undefined };
+  const chosen = (await chooseSources(sourcesHost, run.request, run)) ?? cancelRun();
 
   const parts = await renderParts(run, chosen.sources);
+  await trial?.onRendered(lab, parts);
   const images = await planProjectImages(run, chosen, parts, memory);
   const jobMemory = { memory, folder: chosen.project.root };
   const askAbout = createQuestioner(run, chosen.project);
@@ -86,6 +88,7 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
 
   run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
+  trial?.onWritten(writtenObjectsOf(plan, written));
   for (const { ref } of plan.apply.steps.filter(takesBack)) {
     const text = message(
       '{0} was rolled back or given another image. It now follows the project again.',
@@ -114,6 +117,14 @@ async function cleanUp(run: Run, plan: RunPlan, images: ProjectImages): Promise<
 function workloadsOf({ items }: RunPlan): readonly AppliedObject[] {
   const running = items.filter(({ ref, role }) => role !== 'hook' && (ref.kind === 'Pod' || isWorkloadKind(ref.kind)));
   return running.filter(({ ref }) => ref.name !== '').map(({ ref }) => appliedObjectOf(ref));
+}
+
+function writtenObjectsOf({ items }: RunPlan, { objects }: WrittenRun): readonly WrittenObject[] {
+  return items.flatMap((item) => {
+    const object = objects.get(item) ?? item.live;
+    if (object === undefined || item.role === 'hook') return [];
+    return { ref: { ...item.ref, name: object.metadata.name }, object, source: item.part.source };
+  });
 }
 
 function outcomeOfError(error: unknown): RunOutcome {

@@ -2,16 +2,19 @@ import { type Message, message, MessageError, messageOf } from '../../../base/in
 import type { SourcePlace } from '../../../formats/index.ts';
 import type {
   AppliedObject,
+  ProjectSource,
   RunEvent,
   RunOutcome,
   RunQuestion,
   RunRequest,
   RunResult,
 } from '../../../formats/messages/index.ts';
-import type { ObjectRef } from '../../../kubernetes/api/index.ts';
+import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.ts';
 import { hintOf } from '../../helm/index.ts';
 import type { LabSession } from './lab-session.ts';
+import type { Part } from './plan/part.ts';
 import type { RunHost } from './run-host.ts';
+import type { RunMemory } from './run-memory.ts';
 
 /** How a run talks to its caller. */
 export interface RunOptions {
@@ -24,6 +27,27 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
   /** Ends only the wait for the app, because another run follows. The outcome is then `cancelled`. */
   readonly outdated?: AbortSignal | undefined;
+  /** Set if the run starts a project for a trial. It then writes no manifests for a Dockerfile. */
+  readonly trial?: TrialHooks | undefined;
+}
+
+/** What a trial adds to a run. */
+interface TrialHooks {
+  /** Takes the place of the lab's. */
+  readonly memory: RunMemory;
+  /** Called before any build or question about images. It may end the run. */
+  onRendered(lab: LabSession, parts: readonly Part[]): Promise<void>;
+  /** Gets all objects of the project, apart from the hooks of charts. */
+  onWritten(objects: readonly WrittenObject[]): void;
+}
+
+/** An object of a project in the lab. */
+export interface WrittenObject {
+  readonly ref: ObjectRef;
+  /** As the server had it just after the write: with its defaults, its namespace and the built images. */
+  readonly object: KubernetesObject;
+  /** With the namespace that it was given. */
+  readonly source: ProjectSource;
 }
 
 /** What all steps of one run share. */

@@ -30,11 +30,12 @@ const portMax = 65_535;
 /** ㅛ is the Y key of a Korean keyboard. */
 const yes = /^(?:y|yes|ㅛ|네|예|응)$/i;
 
-/** Reads the input only at the first question. */
+/** Reads the input only at the first question. `command` is what its advice says to type. */
 export function createAnswerer(
   machine: Machine,
+  command: string,
   { values, given }: ParsedArguments,
-  printer: RunPrinter,
+  printer: Pick<RunPrinter, 'tell'>,
   signal: AbortSignal,
 ): Answerer {
   const { input, errors } = machine;
@@ -73,10 +74,10 @@ export function createAnswerer(
   async function askSources({ found, chosen }: Sources): Promise<readonly ProjectSource[] | undefined> {
     const typed = found.map((source) => commandText(argumentsOf(machine, source, found), machine.platform));
     if (!canAsk) {
-      const commands = typed.map((words) => message('{0}', `drydock run ${words}`));
+      const commands = typed.map((words) => message('{0}', `${command} ${words}`));
       const together = message(
         'Sources that make up one app, such as an overlay and a chart, go into one command: {0}',
-        'drydock run PATH RELEASE=PATH',
+        `${command} PATH RELEASE=PATH`,
       );
       return printer
         .tell([

@@ -15,6 +15,7 @@ import { runProject } from '../run-project.ts';
 import { requestOfArguments, sourceFlags } from '../sources/command-line.ts';
 import { usualTimeoutMs } from '../wait/await-app.ts';
 import { answerFlags, createAnswerer } from './answer-questions.ts';
+import { abortAtInterrupt, interruptedExitCode } from './interrupt.ts';
 import { createPrinter } from './print-run.ts';
 
 /** The flags of `drydock run`. */
@@ -55,11 +56,6 @@ At a terminal it asks before a risky step. Elsewhere it creates missing namespac
 The exit code is 0 if the app is ready, 1 if the project or the app has a problem, and 2 if it could not be tried.
 `;
 
-/** As a shell reports a command that Ctrl-C has ended. */
-const interruptedExitCode = 130;
-/** One Ctrl-C may arrive twice. A later one ends the process at once. */
-const sameInterruptMs = 1000;
-
 /** Runs `drydock run`. Resolves with the exit code. Never rejects. */
 export async function runCommand(machine: Machine, args: readonly string[]): Promise<number> {
   try {
@@ -81,16 +77,9 @@ export async function runCommand(machine: Machine, args: readonly string[]): Pro
 
 async function runAtTerminal(machine: Machine, request: RunRequest, parsed: ParsedArguments): Promise<number> {
   const disposables = new DisposableStore();
-  const interrupt = new AbortController();
-  const listener = disposables.add(
-    machine.onInterrupt(() => {
-      interrupt.abort();
-      disposables.add(machine.clock.schedule(sameInterruptMs, () => listener.dispose()));
-    }),
-  );
-  const { signal } = interrupt;
+  const signal = abortAtInterrupt(machine, disposables);
   const printer = createPrinter(machine);
-  const answerer = disposables.add(createAnswerer(machine, parsed, printer, signal));
+  const answerer = disposables.add(createAnswerer(machine, 'drydock run', parsed, printer, signal));
   const host = disposables.add(createRunHost(machine));
   const runOnce = async (): Promise<RunOutcome> => {
     const { outcome } = await runProject(host, request, { onEvent: printer.event, ask: answerer.ask, signal });

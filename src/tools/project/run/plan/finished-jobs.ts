@@ -31,7 +31,8 @@ interface StartedJob {
   readonly goneAtMs: number;
 }
 
-const topic = 'jobs';
+/** Unlike the other topics of a run's memory, it holds for one lab only. */
+export const jobsTopic: string = 'jobs';
 const jobsMax = 100;
 /** Events are written in the background, so the last one of a Job may come after its deletion. */
 const eventDelayMs = 1000;
@@ -100,7 +101,7 @@ export async function rememberJobs(
   const isKept = ({ key, digest }: StartedJob): boolean =>
     !seen.some(({ job }) => job.key === key) || spared.some((other) => other.key === key && other.digest === digest);
   const jobs = [...known.filter(isKept), ...seen.flatMap(({ live, job }) => (hasFailed(live) ? [] : job))];
-  if (!jsonEqual(jobs, known)) await memory.memory.write(memory.folder, topic, jobs.slice(-jobsMax));
+  if (!jsonEqual(jobs, known)) await memory.memory.write(memory.folder, jobsTopic, jobs.slice(-jobsMax));
 }
 
 const hasFailed = (live: KubernetesObject): boolean =>
@@ -124,7 +125,7 @@ async function identify({ lab }: Run, { ref, body }: RunItem): Promise<Pick<Star
 }
 
 async function recall({ memory, folder }: JobMemory): Promise<readonly StartedJob[]> {
-  return objectsOf(await memory.read(folder, topic)).map(({ key, digest, name, uid, hasSucceeded, goneAtMs }) => ({
+  return objectsOf(await memory.read(folder, jobsTopic)).map(({ key, digest, name, uid, hasSucceeded, goneAtMs }) => ({
     key: textOf(key),
     digest: textOf(digest),
     name: textOf(name),

@@ -16,7 +16,7 @@ const addOnKinds = [applications, ...Object.values(gatewayResources)];
  */
 export function foreseenCluster({ lab }: Run, namespace: string, earlier: readonly Part[]): Cluster {
   const coming = earlier.flatMap((part) =>
-    objectsOf(part).map((object) => ({ object, namespace: part.source.namespace })),
+    objectsOfPart(part).map((object) => ({ object, namespace: part.source.namespace })),
   );
   const cluster = withKindsOf(
     coming.map(({ object }) => object),
@@ -42,7 +42,8 @@ export function foreseenCluster({ lab }: Run, namespace: string, earlier: readon
   return { ...cluster, mapper: { ...cluster.mapper, ofKind }, lookUp };
 }
 
-const objectsOf = ({ objects, chart }: Part): readonly JsonObject[] =>
+/** All objects of a source, apart from a chart's hooks. */
+export const objectsOfPart = ({ objects, chart }: Part): readonly JsonObject[] =>
   chart === undefined ? objects : [...objects, ...manifestObjectsOf(chart.drafted.release)];
 
 /** The server keeps a Secret's `stringData` as `data`. */

@@ -26,7 +26,10 @@ export async function failForRefusals(
 }
 
 /** Where a field of an item is written, or else the nearest field around it. */
-export async function placeOfItem({ part, ref }: RunItem, path: FieldPath = []): Promise<SourcePlace | undefined> {
+export async function placeOfItem(
+  { part, ref }: Pick<RunItem, 'part' | 'ref'>,
+  path: FieldPath = [],
+): Promise<SourcePlace | undefined> {
   const rendering = await part.rendering();
   if ('failure' in rendering) return undefined;
   const { objects } = await rendering.trace();

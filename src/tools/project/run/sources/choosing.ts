@@ -9,6 +9,8 @@ export interface SourcesHost {
   readonly machine: Pick<Machine, 'files' | 'environment' | 'homeFolder' | 'workingFolder'>;
   readonly client: Client;
   readonly memory: RunMemory;
+  /** True if no file of the project may be written. */
+  readonly isReadOnly?: boolean;
 }
 
 /** How choosing talks to the user. `ask` resolves with undefined for cancel. */

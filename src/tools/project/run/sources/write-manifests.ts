@@ -14,6 +14,13 @@ export async function writeManifests(
   dockerfiles: readonly ProjectFile[],
 ): Promise<ProjectFile | undefined> {
   const { files, listed, request } = choosing;
+  if (choosing.isReadOnly)
+    throw new MessageError(
+      message(
+        'No manifest runs {0} yet, and a trial writes no files. Use Run first, which offers to write one.',
+        dockerfiles.map(({ file }) => shown(listed, file)).join(', '),
+      ),
+    );
   const isAnswered = request.given?.writesManifests === true && dockerfiles.length === 1;
   const dockerfile = isAnswered ? dockerfiles[0] : await askToWrite(choosing, dockerfiles);
   const port = dockerfile && (await findPort(choosing, dockerfile));

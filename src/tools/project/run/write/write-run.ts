@@ -53,7 +53,7 @@ export async function writeRun(run: Run, plan: RunPlan): Promise<WrittenRun> {
       if (part.chart !== undefined && prepared !== undefined)
         await writeChart(writing, part, part.chart, prepared, steps);
       else if (steps.length > 0) await writeSteps(writing, steps, () => announce(writing, part, steps));
-      if (plan.changed.has(part)) announceBuilds(writing, part, steps);
+      if (plan.changed.has(part) && run.trial === undefined) announceBuilds(writing, part, steps);
     }
     await deleteObjects(run, plan.leftovers.offered);
   } finally {

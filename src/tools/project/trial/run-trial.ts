@@ -1,0 +1,141 @@
+import { DisposableStore, type Message, message } from '../../../base/index.ts';
+import type {
+  RunOutcome,
+  RunQuestion,
+  TrialEvent,
+  TrialRequest,
+  TrialResult,
+} from '../../../formats/messages/index.ts';
+import type { Machine } from '../../shared/index.ts';
+import { refOfItem, titleOfRef } from '../apply/index.ts';
+import type { Part } from '../run/plan/part.ts';
+import { appliedObjectOf, describeError, joinLines, type WrittenObject } from '../run/run.ts';
+import { createRunHost, type RunHost } from '../run/run-host.ts';
+import { runProject } from '../run/run-project.ts';
+import { checkKinds } from './check-kinds.ts';
+import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
+import { checkRequest, narrowRequest } from './narrow-request.ts';
+import { recallAnswers } from './recall-answers.ts';
+
+/** What a trial needs of the computer. */
+export interface TrialHost {
+  /** The user's. Its DRYDOCK_LAB names the folder of the lab whose remembered answers count. */
+  readonly machine: Machine;
+  readonly startLab: StartTrialLab;
+}
+
+/** How a trial talks to its caller. */
+export interface TrialOptions {
+  onEvent(event: TrialEvent): void;
+  /** Only about sources and images. Resolves with the answer, or with undefined for cancel. No answer is remembered. */
+  ask(question: RunQuestion): Promise<unknown>;
+  readonly signal?: AbortSignal | undefined;
+}
+
+type Options = TrialOptions & { readonly signal: AbortSignal };
+
+/** Of the answers to a plan's questions, those that are safe where nothing can be lost. Each tells if it is worth a note. */
+const safeAnswers = new Map([
+  ['--create-namespace', false],
+  ['--yes', true],
+  ['--force', true],
+  ['--force-conflicts', true],
+]);
+
+/** Runs a project in a temporary lab, and disturbs it there under traffic. Resolves when that lab is gone. Never rejects. */
+export async function runTrial(host: TrialHost, request: TrialRequest, options: TrialOptions): Promise<TrialResult> {
+  const { signal = new AbortController().signal, onEvent } = options;
+  const losing = new AbortController();
+  let lab: TrialLab | undefined;
+  let loss: Message | undefined;
+  let result: TrialResult;
+  try {
+    checkRequest(request);
+    onEvent({ type: 'step', title: message('Starting a temporary lab') });
+    lab = await host.startLab(signal);
+    void lab.lost?.then((reason) => {
+      loss = reason;
+      losing.abort();
+    });
+    result = await tryInLab(host, lab, request, { ...options, signal: AbortSignal.any([signal, losing.signal]) });
+  } catch (error) {
+    result = untried(describeError(error));
+  }
+  await lab?.stop();
+
+  if (signal.aborted) return { ...result, verdict: 'cancelled', problem: undefined };
+  if (loss !== undefined) return { ...result, verdict: 'untried', problem: { reason: loss } };
+  const hasShownNothing = result.verdict === 'passed' && result.scenarios.every(({ verdict }) => verdict !== 'passed');
+  if (!hasShownNothing) return result;
+  return { ...result, verdict: 'untried', problem: { reason: message('No scenario could be tried.') } };
+}
+
+/** The result of a trial that has not come to its scenarios. */
+export const untried = (reason: Message): TrialResult => ({ ...empty, verdict: 'untried', problem: { reason } });
+
+const empty = { targets: [], scenarios: [], notes: [] } as const;
+
+async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, options: Options): Promise<TrialResult> {
+  const { onEvent, signal } = options;
+  const disposables = new DisposableStore();
+  const runHost = disposables.add(createRunHost(lab.machine));
+  let request = given;
+  let objects: readonly WrittenObject[] = [];
+  try {
+    const { outcome } = await runProject(runHost, given.run, {
+      signal,
+      onEvent: (event) => onEvent({ type: 'run', event }),
+      ask: async (question) => answerSafely(question, options) ?? options.ask(question),
+      trial: {
+        memory: await recallAnswers(host.machine),
+        async onRendered(session, parts) {
+          request = narrowRequest(given, parts.flatMap(workloadsOfPart));
+          await checkKinds(session, parts);
+        },
+        onWritten(written) {
+          objects = written;
+        },
+      },
+    });
+    if (outcome.type !== 'ready') return resultOfOutcome(outcome);
+    for (const text of outcome.warnings ?? []) onEvent({ type: 'run', event: { type: 'note', text } });
+    return await disturb(runHost, objects, request, options);
+  } finally {
+    disposables.dispose();
+  }
+}
+
+async function disturb(
+  _runHost: RunHost,
+  _objects: readonly WrittenObject[],
+  _request: TrialRequest,
+  _options: Options,
+): Promise<TrialResult> {
+  return { ...empty, verdict: 'passed' }; // here goes runScenarios
+}
+
+const workloadsOfPart = ({ workloads, source }: Part) =>
+  workloads.map((body) => appliedObjectOf(refOfItem({ body }, source.namespace)));
+
+/** Undefined if only the user knows the answer. */
+function answerSafely(question: RunQuestion, { onEvent }: Options): number | undefined {
+  if (question.type !== 'choice' || question.isList) return undefined;
+  const index = question.choices.findIndex(({ flag }) => safeAnswers.has(flag));
+  if (safeAnswers.get(question.choices[index]?.flag ?? ''))
+    onEvent({ type: 'run', event: { type: 'note', text: joinLines(question.text, ...question.details) } });
+  return index < 0 ? undefined : index;
+}
+
+/** As for `drydock run`, a project that does not build or start has a problem. */
+function resultOfOutcome(outcome: Exclude<RunOutcome, { readonly type: 'ready' }>): TrialResult {
+  if (outcome.type === 'cancelled') return { ...empty, verdict: 'cancelled' };
+  const { place } = outcome;
+  if (outcome.type === 'failed')
+    return { ...empty, verdict: outcome.isUntried ? 'untried' : 'failed', problem: { reason: outcome.reason, place } };
+
+  const reason = joinLines(message('{0} has not become ready.', titleOfRef(outcome.object)), outcome.cause);
+  const note = message(
+    'The trial had a lab of its own, without the objects and images of yours, and that lab is gone. To look into the app, start it with Run.',
+  );
+  return { ...empty, verdict: 'failed', problem: { reason, place }, notes: [note] };
+}
