@@ -102,3 +102,16 @@ describe('the clients of postgres', { timeout: 120_000 }, () => {
     expect(await sh(script)).toBe('COPY 1\nCOPY 1\nfrom stdin\n1\n2\nCOPY 1\n');
   });
 });
+
+// It is the last test, since it ends the server.
+it('tells an idle client why a shutdown ends its connection', { timeout: 120_000 }, async () => {
+  const client = new pg.Client({ ...(await inLab()), user: 'app', database: 'shop', password: 'secret' });
+  const failure = new Promise((resolve) => client.on('error', resolve));
+  await client.connect();
+  await lab.runtime.stopContainer(server().id, 60_000);
+  expect(await failure).toMatchObject({
+    severity: 'FATAL',
+    code: '57P01',
+    message: 'terminating connection due to administrator command',
+  });
+});

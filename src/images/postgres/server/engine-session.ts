@@ -117,6 +117,15 @@ export class SharedSession {
     this.backend.internals.isCancelled = true;
   }
 
+  /** Tells each client that the server shuts down. PostgreSQL: ProcessInterrupts, in a fast shutdown. */
+  dismissClients(): void {
+    for (const [id, client] of this.clients) {
+      if (client.isClosed) continue;
+      this.refuse(client, new FatalError('57P01', 'terminating connection due to administrator command'));
+      this.emit({ type: 'close', id });
+    }
+  }
+
   /** Shuts the backend down, and returns its files. What clients had in it is lost. */
   async close(): ReturnType<Backend['close']> {
     await this.takeBack();

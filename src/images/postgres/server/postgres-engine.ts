@@ -91,6 +91,7 @@ async function main(): Promise<void> {
       collectDataFile(files, event, bytes);
     }
   }
+  session?.dismissClients();
   await session?.close();
 }
 
