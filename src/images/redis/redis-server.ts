@@ -76,6 +76,8 @@ export const redisServer: Program = defineCommand({
     server.log(`Redis is starting. This is the lab's own server in the place of Redis ${server.version}.`);
     if (daemonize(server, redisServer)) return 0;
     server.log(`Running mode=standalone, port=${port}.`);
+    const folder = process.path(server.settings.get('dir'));
+    process.system.spec.observer?.onDatabase({ engine: 'redis', folder, role: server.settings.role });
     const error = server.files.appends ? writeErrorIn(process, server.settings.get('dir')) : undefined;
     if (error !== undefined) {
       server.log(`Can't open or create append-only dir appendonlydir: ${error.message}`, '#');

@@ -1,5 +1,5 @@
 import { serverText } from '../../base/index.ts';
-import { folderName, type Process } from '../../linux/kernel/index.ts';
+import { type DatabaseServer, folderName, type Process } from '../../linux/kernel/index.ts';
 import { fileErrorOf, scriptLinesOf, StartFailure, warnOfFlag, writeErrorIn } from '../../linux/lib/index.ts';
 import { refuse } from './redis-command.ts';
 import { fromUnicode, splitLine } from './resp.ts';
@@ -36,6 +36,13 @@ export class RedisSettings {
   readonly values = new Map<string, string>(Object.entries(defaults));
   /** The commands of `rename-command`, by the name that clients send. '': that name is gone. */
   readonly renamed = new Map<string, string>();
+  private hasOwnSaves = false;
+
+  /** A server with the default `save` is a cache, although it does save now and then. */
+  get role(): DatabaseServer['role'] {
+    if (this.get('replicaof') !== '') return 'replica';
+    return this.hasOwnSaves || this.get('appendonly') === 'yes' ? 'store' : 'cache';
+  }
 
   get(name: keyof typeof defaults): string {
     return this.values.get(name) ?? '';
@@ -59,6 +66,7 @@ export class RedisSettings {
     if (name === 'appendonly' && value !== 'yes' && value !== 'no') refuse("argument must be 'yes' or 'no'");
     if (name === 'port' && !isPort(value)) refuse('argument must be between 0 and 65535 inclusive');
     if (name === 'replicaof' && value !== '' && !isPort(value.split(' ')[1] ?? '')) refuse('Invalid master port');
+    if (name === 'save') this.hasOwnSaves = value !== '';
     this.values.set(name, name === 'maxmemory' ? `${toByteCount(value)}` : value);
   }
 }

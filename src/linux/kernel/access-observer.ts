@@ -2,6 +2,15 @@ import type { FileRefusal } from './files/file-refusal.ts';
 import type { FileAccess } from './files/file-system.ts';
 import type { FileSystemNode, FolderNode } from './files/inodes.ts';
 
+/** A database server that has started. */
+export interface DatabaseServer {
+  readonly engine: 'postgres' | 'redis';
+  /** Where it keeps its data. */
+  readonly folder: string;
+  /** cache: a Redis for which nobody has turned on saving. replica: it copies its data from another server. */
+  readonly role: 'store' | 'cache' | 'replica';
+}
+
 /** What keeps the clients of a database server from working now. */
 export interface DatabaseTrouble {
   /** The addresses of a client that has waited for seconds, and of the one that it waits for. */
@@ -32,6 +41,7 @@ export interface AccessObserver {
   onVariable(name: string, isSet: boolean): void;
   /** A program runs whose reads are seen only for variables that are not set. */
   onUnseenReads(): void;
+  onDatabase(server: DatabaseServer): void;
   /** Replaces what was told before. */
   onDatabaseTrouble(trouble: DatabaseTrouble): void;
 }

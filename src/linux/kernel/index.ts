@@ -6,7 +6,7 @@
 // - Folders can always be listed and entered.
 // - `hostPID` lists the node's processes. Outside its own pod, a container can't signal them, and `/proc/PID` has only
 //   `cmdline` and `comm`.
-export type { AccessObserver, DatabaseTrouble } from './access-observer.ts';
+export type { AccessObserver, DatabaseServer, DatabaseTrouble } from './access-observer.ts';
 export { computerPathAt, DirectVolume } from './files/direct-volume.ts';
 export { mayRead, mayWrite } from './files/file-rights.ts';
 export { FileSystem } from './files/file-system.ts';

@@ -75,6 +75,7 @@ Other settings get a warning.`,
       if (locked.has(node))
         return process.complain(`FATAL:  lock file "postmaster.pid" already exists: another server uses "${data}"`);
       locked.add(node);
+      process.system.spec.observer?.onDatabase({ engine: 'postgres', folder: data, role: 'store' });
       process.onExit(() => locked.delete(node));
       handleStop(process, 'clean'); // until the server runs, and sets its own
       const spec = { file: 'postgres-engine.js', memoryBytesMax: postgresMemoryBytesMax };

@@ -30,6 +30,11 @@ export interface ContainerAccess {
   readonly installed?: readonly string[];
   readonly covered?: readonly CoveredFile[];
   readonly command?: CommandSources | undefined;
+  readonly database?: {
+    readonly engine: 'postgres' | 'redis';
+    readonly folder: string;
+    readonly role: 'store' | 'cache' | 'replica';
+  };
   readonly wait?: { readonly for: 'transaction' | 'lock'; readonly client: string; readonly holder: string };
   readonly full?: {
     readonly of: 'table' | 'volume' | 'lab' | 'transaction' | 'disk';
@@ -136,6 +141,11 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
       }),
     ),
     command: commandSourcesSchema,
+    database: objectOf('The database server that it has started.', {
+      engine: text('postgres or redis.'),
+      folder: text('Where it keeps its data.'),
+      role: text('store, replica, or cache for a Redis without a setting that turns on saving.'),
+    }),
     wait: objectOf('A client of its PostgreSQL that has waited for another one for seconds.', {
       for: text('transaction, or lock for an advisory lock.'),
       client: text('The address of the client that waits.'),

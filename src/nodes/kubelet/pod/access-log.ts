@@ -1,5 +1,10 @@
 import type { Container, ContainerAccess, CoveredFile, Pod, VolumeMount } from '../../../kubernetes/api/index.ts';
-import { type AccessObserver, type DatabaseTrouble, resolvePath } from '../../../linux/kernel/index.ts';
+import {
+  type AccessObserver,
+  type DatabaseServer,
+  type DatabaseTrouble,
+  resolvePath,
+} from '../../../linux/kernel/index.ts';
 import type { ImageState } from '../../containers/index.ts';
 import { findCoveredFiles } from './covered-files.ts';
 
@@ -72,6 +77,7 @@ export class AccessLog implements AccessObserver {
   /** Called when a database's trouble has begun, changed or ended. */
   onTroubleChange: (() => void) | undefined;
   private readonly name: string;
+  private database: DatabaseServer | undefined;
   private trouble: DatabaseTrouble = {};
   /** Closed ports stay until another one opens, so that those of an ended run are known. */
   private ports: readonly { readonly port: number; readonly state: PortState }[] = [];
@@ -180,6 +186,10 @@ export class AccessLog implements AccessObserver {
     this.hasUnseenReads = true;
   }
 
+  onDatabase(server: DatabaseServer): void {
+    this.database = server;
+  }
+
   onDatabaseTrouble(trouble: DatabaseTrouble): void {
     this.trouble = trouble;
     this.onTroubleChange?.();
@@ -221,6 +231,7 @@ export class AccessLog implements AccessObserver {
       ...(installed.length > 0 && { installed: installed.map(mask) }),
       ...(covered.length > 0 && { covered: covered.map((file) => ({ ...file, path: mask(file.path) })) }),
       ...(this.command && { command: this.command }),
+      ...(this.database && { database: { ...this.database, folder: mask(this.database.folder) } }),
       ...(this.trouble.wait && { wait: this.trouble.wait }),
       ...(this.trouble.full && { full: this.trouble.full }),
     };
