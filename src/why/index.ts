@@ -60,6 +60,6 @@ export type { Mistake } from './mistakes/mistake.ts';
 export { monitorKinds } from './rules/unselected-monitor.ts';
 export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
-export { describeWeakness } from './trial/measurement.ts';
+export { describeSeconds, describeWeakness } from './trial/measurement.ts';
 export { titleOfScenario } from './trial/titles.ts';
-export { type Database, databaseOf } from './mistakes/known-images.ts';
+export { databaseOf, serverOf } from './mistakes/known-images.ts';

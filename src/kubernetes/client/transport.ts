@@ -25,7 +25,7 @@ export interface ApiRequest extends ResourceName {
   readonly query?: RequestQuery;
   /** The kubectl command that sends the request, e.g. `kubectl get`. From the header Kubectl-Command. */
   readonly command?: string;
-  /** Gets each Warning header of a successful answer. Only the editor's transport calls it. */
+  /** Gets each Warning header of a successful answer. The transport within the lab does not call it. */
   readonly onWarning?: (warning: string) => void;
 }
 

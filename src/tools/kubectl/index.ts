@@ -64,3 +64,4 @@ export { callPrivateList, readAppliedSources } from './server/private-lists.ts';
 export * from './server/write-objects.ts';
 export { type Mapping, mappingOfKind, pathOf, preferredVersions } from './server/mapping.ts';
 export { otherVersionAdvice } from './server/other-version.ts';
+export { joinProcess, RemoteExitError } from './server/process-streams.ts';

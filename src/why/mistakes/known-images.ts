@@ -39,35 +39,19 @@ export function serverOf(container: Container): KnownServer | undefined {
   return server && /postgres:.*alpine/.test(container.image ?? '') ? { ...server, user: 70 } : server;
 }
 
-/** A database, whoever has published its image. */
-export interface Database {
-  readonly engine: 'postgres' | 'redis' | 'mysql' | 'mongo';
-  readonly port: number;
-}
+/** By the last part of a repository. */
+const databaseEngines: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    postgres: ['postgres', 'postgresql', 'postgis'],
+    redis: ['redis', 'valkey'],
+    mysql: ['mysql', 'mariadb'],
+    mongo: ['mongo', 'mongodb'],
+  }).flatMap(([engine, names]) => names.map((name) => [name, engine] as const)),
+);
 
-/** `images` are the last parts of repositories, and `programs` the servers. */
-const databases: readonly (Database & Record<'images' | 'programs', readonly string[]>)[] = [
-  { engine: 'postgres', port: 5432, images: ['postgres', 'postgresql', 'postgis'], programs: ['postgres'] },
-  { engine: 'redis', port: 6379, images: ['redis', 'valkey'], programs: ['redis-server', 'valkey-server'] },
-  { engine: 'mysql', port: 3306, images: ['mysql', 'mariadb'], programs: ['mysqld', 'mariadbd'] },
-  { engine: 'mongo', port: 27017, images: ['mongo', 'mongodb'], programs: ['mongod'] },
-];
-
-/** The database that a container serves. Undefined also if it uses such an image only for its clients. */
-export function databaseOf(container: Container): Database | undefined {
-  const name = (container.image ?? '').replace(/@.*/, '').replace(/^.*\/|:.*/g, '');
-  const found = databases.find(({ images }) => images.includes(name));
-  if (found === undefined) return undefined;
-  const { command, args = [], ports = [] } = container;
-  const commands = wordsOf(container)
-    .join(' ')
-    .split(/[;&\n]|\s-\w*c\s|\bexec\s|entrypoint\.sh\s/);
-  const isServer =
-    (command === undefined && /^-|\.conf$/.test(args[0] ?? '-')) ||
-    ports.length > 0 ||
-    commands.some((line) => found.programs.includes(line.trim().replace(/\s.*/s, '').replace(/.*\//, '')));
-  return isServer ? { engine: found.engine, port: found.port } : undefined;
-}
+/** The database that a container's image is named after, whoever has published it. */
+export const databaseOf = ({ image = '' }: Container): string | undefined =>
+  databaseEngines.get(image.replace(/@.*/, '').replace(/^.*\/|:.*/g, ''));
 
 /** True for the images of nginx's makers. */
 export const isNginx = (container: Container): boolean =>

@@ -29,6 +29,8 @@ import type { RequestLog } from './request-log.ts';
 
 /** The options of a request. */
 export interface RequestOptions {
+  /** Gets the server's warnings in place of the user. */
+  readonly onWarning?: ((text: string) => void) | undefined;
   /** Query parameters; undefined ones are left out, lists are repeated. */
   readonly query?: Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
   /** Texts and bytes are sent as they are, other values as JSON. */
@@ -136,7 +138,7 @@ export function createApi(
     const waitMsMax = Math.min(timeoutMs || Infinity, options.retryMsMax ?? Infinity);
     const answer = await withRetryAfter(send, { clock: machine.clock, waitMsMax, signal: options.signal }).catch(fail);
     aheadMs = clusterAheadMs(answer.headers[clusterTimeHeader], machine.clock.nowMs());
-    for (const warning of parseWarnings(answer.headers['warning'])) onWarning(warning);
+    for (const warning of parseWarnings(answer.headers['warning'])) (options.onWarning ?? onWarning)(warning);
     if (answer.status >= 200 && answer.status < 300) return answer;
     const text = await readText(answer, fail);
     log?.body(text);
@@ -181,10 +183,11 @@ export function createApi(
       }
     },
     transport: {
-      request: ({ body, patchType, ...rest }) =>
+      request: ({ body, patchType, onWarning, ...rest }) =>
         request<KubernetesObject | KubernetesList>(methodOf(rest.verb), requestPath(rest), {
           body,
           contentType: patchType,
+          onWarning,
         }),
     },
     close: () => http.dispose(),

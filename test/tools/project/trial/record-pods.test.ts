@@ -119,17 +119,22 @@ it('keeps nothing while nobody watches', async () => {
   expect((await changes.list()).items).toEqual([]);
 });
 
+const redis = (folder: string, role: string) => ({ database: { engine: 'redis', container: 'main', folder, role } });
+
 it.each([
-  [{ image: 'redis:7' }, [{ engine: 'redis', placeholder: undefined }]],
+  [{ image: 'redis:7' }, [redis('/data', 'cache')]],
+  [{ image: 'redis:7', args: ['--save', ''] }, [redis('/data', 'cache')]],
+  [{ image: 'redis:7', args: ['--save', '60', '1', '--dir', '/tmp'] }, [redis('/tmp', 'store')]],
+  [{ image: 'redis:7', args: ['--replicaof', 'other', '6379'] }, [redis('/data', 'replica')]],
   [
-    { image: 'redis:7', command: ['sh', '-c', 'exec redis-server --port 80'] },
-    [{ engine: 'redis', placeholder: undefined }],
+    { image: 'redis:7', command: ['sh', '-c', 'cd /tmp; echo appendonly yes > my.conf; exec redis-server my.conf'] },
+    [redis('/tmp', 'store')],
   ],
-  [{ image: 'mysql:8' }, [{ engine: 'mysql', placeholder: 'MySQL' }]],
+  [{ image: 'mysql:8' }, [{ placeholder: 'MySQL', isDatabase: true }]],
   [{ image: 'postgres:17', command: ['sh', '-c', 'psql -h postgres; sleep 1000'] }, []],
+  [{ image: 'redis:7', command: ['sleep', '1000'] }, []],
   [{ image: 'nginx:1.27' }, []],
 ])('finds the backing services of %j', async (container, expected) => {
   const { recorder } = await start(container);
-  const found = await passUntil(lab.world.clock, findBackingServices(client(), recorder.read(0)));
-  expect(found.map(({ database, placeholder }) => ({ engine: database?.engine, placeholder }))).toEqual(expected);
+  expect(await passUntil(lab.world.clock, findBackingServices(client(), recorder.read(0)))).toMatchObject(expected);
 });

@@ -1,15 +1,24 @@
-import type { AppliedObject, PodRecord } from '../../../../formats/messages/index.ts';
-import { type Pod, resourceRefs, type TrafficEnd } from '../../../../kubernetes/api/index.ts';
+import { type AppliedObject, isSameObject, type PodRecord } from '../../../../formats/messages/index.ts';
+import {
+  type AccessReport,
+  type ContainerAccess,
+  controllerOf,
+  type Pod,
+  resourceRefs,
+  type TrafficEnd,
+} from '../../../../kubernetes/api/index.ts';
 import type { Client } from '../../../../kubernetes/client/index.ts';
-import { type Database, databaseOf, placeholdersOf } from '../../../../why/index.ts';
+import { databaseOf, placeholdersOf, serverOf } from '../../../../why/index.ts';
 
 /** A database, or a workload with a claim that other pods call. */
 export interface BackingService {
   readonly workload: AppliedObject;
-  /** Absent if it is known by its claim. */
-  readonly database?: (Database & { readonly container: string }) | undefined;
+  /** Absent if it is known by its claim, or is a placeholder. */
+  readonly database?: (NonNullable<ContainerAccess['database']> & { readonly container: string }) | undefined;
   /** The program for which it has only a placeholder. */
   readonly placeholder?: string | undefined;
+  /** True for a placeholder of a database too. */
+  readonly isDatabase: boolean;
 }
 
 /** The lab counts calls from the first look at them on. Call this before the project starts: a pool connects only once. */
@@ -19,36 +28,52 @@ export async function startCountingCalls(client: Client): Promise<void> {
 
 /** Finds the backing services among the workloads of these pods, while all is calm. */
 export async function findBackingServices(client: Client, records: readonly PodRecord[]): Promise<BackingService[]> {
-  const [pods, flows] = await Promise.all([
+  const [pods, reports, calls] = await Promise.all([
     client.resource(resourceRefs.Pod).list(),
-    client.resource(resourceRefs.TrafficFlow).list(),
+    client.resource(resourceRefs.AccessReport).list(),
+    readCalls(client, records),
   ]);
-  const lasting = records.filter(({ workload }) => workload.kind !== 'Job' && workload.kind !== 'CronJob');
-  const workloadAt = (end: TrafficEnd | undefined): AppliedObject | undefined =>
-    lasting.find(({ name, workload }) => name === end?.name && workload.namespace === end.namespace)?.workload;
-  const isCalled = (workload: AppliedObject): boolean =>
-    flows.items.some(
-      ({ spec }) => workloadAt(spec.destination) === workload && (workloadAt(spec.source) ?? workload) !== workload,
-    );
-
   const found = new Map<AppliedObject, BackingService>();
-  for (const { uid, workload } of lasting) {
+  for (const { uid, workload } of records) {
     const pod = pods.items.find(({ metadata }) => metadata.uid === uid);
-    if (pod === undefined || found.has(workload)) continue;
-    const database = databaseIn(pod);
+    if (pod === undefined || isTask(workload) || found.has(workload)) continue;
+    const report = reports.items.find(({ metadata }) => metadata.name === (controllerOf(pod) ?? pod.metadata).uid);
+    const database = databaseIn(pod, report);
+    const placeholder = placeholdersOf(pod).find(({ container }) => container === pod.spec.containers[0]);
+    const isDatabase = (database ?? (placeholder && databaseOf(placeholder.container))) !== undefined;
     const hasClaim = pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined);
-    if (database === undefined && !(hasClaim && isCalled(workload))) continue;
-    const main = database?.container ?? pod.spec.containers[0]?.name;
-    const placeholder = placeholdersOf(pod).find(({ container }) => container.name === main)?.program;
-    found.set(workload, { workload, database, placeholder });
+    if (isDatabase || (hasClaim && calls.some(({ to }) => to === workload)))
+      found.set(workload, { workload, database, isDatabase, placeholder: database ? undefined : placeholder?.program });
   }
   return [...found.values()];
 }
 
-function databaseIn({ spec }: Pod): BackingService['database'] {
-  for (const container of spec.containers) {
-    const database = databaseOf(container);
-    if (database !== undefined) return { ...database, container: container.name };
-  }
-  return undefined;
+/** Which of these pods' workloads have connected to which others. */
+export async function readCalls(
+  client: Client,
+  records: readonly PodRecord[],
+): Promise<readonly Record<'from' | 'to', AppliedObject>[]> {
+  const { items } = await client.resource(resourceRefs.TrafficFlow).list();
+  const workloadAt = (end: TrafficEnd | undefined): AppliedObject | undefined =>
+    records.find(({ name, workload }) => name === end?.name && workload.namespace === end.namespace)?.workload;
+  return items.flatMap(({ spec }) => {
+    const from = workloadAt(spec.source);
+    const to = workloadAt(spec.destination);
+    return from && to && !isTask(from) && !isSameObject(from, to) ? { from, to } : [];
+  });
+}
+
+/** True for a workload whose pods are meant to end. */
+export const isTask = ({ kind }: AppliedObject): boolean => kind === 'Job' || kind === 'CronJob';
+
+/** A server tells its own folder, also in an image that is built on it. A pod without a report runs its image as it is. */
+function databaseIn(pod: Pod, report: AccessReport | undefined): BackingService['database'] {
+  const told = report?.spec.containers.find(({ database }) => database !== undefined);
+  if (told?.database !== undefined) return { ...told.database, container: told.name };
+
+  const [container] = pod.spec.containers;
+  const folder = container && serverOf(container)?.data;
+  if (report !== undefined || container === undefined || folder === undefined) return undefined;
+  if (databaseOf(container) !== 'redis') return undefined; // the others need a password
+  return { engine: 'redis', folder, role: 'cache', container: container.name };
 }

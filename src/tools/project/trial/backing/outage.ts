@@ -1,0 +1,113 @@
+import { fieldsOf, type Message, message } from '../../../../base/index.ts';
+import { type AppliedObject, isSameObject, type ScenarioRecord } from '../../../../formats/messages/index.ts';
+import { type KubernetesObject, type ResourceRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import type { Client } from '../../../../kubernetes/client/index.ts';
+import { describeSeconds } from '../../../../why/index.ts';
+import { isServing, trialLabel } from '../disruptions/index.ts';
+import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
+import { type BackingService, readCalls } from './backing-services.ts';
+import { Callers } from './callers.ts';
+
+/** How long a backing service stays away. */
+const awayMs = 20_000;
+
+/** What an outage must know of the rest of the trial. */
+export interface OutageSurroundings {
+  readonly services: readonly BackingService[];
+  /** True if the workload is a database that has been seen to lose its data. */
+  hasLostData(workload: AppliedObject): boolean;
+}
+
+/** Takes a backing service away, and looks whether its callers live through that and recover. */
+export function outageScenario(service: BackingService, surroundings: OutageSurroundings): Scenario {
+  return { key: { kind: 'outage', workload: service.workload }, run: (context) => run(context, service, surroundings) };
+}
+
+/** Why a backing service can't be disturbed, if so. */
+export function findObstacle({ workload, placeholder }: BackingService): ScenarioOutcome | undefined {
+  if (placeholder !== undefined)
+    return notTried(message('{0} is only a placeholder for {1}, and stores nothing.', workload.name, placeholder));
+  if (workload.kind === 'Pod')
+    return notTried(message('{0} is a pod without a controller, so nothing would bring it back.', workload.name));
+  return undefined;
+}
+
+/** The outcome of a scenario that can show nothing. */
+export const notTried = (reason: Message): ScenarioOutcome => ({ weaknesses: [], notes: [reason], isUntried: true });
+
+async function run(
+  context: ScenarioContext,
+  service: BackingService,
+  { services, hasLostData }: OutageSurroundings,
+): Promise<ScenarioOutcome> {
+  const { workload } = service;
+  const { name } = workload;
+  const obstacle = findObstacle(service);
+  if (obstacle !== undefined) return obstacle;
+  const exempt = [workload, ...services.flatMap((each) => (each.isDatabase ? each.workload : []))];
+  const callers = new Callers(context, exempt, awayMs);
+  if (callers.workloads.length === 0)
+    return notTried(message('No program of the project could show how it does without {0}.', name));
+  await callers.awaitLivenessProbes();
+
+  const { length: podCount } = context.podsOf(workload);
+  const goneMs = context.act(message('Take {0} away', name));
+  const bringBack = await takeAway(context.client, workload);
+  await context.waitUntil(() => context.podsOf(workload).length === 0, message('{0} has not stopped.', name));
+  await context.clock.sleep(awayMs, context.signal);
+  const notes = [...(await callers.awaitFailingProbes(name))];
+
+  const backMs = context.act(message('Bring {0} back', name));
+  await bringBack();
+  const isBack = (): boolean => context.podsOf(workload).filter(isServing).length >= podCount;
+  await context.waitUntil(isBack, message('{0} has not come back.', name));
+  const stragglers = await callers.awaitRecovery(workload);
+
+  const record = await context.finish();
+  const direct = (await readCalls(context.client, record.pods)).flatMap(({ from, to }) =>
+    isSameObject(to, workload) ? from : [],
+  );
+  // A program that finds its tables gone can't show whether it would have recovered.
+  const isExcused = stragglers.length > 0 && hasLostData(workload);
+  const outcome = await callers.judge(record, isExcused ? [] : stragglers, direct);
+  notes.push(...describeGap(name, record, backMs - goneMs), ...outcome.notes);
+  if (isExcused) notes.push(message('{0} came back without its data, so the recovery was not judged.', name));
+
+  const isUnused = direct.length === 0 && !record.requests.some(({ isLost }) => isLost);
+  if (isUnused) notes.push(message('No pod was seen to call {0}. Name a URL that needs it.', name));
+  return { ...outcome, notes, isUntried: isUnused || isExcused };
+}
+
+/**
+ * Leaves a workload without pods, and resolves with what restores it. A budget guards only evictions, and an autoscaler
+ * leaves 0 replicas alone.
+ */
+async function takeAway(client: Client, workload: AppliedObject): Promise<() => Promise<unknown>> {
+  const ref = resourceRefs[workload.kind as keyof typeof resourceRefs] as ResourceRef<KubernetesObject>;
+  const resource = client.resource(ref);
+  const patch = (spec: object): Promise<unknown> => resource.patch(workload, { spec });
+  const spec = fieldsOf(await resource.get(workload), 'spec');
+  if (workload.kind === 'DaemonSet') {
+    const { nodeSelector } = fieldsOf(spec, 'template', 'spec');
+    await patch({ template: { spec: { nodeSelector: { [trialLabel]: 'away' } } } });
+    return () => patch({ template: { spec: { nodeSelector: nodeSelector ? { [trialLabel]: null } : null } } });
+  }
+
+  // An outage deletes no claim.
+  const { replicas, persistentVolumeClaimRetentionPolicy: policy } = spec;
+  await patch({ replicas: 0, ...(policy ? { persistentVolumeClaimRetentionPolicy: { whenScaled: 'Retain' } } : {}) });
+  return () => patch({ replicas, persistentVolumeClaimRetentionPolicy: policy });
+}
+
+function describeGap(name: string, { requests }: ScenarioRecord, gapMs: number): readonly Message[] {
+  const lost = requests.filter(({ isLost }) => isLost).length;
+  if (lost === 0) return [];
+  const text = message(
+    '{0} was away for {1}, and {2} of {3} requests were lost. That is expected.',
+    name,
+    describeSeconds(gapMs),
+    lost,
+    requests.length,
+  );
+  return [text];
+}
