@@ -38,6 +38,8 @@ export interface ListOptions {
   /** So many levels of subfolders are listed. Default: all. */
   readonly depthMax?: number;
   readonly foldersMax?: number;
+  /** The files of an earlier listing. One with the same text stays the same object, so it need not be parsed again. */
+  readonly earlier?: readonly ProjectFile[] | undefined;
 }
 
 const fileBytesMax = 50 * 1024 * 1024;
@@ -64,6 +66,7 @@ export async function listProjectFiles(
     sourceName.test(name) ||
     valuesName.test(name) ||
     (!skipsManifests && (/\.(ya?ml|json)$/.test(name) || dockerfileName.test(name)));
+  const earlier = new Map(options.earlier?.map((each) => [each.file, each]));
   const found: ProjectFile[] = [];
   const folders = [{ folder: root, depth: 0 }];
   for (const { folder, depth } of folders) {
@@ -85,6 +88,11 @@ export async function listProjectFiles(
         continue;
       }
       const text = await readText(files, file, facts.sizeBytes);
+      const known = earlier.get(file);
+      if (known?.text === text) {
+        found.push(known);
+        continue;
+      }
       const type = typeOfFile(file, text);
       if (type !== undefined) found.push({ type, file, folder, text });
     }

@@ -51,6 +51,16 @@ async function open(changes: Record<string, string> = {}) {
 }
 
 describe('the sources of a project', () => {
+  it('keep the files of an earlier listing, except those with another text', async () => {
+    const { files, listed, at, short } = await open();
+    writeFileSync(at('plain/one.yaml'), map('two'));
+    const again = await listProjectFiles(files, listed.root, { earlier: listed.files });
+    expect(again.files).toEqual((await listProjectFiles(files, listed.root)).files);
+    expect(again.files.filter((each) => !listed.files.includes(each)).map(({ file }) => short(file))).toEqual([
+      'plain/one.yaml',
+    ]);
+  });
+
   it.each([
     ['base/app.yaml', ['dev', 'prod', 'base']],
     ['base/kustomization.yaml', ['dev', 'prod', 'base']],

@@ -3,6 +3,7 @@ import type { JsonObject, ObjectRef } from '../../../kubernetes/api/index.ts';
 import { findLabAccess, type LabAccess } from '../../docker/index.ts';
 import { loadKubeconfig, type Machine, noLabError } from '../../shared/index.ts';
 import { createImageHost, type ImageHost } from '../images/index.ts';
+import type { ProjectFile } from '../project-files.ts';
 import { connectLab, type LabConnection } from './lab-connection.ts';
 import type { KnownRendering } from './plan/part.ts';
 
@@ -10,6 +11,7 @@ import type { KnownRendering } from './plan/part.ts';
 export interface RunHost extends Disposable {
   readonly machine: Machine;
   readonly images: ImageHost;
+  projectFiles: readonly ProjectFile[];
   /** By the source as JSON. */
   renderings: ReadonlyMap<string, KnownRendering>;
   /** By `refKey`: the objects that a run has written, or has found as their manifests want them. */
@@ -37,6 +39,7 @@ export function createRunHost(machine: Machine & { readonly labAccess?: LabAcces
   return {
     machine,
     images,
+    projectFiles: [],
     renderings: new Map(),
     settled: new Map(),
     listedKinds: new Map(),

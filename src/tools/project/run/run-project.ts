@@ -62,8 +62,15 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   const memory =
     trial?.memory ??
     createRunMemory(machine.files, (path, body) => (body ? api.text('POST', path, { body }) : api.get(path)));
-  const sourcesHost = { machine, client: lab.client, memory, isReadOnly: trial !== undefined };
+  const sourcesHost = {
+    machine,
+    client: lab.client,
+    memory,
+    isReadOnly: trial !== undefined,
+    earlier: host.projectFiles,
+  };
   const chosen = (await chooseSources(sourcesHost, run.request, run)) ?? cancelRun();
+  host.projectFiles = chosen.project.files;
 
   const parts = await renderParts(run, chosen.sources);
   await trial?.onRendered(lab, parts);

@@ -11,6 +11,8 @@ export interface SourcesHost {
   readonly memory: RunMemory;
   /** True if no file of the project may be written. */
   readonly isReadOnly?: boolean;
+  /** What the last run has listed. */
+  readonly earlier?: ProjectFiles['files'];
 }
 
 /** How choosing talks to the user. `ask` resolves with undefined for cancel. */

@@ -19,6 +19,8 @@ interface Manifest {
 const toolGroup =
   /^(skaffold|(kind\.x-k8s|k3d|eksctl|backstage|garden|kops\.k8s|kubeadm\.k8s|audit\.k8s|.+\.config\.k8s)\.io|(ctlptl|tilt)\.dev)\//;
 
+const manifestsOfFiles = new WeakMap<ProjectFile, Manifest | undefined>();
+
 /**
  * The plain manifests below a folder, in sets that can be applied together. A folder such as `k8s` is one set, unless it
  * holds alternatives. Sets without a workload count only in such a folder, or if `keepsAll` is set.
@@ -26,7 +28,7 @@ const toolGroup =
 export function manifestSetsIn(listed: ProjectFiles, top: string, keepsAll = false): readonly ManifestsSource[] {
   const byFolder = new Map<string, Manifest[]>();
   for (const each of plainManifests(listed)) {
-    const manifest = isInFolder(listed.paths, top, each.file) ? readManifest(each) : undefined;
+    const manifest = isInFolder(listed.paths, top, each.file) ? manifestOf(each) : undefined;
     if (manifest === undefined) continue;
     const folder = deploymentFolderOf(listed, each.folder) ?? each.folder;
     addTo(byFolder, isInFolder(listed.paths, top, folder) ? folder : top, manifest);
@@ -36,6 +38,12 @@ export function manifestSetsIn(listed: ProjectFiles, top: string, keepsAll = fal
     deploymentFolderOf(listed, folder) !== undefined ||
     manifests.some(({ workloads }) => workloads?.length !== 0);
   return [...byFolder].flatMap(([folder, all]) => (counts(folder, all) ? splitAlternatives(listed, folder, all) : []));
+}
+
+/** Each run asks for all files of its project, several times. */
+function manifestOf(file: ProjectFile): Manifest | undefined {
+  if (!manifestsOfFiles.has(file)) manifestsOfFiles.set(file, readManifest(file));
+  return manifestsOfFiles.get(file);
 }
 
 /** Undefined for YAML that only looks like a manifest. One with a mistake counts, so that the run reports it. */
