@@ -2,12 +2,14 @@ import path from 'node:path';
 import * as vscode from 'vscode';
 import { type Message, message, say, sayError } from '../../../../base/index.ts';
 import type { RunEvent, RunQuestion, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
+import { realClock } from '../../../../platform/real/index.ts';
 import { ownLabTargetsBelow } from '../../editing/targets/remembered-targets.ts';
 import { readNetworkVariables } from '../../settings.ts';
 import { t, translateServerTexts } from '../../ui/l10n.ts';
 import { withCancellableProgress } from '../../ui/short-notices.ts';
 import type { RunTerminal } from '../terminal/run-terminal.ts';
 import { askRunQuestion } from './ask-run-question.ts';
+import { batchEvents } from './batch-events.ts';
 import { type LabRunTools, sayOtherCluster } from './run-tools.ts';
 import { resultOf, type WarmRunner } from './warm-runner.ts';
 
@@ -60,7 +62,7 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
     KUBECONFIG: session.kubeconfigPath,
   };
 
-  const onEvent = (event: RunEvent): void => {
+  const showEvent = (event: RunEvent): void => {
     if (event.type === 'output') terminal.printOutput(translateServerTexts(event.text, 'program'));
     else if (event.type === 'note') for (const line of say(event.text, t).split('\n')) terminal.print(line);
     else {
@@ -69,8 +71,10 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
       else terminal.printCommand(event.command);
     }
   };
+  const events = batchEvents(realClock, showEvent);
   let unanswered: Message | undefined;
   const ask = async (question: RunQuestion): Promise<unknown> => {
+    events.flush();
     showState(''); // the last step is over
     if (isManual) return askRunQuestion(question, signal);
     unanswered = question.type === 'sources' ? message('What should run in the lab?') : question.text;
@@ -78,15 +82,8 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
   };
 
   const targets = ownLabTargetsBelow(tools.context.workspaceState, request.root);
-  const result = await runner.run({
-    request: { ...request, targets, isRepeat: !isManual },
-    session,
-    variables,
-    signal,
-    outdated,
-    onEvent,
-    ask,
-  });
+  const job = { request: { ...request, targets, isRepeat: !isManual }, session, variables, signal, outdated, ask };
+  const result = await runner.run({ ...job, onEvent: events.add }).finally(events.flush);
   if (unanswered === undefined) return result;
   const reason = message('{0}\nRun on Save asks nothing. To answer, use Run in the Lab.', unanswered);
   return { ...result, outcome: { type: 'failed', reason } };
