@@ -58,9 +58,11 @@ export async function measureRun(folder: string): Promise<Row[]> {
 }
 
 async function timeAllSides(code: VsCode, scratch: string, imageCount: number, withTilt: boolean): Promise<Samples> {
-  const ofEditor = writeProject(scratch, `editor${imageCount}`, imageCount);
-  const ofCommandLine = writeProject(scratch, `cli${imageCount}`, imageCount);
-  const ofTilt = writeProject(scratch, `tilt${imageCount}`, imageCount);
+  // VS Code watches its home folder, and would work at each line that a tool logs there.
+  const projects = path.join(scratch, 'projects');
+  const ofEditor = writeProject(projects, `editor${imageCount}`, imageCount);
+  const ofCommandLine = writeProject(projects, `cli${imageCount}`, imageCount);
+  const ofTilt = writeProject(projects, `tilt${imageCount}`, imageCount);
   const page = await code.open(ofEditor.folder);
   await closeWelcome(page);
   const session = await connectToLab(code.lab);
