@@ -3,6 +3,7 @@ export { repeatAfterSleep, startDeadline } from './awake-time.ts';
 export { checkPort, ComputerPorts, type PortClaim, type PortNeighbours } from './computer-ports.ts';
 export { DiskReserve, isDiskFull, type Reservation } from './disk-reserve.ts';
 export { pollUntil } from './poll.ts';
+export * from './real/gzip.ts';
 export * from './real/hashes.ts';
 export { createStallFreeClock } from './stall-free-clock.ts';
 export { createSteadyClock } from './steady-clock.ts';

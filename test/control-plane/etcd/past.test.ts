@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Etcd, openDiskStore, prefixRangeEnd, type Store } from '../../../src/control-plane/etcd/index.ts';
 import { countToRemove } from '../../../src/control-plane/etcd/past/segment.ts';
+import { storeFiles } from '../../../src/control-plane/etcd/wal/file-names.ts';
 import { DiskError, subDisk } from '../../../src/platform/index.ts';
 import {
   createSimulatedWorld,
@@ -15,11 +16,17 @@ const contentsAt = async (store: Store, revision: number) =>
   (await store.range({ ...all, revision, past: true })).items.map(show);
 
 /** Opens a store whose past is in a folder beside it. The log is short, so that snapshots replace files often. */
-function openOn(disk: SimulatedDisk, world: SimulatedWorld, problems: string[], bytesMax?: number): Promise<Etcd> {
+function openOn(
+  disk: SimulatedDisk,
+  world: SimulatedWorld,
+  problems: string[],
+  bytesMax?: number,
+  logBytesMin = 1_500,
+): Promise<Etcd> {
   return openDiskStore({
     disk: subDisk(disk, 'etcd'),
     revive: (bytes) => ({ object: undefined, bytes: () => bytes }),
-    logBytesMin: 1_500,
+    logBytesMin,
     past: {
       disk: subDisk(disk, 'past'),
       clock: world.clock,
@@ -95,6 +102,43 @@ describe('the past', () => {
       .filter(([name]) => name.startsWith('past/'))
       .map(([, file]) => file.bytes.length);
     expect(bytes.reduce((sum, length) => sum + length, 0)).toBeLessThan(10_000);
+  });
+
+  it('needs a small part of the bytes that were written, and reads them across its blocks', async () => {
+    const world = createSimulatedWorld(1);
+    const store = await openOn(world.disk, world, [], undefined, 400_000);
+    const valueOf = (index: number) => `${'an object that changes little '.repeat(70)}${index}`;
+    const answers = new Map<number, readonly string[]>();
+    for (let index = 0; index < 500; index++) {
+      const revision = await putNow(store, '/pod', valueOf(index));
+      answers.set(revision, await contentsAt(store, revision));
+    }
+    await world.clock.advance(quietMs);
+    await compact(store);
+    const logs = [...world.disk.files].filter(([name]) => name.startsWith('past/log-'));
+    expect(logs.map(([, { bytes }]) => bytes.length < 40_000)).toEqual([true, true]);
+    for (const [revision, answer] of answers) expect(await contentsAt(store, revision)).toEqual(answer);
+  });
+
+  it('reads files that are not compressed, as earlier releases have left them', async () => {
+    const world = createSimulatedWorld(1);
+    const first = await openOn(world.disk, world, []);
+    const answers = new Map<number, readonly string[]>();
+    for (let index = 0; index < 200; index++) {
+      const revision = await putNow(first, `/key-${index % 5}`, `${index}`);
+      answers.set(revision, await contentsAt(first, revision));
+    }
+    await compact(first);
+    await first.close();
+    for (const name of ['log', 'snapshot'] as const)
+      for (const file of storeFiles(await world.disk.list('etcd'), name).slice(0, -1)) {
+        await world.disk.writeAtomic(`past/${file.name}`, (await world.disk.read(`etcd/${file.name}`)) as Uint8Array);
+        await world.disk.remove(`etcd/${file.name}`);
+      }
+    expect((await world.disk.list('past')).length).toBeGreaterThan(5);
+
+    const store = await openOn(world.disk, world, []);
+    for (const [revision, answer] of answers) expect(await contentsAt(store, revision)).toEqual(answer);
   });
 
   it('refuses a compacted revision without `past`, and keys that it leaves out', async () => {

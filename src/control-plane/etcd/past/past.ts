@@ -5,6 +5,7 @@ import { Mvcc } from '../mvcc/mvcc.ts';
 import { removeStoreFiles } from '../remove-files.ts';
 import { type RangeRequest, type RangeResult, StoreError } from '../store.ts';
 import { storeFiles } from '../wal/file-names.ts';
+import { compressed } from './compressed.ts';
 import { countToRemove, firstRevision, type PlacedFile, readSegment, segmentOf } from './segment.ts';
 import { thinned } from './thinned.ts';
 
@@ -92,7 +93,7 @@ export function openPast(options: PastOptions, live: Disk, revive: ReviveValue):
       const bytes = (await lengthOf(file)) > fileBytesMax ? undefined : await live.read(file.name);
       if (bytes === undefined) throw new Error(`${file.name} is too large to be kept`);
       const name = file.format === 2 ? file.name : `${file.name}.v2`;
-      await disk.writeAtomic(name, inSlices(thinned(bytes, file, untilRevision, isKept)));
+      await disk.writeAtomic(name, inSlices(compressed(thinned(bytes, file, untilRevision, isKept))));
     } catch (error) {
       onProblem(`the past before revision ${untilRevision} is gone: ${messageOf(error)}`);
       await forget(file.revision);

@@ -2,8 +2,8 @@ import type { Clock, Disk } from '../../../platform/index.ts';
 import type { ReviveValue } from '../commands.ts';
 import { Mvcc } from '../mvcc/mvcc.ts';
 import type { StoreFile } from '../wal/file-names.ts';
-import { readFile } from '../wal/read-file.ts';
 import { replay, restore } from '../wal/replay.ts';
+import { readPastFile } from './compressed.ts';
 
 /** Reading goes on for so long before other work may run. */
 const turnMs = 4;
@@ -78,7 +78,7 @@ export async function readSegment(
     if (bytes === undefined) return { file: snapshot, bytes };
     let keyCount = 0;
     let wantedCount: number | undefined;
-    for (const entry of readFile(bytes, snapshot.format)) {
+    for (const entry of readPastFile(bytes, snapshot.format)) {
       if (entry.type === 'gap') continue;
       const { record } = entry;
       if (record.type === 'end') wantedCount = record.keyCount;
@@ -94,7 +94,7 @@ export async function readSegment(
     const untilRevision = logs[index + 1]?.revision ?? endRevision;
     const bytes = await log.disk.read(log.name);
     if (bytes === undefined) return { file: log, bytes };
-    for (const entry of readFile(bytes, log.format)) {
+    for (const entry of readPastFile(bytes, log.format)) {
       if (entry.type === 'gap' || entry.record.type !== 'change') continue;
       const { record } = entry;
       if (record.revision !== mvcc.revision + 1) continue; // an interrupted write, or one that was read already
