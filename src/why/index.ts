@@ -43,6 +43,7 @@ export {
   hasIngressAddress,
   hasServicePort,
   ingressHostsOf,
+  ingressRulesOf,
   neededIngressClass,
   matchIngressRule,
 } from './ingress-rule.ts';
@@ -62,4 +63,4 @@ export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
 export { describeSeconds, describeWeakness } from './trial/measurement.ts';
 export { titleOfScenario } from './trial/titles.ts';
-export { databaseOf, serverOf } from './mistakes/known-images.ts';
+export { databaseOf, serverOf, stopsAsOriginal } from './mistakes/known-images.ts';

@@ -61,6 +61,12 @@ export const isNginx = (container: Container): boolean =>
 export const isBaseImage = (container: Container): boolean =>
   /^(alpine|busybox|centos|debian|ubuntu|node|python)$/.test(imageNameOf(container));
 
+/** True if the lab's image is known to take a stop signal as its original does. It runs the user's code, or a server's rules. */
+export const stopsAsOriginal = (container: Container): boolean =>
+  isBaseImage(container) ||
+  isNginx(container) ||
+  /^(bash|curlimages\/curl|gcr\.io\/distroless\/nodejs.*|redis|postgres)$/.test(imageNameOf(container));
+
 /** True for an official image that has a language, but none of its packages. */
 export const isLanguageImage = (container: Container): boolean => /^(node|python)$/.test(imageNameOf(container));
 

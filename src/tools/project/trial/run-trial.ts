@@ -8,14 +8,21 @@ import type {
 } from '../../../formats/messages/index.ts';
 import type { Machine } from '../../shared/index.ts';
 import { refOfItem, titleOfRef } from '../apply/index.ts';
+import { openSession } from '../run/lab-session.ts';
 import type { Part } from '../run/plan/part.ts';
 import { appliedObjectOf, describeError, joinLines, type WrittenObject } from '../run/run.ts';
 import { createRunHost, type RunHost } from '../run/run-host.ts';
 import { runProject } from '../run/run-project.ts';
+import { readReasons } from '../run/wait/diagnosis.ts';
+import { startCountingCalls } from './backing/backing-services.ts';
+import { execWith } from './backing/data.ts';
 import { checkKinds } from './check-kinds.ts';
+import { createExplainer } from './findings/explainer.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
 import { checkRequest, narrowRequest } from './narrow-request.ts';
 import { recallAnswers } from './recall-answers.ts';
+import { appliedNameOf } from './scenarios/find-addresses.ts';
+import { runScenarios } from './scenarios/run-scenarios.ts';
 
 /** What a trial needs of the computer. */
 export interface TrialHost {
@@ -91,6 +98,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
         async onRendered(session, parts) {
           request = narrowRequest(given, parts.flatMap(workloadsOfPart));
           await checkKinds(session, parts);
+          await startCountingCalls(session.client);
         },
         onWritten(written) {
           objects = written;
@@ -106,12 +114,27 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
 }
 
 async function disturb(
-  _runHost: RunHost,
-  _objects: readonly WrittenObject[],
-  _request: TrialRequest,
-  _options: Options,
+  runHost: RunHost,
+  written: readonly WrittenObject[],
+  request: TrialRequest,
+  { onEvent, signal }: Options,
 ): Promise<TrialResult> {
-  return { ...empty, verdict: 'passed' }; // here goes runScenarios
+  const { client, clock, kubectl } = openSession(await runHost.connect(), () => undefined);
+  const sources = written.map(({ object, source }) => ({
+    ref: { ...appliedNameOf(object), apiVersion: object.apiVersion },
+    source,
+  }));
+  return runScenarios({
+    client,
+    clock,
+    signal,
+    request,
+    onEvent,
+    objects: written.map(({ object }) => object),
+    readReasons: (workloads) => readReasons(kubectl, workloads),
+    exec: execWith(kubectl),
+    explain: createExplainer({ kubectl, objects: sources }),
+  });
 }
 
 const workloadsOfPart = ({ workloads, source }: Part) =>

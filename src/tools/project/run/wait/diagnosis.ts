@@ -3,6 +3,7 @@ import { type Message, message } from '../../../../base/index.ts';
 import { isSameObject } from '../../../../formats/messages/index.ts';
 import { type Job, jobCondition, type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { blamedFieldOf, blamesNoField, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
+import type { Kubectl } from '../../../kubectl/index.ts';
 import {
   createSnapshot,
   describeProof,
@@ -67,7 +68,10 @@ export class Diagnosis {
   ): Promise<boolean> {
     if (!this.isDue(open) && passedMs === undefined) return false;
     const { lab } = this.run;
-    const reasons = await this.readReasons(open);
+    const reasons = await readReasons(
+      lab.kubectl,
+      open.map(({ ref }) => ref),
+    );
     const nowMs = lab.kubectl.api.nowMs();
     this.firstSeenMs = new Map(reasons.map(keyOfReason).map((key) => [key, this.firstSeenMs.get(key) ?? nowMs]));
     this.lookedAtMs = lab.clock.elapsedMs();
@@ -132,21 +136,6 @@ export class Diagnosis {
     return isNew || hasPaused || open.some(({ phase }) => phase === 'failed');
   }
 
-  private async readReasons(open: readonly WorkloadState[]): Promise<readonly Reason[]> {
-    const { kubectl } = this.run.lab;
-    const snapshot = createSnapshot(kubectl, undefined);
-    try {
-      const reasons = await findReasonsAbout(
-        snapshot,
-        open.map(({ ref }) => ref),
-      );
-      snapshot.throwIfFailed();
-      return withExplainingNotes(reasons);
-    } finally {
-      snapshot.dispose();
-    }
-  }
-
   private endWith({ state: { ref, phase, live }, reason: present }: Blame, ending?: Message): Promise<never> {
     // A TTL may delete a failed Job and its pods before *Why?* has read them.
     const reason = present ?? (phase === 'failed' ? this.lastReasons.get(refKey(ref)) : undefined);
@@ -184,6 +173,18 @@ export class Diagnosis {
   private isHidden({ namespace }: ObjectRef): boolean {
     const hidden = hiddenNamespacesIn(this.run.host.machine.environment);
     return isExam(hidden) || isHiddenNamespace(hidden, namespace);
+  }
+}
+
+/** What *Why?* says about workloads now. */
+export async function readReasons(kubectl: Kubectl, workloads: readonly ObjectRef[]): Promise<readonly Reason[]> {
+  const snapshot = createSnapshot(kubectl, undefined);
+  try {
+    const reasons = await findReasonsAbout(snapshot, workloads);
+    snapshot.throwIfFailed();
+    return withExplainingNotes(reasons);
+  } finally {
+    snapshot.dispose();
   }
 }
 

@@ -1,0 +1,128 @@
+// The calm before the first scenario, and the way back to it.
+import { type Message, message, MessageError } from '../../../../base/index.ts';
+import type { ScenarioRecord } from '../../../../formats/messages/index.ts';
+import {
+  type HorizontalPodAutoscaler,
+  type KubernetesObject,
+  type Pod,
+  resourceRefs,
+} from '../../../../kubernetes/api/index.ts';
+import { containerStatusesOf } from '../../run/wait/workload-state.ts';
+import { wantedPodsOf } from '../disruptions/index.ts';
+import { describeResult, type Target } from './choose-targets.ts';
+import type { Trouble } from './scenario.ts';
+import { deleteQuickly, ScenarioRun } from './scenario-run.ts';
+import { type TrialApp, workloadResources } from './trial-app.ts';
+
+const calmMs = 1500;
+/** A busy computer may spoil a calm phase, but not so many in a row. */
+const calmPhasesMax = 5;
+
+/** Holds each autoscaled workload at its minimum, because its size must not depend on the computer's load. */
+export async function holdAutoscalers(
+  app: TrialApp,
+  objects: readonly KubernetesObject[],
+): Promise<readonly Message[]> {
+  const { client } = app.lab;
+  const notes: Message[] = [];
+  for (const object of objects.filter(({ kind }) => kind === 'HorizontalPodAutoscaler')) {
+    const { metadata, spec } = object as HorizontalPodAutoscaler;
+    const { minReplicas: replicas = 1, scaleTargetRef } = spec;
+    const workload = app.workloads.find(
+      ({ kind, name, namespace }) =>
+        kind === scaleTargetRef.kind && name === scaleTargetRef.name && namespace === metadata.namespace,
+    );
+    const resource = workloadResources.get(scaleTargetRef.kind);
+    if (workload === undefined || resource === undefined || wantedPodsOf(app.viewOf(workload).live) === 0) continue;
+    await client.resource(resourceRefs.HorizontalPodAutoscaler).patch(metadata, { spec: { maxReplicas: replicas } });
+    await client.resource(resource).patch(workload, { spec: { replicas } });
+    notes.push(message('The trial holds {0} at the minimum of its autoscaler: {1}.', workload.name, replicas));
+  }
+  return notes;
+}
+
+/** Waits until each pod answers and no request is lost. Rejects with what was lost otherwise. */
+export async function establishCalm(app: TrialApp, targets: readonly Target[]): Promise<void> {
+  for (let phase = 1; ; phase++) {
+    app.learnHabits();
+    const troubles = await underTraffic(app, targets, (run) => run.awaitCalm());
+    const loss = await measureCalm(app, targets, calmMs);
+    if (loss !== undefined && (phase === calmPhasesMax || troubles.length > 0)) throw new MessageError(loss);
+    if (troubles.length > 0) throw new MessageError(describeTroubles(troubles));
+    if (loss === undefined) return app.learnHabits();
+  }
+}
+
+/** Sends requests to the undisturbed app. Resolves with what was lost, if anything was. */
+export async function measureCalm(
+  app: TrialApp,
+  targets: readonly Target[],
+  durationMs: number,
+): Promise<Message | undefined> {
+  if (targets.length === 0) return undefined;
+  const { requests }: ScenarioRecord = await underTraffic(app, targets, async (run) => {
+    await run.clock.sleep(durationMs, run.signal);
+    run.signal.throwIfAborted();
+    return run.finish();
+  });
+  const lost = requests.filter(({ isLost }) => isLost);
+  const [first] = lost;
+  if (first === undefined) return undefined;
+  return message(
+    'The app lost {0} of {1} requests while nothing disturbed it. The first went to {2} ({3}).',
+    lost.length,
+    requests.length,
+    targets[first.target]?.url ?? '',
+    describeResult(first.result),
+  );
+}
+
+/** Brings the app back to calm after a scenario. It replaces the pods that would be slow to recover, or never would. */
+export function restoreCalm(app: TrialApp, targets: readonly Target[]): Promise<void> {
+  return underTraffic(app, targets, async (run) => {
+    const listPods = (): readonly Pod[] =>
+      app.workloads.flatMap((each) => (each.kind === 'Pod' ? [] : app.podsOf(each)));
+    const old = new Set(listPods().map(({ metadata }) => metadata.uid));
+    const replace = async (isBroken: (pod: Pod) => boolean): Promise<void> => {
+      for (const pod of listPods().filter(isBroken)) {
+        old.delete(pod.metadata.uid);
+        await deleteQuickly(run.client, pod);
+      }
+    };
+
+    const troubles = await run.awaitCalm(() => replace((pod) => old.has(pod.metadata.uid) && isBackingOff(pod)));
+    if (troubles.length === 0) return;
+    await replace(({ metadata }) => troubles.some(({ pods }) => pods.includes(metadata.uid)));
+    const lasting = await run.awaitCalm();
+    if (lasting.length > 0) throw new MessageError(describeTroubles(lasting));
+  });
+}
+
+/** Rejects unless all workloads come to rest. */
+export async function awaitWorkloads(app: TrialApp): Promise<void> {
+  const troubles = await underTraffic(app, [], (run) => run.awaitCalm());
+  if (troubles.length > 0) throw new MessageError(describeTroubles(troubles));
+}
+
+async function underTraffic<T>(
+  app: TrialApp,
+  targets: readonly Target[],
+  work: (run: ScenarioRun) => Promise<T>,
+): Promise<T> {
+  const run = new ScenarioRun(app, targets);
+  await run.start();
+  try {
+    return await work(run);
+  } finally {
+    await run.stop();
+  }
+}
+
+const isBackingOff = (pod: Pod): boolean =>
+  containerStatusesOf(pod).some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff');
+
+const describeTroubles = (troubles: readonly Trouble[]): Message =>
+  message(
+    'The trial can’t go on, because {0} does not work even while nothing disturbs it.',
+    troubles.map(({ workload }) => workload.name).join(', '),
+  );

@@ -1,0 +1,175 @@
+/** Lists where a project may take HTTP requests. Pure. */
+import type { AppliedObject, TrialTarget } from '../../../../formats/messages/index.ts';
+import {
+  type Gateway,
+  type HttpRoute,
+  type Ingress,
+  type KubernetesObject,
+  type Pod,
+  type Service,
+  type ServicePort,
+  selectorOfMap,
+} from '../../../../kubernetes/api/index.ts';
+import { ingressRulesOf, mayServePages, portNumberIn } from '../../../../why/index.ts';
+import { ingressHost } from '../traffic/index.ts';
+
+/** A URL that may become a target. */
+export interface Address extends TrialTarget {
+  /** The ingress controller or gateway that is asked for the URL. */
+  readonly via?: string | undefined;
+  /** The path of a probe, should the URL's own get no response. */
+  readonly otherPath?: string | undefined;
+}
+
+/** The project in the lab. */
+export interface Surroundings {
+  readonly objects: readonly KubernetesObject[];
+  /** All Services of the lab. */
+  readonly services: readonly Service[];
+  /** One pod of each workload that has any. */
+  readonly pods: ReadonlyMap<AppliedObject, Pod>;
+}
+
+/** A Service that selects by one of these labels leads to one pod, which no rollout can spare. */
+const singlePodLabels = ['statefulset.kubernetes.io/pod-name', 'apps.kubernetes.io/pod-index'];
+/** Takes the place of the star in a host. */
+const anyLabel = 'trial';
+
+/** The paths of the Ingresses and HTTPRoutes, and the ports of the Services, as far as they lead to the project's pods. */
+export function findAddresses(around: Surroundings): readonly Address[] {
+  const all = [
+    ...ofKind<Ingress>(around, 'Ingress').flatMap((ingress) => addressesOfIngress(ingress, around)),
+    ...ofKind<HttpRoute>(around, 'HTTPRoute').flatMap((route) => addressesOfRoute(route, around)),
+    ...ofKind<Service>(around, 'Service').flatMap((service) => addressesOfService(service, around)),
+  ].filter(({ workloads }) => workloads.length > 0);
+  return all.filter(({ url }, at) => all.findIndex((other) => other.url === url) === at);
+}
+
+/** Finds the way to a URL of the user. It may name an Ingress's host, a node port, or a Service without its namespace. */
+export function addressOfUrl(given: string, around: Surroundings): Address {
+  const url = new URL(given);
+  const { hostname, pathname, port, protocol } = url;
+  const routes = findAddresses(around)
+    .filter(({ via, url: own }) => via !== undefined && new URL(own).hostname === hostname)
+    .sort((one, other) => other.url.length - one.url.length);
+  const route = routes.find((each) => pathname.startsWith(new URL(each.url).pathname)) ?? routes[0];
+
+  const isLocal = hostname === 'localhost' || hostname === '127.0.0.1';
+  const wanted = Number(port || (protocol === 'https:' ? 443 : 80));
+  for (const service of ofKind<Service>(around, 'Service')) {
+    const host = hostOf(service);
+    const open = (service.spec.ports ?? []).find(
+      (each) => each.nodePort === wanted || (service.spec.type === 'LoadBalancer' && each.port === wanted),
+    );
+    const isNamed = `${host}.svc.cluster.local.`.startsWith(`${hostname}.`);
+    if (!isNamed && !(isLocal && open !== undefined)) continue;
+    url.host = `${host}:${isNamed ? wanted : open?.port}`;
+    return { url: url.href, object: appliedNameOf(service), workloads: workloadsBehind(service, around) };
+  }
+  return route === undefined ? { url: given, workloads: [] } : { ...route, url: given };
+}
+
+/** The project's workloads whose pods a Service selects. */
+export function workloadsBehind(service: Service | undefined, { pods }: Surroundings): readonly AppliedObject[] {
+  const selector = service?.spec.selector ?? {};
+  if (Object.keys(selector).length === 0) return [];
+  const isSelected = ({ metadata }: Pod): boolean =>
+    metadata.namespace === service?.metadata.namespace && selectorOfMap(selector).matches(metadata.labels);
+  return [...pods].flatMap(([workload, pod]) => (isSelected(pod) ? workload : []));
+}
+
+function addressesOfIngress(ingress: Ingress, around: Surroundings): readonly Address[] {
+  const tlsHosts = (ingress.spec?.tls ?? []).flatMap(({ hosts = [] }) => hosts);
+  return ingressRulesOf(ingress).map(({ host, path, backend }) => {
+    // The controller itself would answer HTTP, with a redirect.
+    const hasTls = tlsHosts.some((each) => each === host || each === host.replace(/^[^.]*/, '*'));
+    const service = findService(around, ingress.metadata.namespace, backend.service?.name);
+    // Of a regular expression, only its plain start is a path.
+    const start = /^\/[\w/~-]*(?:\.\w[\w/~-]*)*/.exec(path)?.[0] ?? '/';
+    const url = `${hasTls ? 'https' : 'http'}://${host.replace('*', anyLabel) || 'localhost'}${start}`;
+    return { url, via: ingressHost, object: appliedNameOf(ingress), workloads: workloadsBehind(service, around) };
+  });
+}
+
+function addressesOfRoute(route: HttpRoute, around: Surroundings): readonly Address[] {
+  const { namespace } = route.metadata;
+  const { parentRefs = [], hostnames = [], rules = [] } = route.spec ?? {};
+  const entrances = parentRefs.flatMap(({ name, namespace: place = namespace, sectionName, port }) => {
+    const gateway = ofKind<Gateway>(around, 'Gateway').find(
+      ({ metadata }) => metadata.name === name && metadata.namespace === place,
+    );
+    const service = around.services.find(({ metadata }) =>
+      metadata.ownerReferences?.some(({ uid }) => uid === gateway?.metadata.uid),
+    );
+    const listener = gateway?.spec?.listeners?.find(
+      (each) => (sectionName ?? each.name) === each.name && (port ?? each.port) === each.port,
+    );
+    if (service === undefined || listener === undefined) return [];
+    const host = (hostnames[0] ?? listener.hostname ?? 'localhost').replace('*', anyLabel);
+    const origin = `${listener.protocol === 'HTTPS' ? 'https' : 'http'}://${host}:${listener.port}`;
+    return { origin, via: `${hostOf(service)}:${listener.port}` };
+  });
+
+  return entrances.flatMap(({ origin, via }) =>
+    rules.flatMap(({ matches = [{}], backendRefs = [] }) => {
+      const services = backendRefs.map((ref) => findService(around, ref.namespace ?? namespace, ref.name));
+      const workloads = [...new Set(services.flatMap((service) => workloadsBehind(service, around)))];
+      return matches
+        .filter(({ method = 'GET', headers, queryParams }) => method === 'GET' && !headers && !queryParams)
+        .map(({ path }) => ({
+          url: new URL(path?.value ?? '/', origin).href,
+          via,
+          object: appliedNameOf(route),
+          workloads,
+        }));
+    }),
+  );
+}
+
+function addressesOfService(service: Service, around: Surroundings): readonly Address[] {
+  const { clusterIP, ports = [], publishNotReadyAddresses, selector = {} } = service.spec;
+  const workloads = workloadsBehind(service, around);
+  const pod = workloads[0] && around.pods.get(workloads[0]);
+  // Such a Service is for the members of a set, and promises no answer.
+  if (pod === undefined || publishNotReadyAddresses || singlePodLabels.some((label) => label in selector)) return [];
+
+  const isHeadless = clusterIP === 'None';
+  const hasBalancer = ofKind<Service>(around, 'Service').some(
+    (other) =>
+      other.spec.clusterIP !== 'None' && workloadsBehind(other, around).includes(workloads[0] as AppliedObject),
+  );
+  if (isHeadless && hasBalancer) return [];
+  return ports.flatMap((port) => {
+    const podPort = pod.spec.containers.flatMap((each) => portNumberIn(each, port.targetPort || port.port) ?? [])[0];
+    if (podPort === undefined || (port.protocol ?? 'TCP') !== 'TCP' || ![port.port, podPort].every(mayServePages))
+      return [];
+    const url = new URL(`${schemeOf(port)}://${hostOf(service)}:${isHeadless ? podPort : port.port}`).href;
+    return { url, object: appliedNameOf(service), workloads, otherPath: probePathOf(pod, podPort) };
+  });
+}
+
+const schemeOf = ({ port, name = '', appProtocol }: ServicePort): string =>
+  port === 443 || appProtocol === 'https' || /^https(?:-|$)/.test(name) ? 'https' : 'http';
+
+/** That of readiness comes last, because it may fail on purpose while the pod stops. */
+const probePathOf = ({ spec }: Pod, port: number): string | undefined =>
+  spec.containers.flatMap((container) =>
+    [container.livenessProbe, container.startupProbe, container.readinessProbe].flatMap((probe) =>
+      portNumberIn(container, probe?.httpGet?.port) === port ? (probe?.httpGet?.path ?? []) : [],
+    ),
+  )[0];
+
+const ofKind = <T>({ objects }: Surroundings, kind: string): readonly T[] =>
+  objects.filter((object) => object.kind === kind) as unknown as readonly T[];
+
+const findService = ({ services }: Surroundings, namespace?: string, name?: string): Service | undefined =>
+  services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name);
+
+const hostOf = ({ metadata }: Service): string => `${metadata.name}.${metadata.namespace}`;
+
+/** An object as the trial's results name it. */
+export const appliedNameOf = ({ kind = '', metadata: { name, namespace = '' } }: KubernetesObject): AppliedObject => ({
+  kind,
+  name,
+  namespace,
+});

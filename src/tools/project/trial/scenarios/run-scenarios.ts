@@ -1,0 +1,153 @@
+import { DisposableStore, type Message, message, trialEndpointDelayMs } from '../../../../base/index.ts';
+import {
+  type AppliedObject,
+  isSameObject,
+  type ScenarioKey,
+  type ScenarioResult,
+  type TrialEvent,
+  type TrialRequest,
+  type TrialResult,
+  type TrialTarget,
+} from '../../../../formats/messages/index.ts';
+import type { KubernetesObject, Pod } from '../../../../kubernetes/api/index.ts';
+import { describeError } from '../../run/run.ts';
+import { findBackingServices } from '../backing/backing-services.ts';
+import type { Exec } from '../backing/data.ts';
+import { notTried } from '../backing/outage.ts';
+import { planBacking } from '../backing/plan-backing.ts';
+import { describePodSecurity } from '../backing/pod-security.ts';
+import { recordPods } from '../backing/record-pods.ts';
+import { wantedPodsOf } from '../disruptions/index.ts';
+import type { Explain } from '../findings/explainer.ts';
+import { awaitWorkloads, establishCalm, holdAutoscalers, restoreCalm } from './calm.ts';
+import { chooseTargets, type Target } from './choose-targets.ts';
+import { drainNodes } from './drain.ts';
+import { appliedNameOf } from './find-addresses.ts';
+import { rollOut, rolloutKinds } from './rollout.ts';
+import type { ScenarioOutcome } from './scenario.ts';
+import type { ScenarioRun } from './scenario-run.ts';
+import { type Stage, type PlannedScenario, tryScenario } from './try-scenario.ts';
+import { type LabAccess, TrialApp, workloadResources } from './trial-app.ts';
+
+/** What `runScenarios` works with. */
+export interface ScenarioOptions extends LabAccess {
+  /** As a run has written them. It has also waited until they were ready, and until the Jobs had ended. */
+  readonly objects: readonly KubernetesObject[];
+  readonly request: Pick<TrialRequest, 'urls' | 'workloads' | 'scenario'>;
+  readonly explain: Explain;
+  readonly exec: Exec;
+  onEvent(event: TrialEvent): void;
+}
+
+/** Disturbs a running project under traffic, one scenario after the other. Never rejects. */
+export async function runScenarios(options: ScenarioOptions): Promise<TrialResult> {
+  const { client, objects, request, onEvent, signal } = options;
+  const disposables = new DisposableStore();
+  const scenarios: ScenarioResult[] = [];
+  const notes: Message[] = [];
+  let targets: readonly Target[] = [];
+  let problem: TrialResult['problem'];
+  try {
+    onEvent({ type: 'step', title: message('Waiting until all pods answer') });
+    const workloads = objects.filter(isWorkload).map(appliedNameOf);
+    const app = new TrialApp(options, workloads, disposables.add(await recordPods(client, workloads)));
+    await app.look();
+    notes.push(...(await holdAutoscalers(app, objects)));
+    await awaitWorkloads(app);
+    const choice = await chooseTargets(app, objects, request.urls ?? []);
+    targets = choice.targets;
+    notes.push(...choice.notes);
+    await establishCalm(app, targets);
+
+    const chosen = workloads.filter((workload) => isChosen(workload, request));
+    const planned = (await planScenarios(app, chosen, options.exec)).filter(({ key }) =>
+      isSameKey(key, request.scenario ?? key),
+    );
+    const stage: Stage = { ...options, app, targets };
+    notes.push(...describeSilence(app, chosen, targets), await describePodSecurity(client, objects));
+    onEvent({ type: 'planned', targets: targets.map(publish), scenarios: planned.map(({ key }) => key) });
+    for (const [at, scenario] of planned.entries()) {
+      if (at > 0) await restoreCalm(app, targets);
+      const result = await tryScenario(stage, scenario);
+      scenarios.push(result);
+      onEvent({ type: 'scenario', result });
+    }
+  } catch (error) {
+    if (!signal.aborted) problem = { reason: describeError(error) };
+  } finally {
+    disposables.dispose();
+  }
+
+  const delay = message(
+    'As in a real cluster, a stopping pod still gets requests for a moment. The trial’s lab makes that {0} s.',
+    trialEndpointDelayMs / 1000,
+  );
+  const hasFailed = scenarios.some(({ verdict }) => verdict === 'failed');
+  const verdict = signal.aborted ? 'cancelled' : hasFailed ? 'failed' : problem ? 'untried' : 'passed';
+  return { verdict, problem, targets: targets.map(publish), scenarios, notes: [delay, ...notes] };
+}
+
+/** A database that loses its data may break the app for good, so what moves one comes after all else. */
+async function planScenarios(
+  app: TrialApp,
+  chosen: readonly AppliedObject[],
+  exec: Exec,
+): Promise<readonly PlannedScenario[]> {
+  const services = await findBackingServices(app.lab.client, app.history);
+  const { scenarios, hasLostData } = planBacking(services, exec);
+  const backing = services.map(({ workload }) => workload);
+  const withGap = backing.filter((workload) => wantedPodsOf(app.viewOf(workload).live) === 1);
+  const describeSparing = ({ name }: AppliedObject): Message =>
+    message('{0} was not moved, because it would lose its data again.', name);
+
+  const rolloutOf = (workload: AppliedObject): PlannedScenario => ({
+    key: { kind: 'rollout', workload },
+    run: async (run) =>
+      hasLostData(workload) ? notTried(describeSparing(workload)) : rollOut(run, workload, withGap.includes(workload)),
+  });
+  const drain = async (run: ScenarioRun): Promise<ScenarioOutcome> => {
+    const spared = chosen.filter(hasLostData);
+    const moved = chosen.filter((workload) => !spared.includes(workload));
+    const outcome = await drainNodes(run, moved, withGap);
+    return { ...outcome, notes: [...outcome.notes, ...spared.map(describeSparing)] };
+  };
+  const rolling = chosen.filter(({ kind }) => rolloutKinds.includes(kind));
+  return [
+    ...rolling.filter((workload) => !backing.includes(workload)).map(rolloutOf),
+    ...scenarios.filter(({ key }) => key.kind !== 'drain' && chosen.includes(key.workload)),
+    ...rolling.filter((workload) => backing.includes(workload)).map(rolloutOf),
+    { key: { kind: 'drain' }, run: drain },
+  ];
+}
+
+/** A pod that may end is a task, like a Job. */
+const isWorkload = (object: KubernetesObject): boolean =>
+  workloadResources.has(object.kind ?? '') &&
+  ['v1', 'apps/v1'].includes(object.apiVersion ?? '') &&
+  (object.kind !== 'Pod' || (object as Pod).spec.restartPolicy === 'Always');
+
+function isChosen({ kind, name, namespace }: AppliedObject, { workloads }: ScenarioOptions['request']): boolean {
+  const names = [name, `${kind}/${name}`, `${namespace}/${kind}/${name}`].map((each) => each.toLowerCase());
+  return workloads?.some((word) => names.includes(word.toLowerCase())) ?? true;
+}
+
+const isSameKey = (one: ScenarioKey, other: ScenarioKey): boolean =>
+  one.kind === other.kind &&
+  (one.kind === 'drain' || other.kind === 'drain' || isSameObject(one.workload, other.workload));
+
+const publish = ({ url, object, workloads }: Target): TrialTarget => ({ url, object, workloads });
+
+function describeSilence(
+  app: TrialApp,
+  chosen: readonly AppliedObject[],
+  targets: readonly Target[],
+): readonly Message[] {
+  const names = chosen
+    .filter(
+      (workload) => app.podsOf(workload).length > 0 && !targets.some(({ workloads }) => workloads.includes(workload)),
+    )
+    .map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [message('The trial sent no requests to {0}. A loss there shows only if a caller fails.', names.join(', '))];
+}

@@ -1,0 +1,220 @@
+import { type Message, message } from '../../../../base/index.ts';
+import {
+  type AppliedObject,
+  isSameObject,
+  type RequestRecord,
+  type ScenarioKey,
+  type ScenarioRecord,
+} from '../../../../formats/messages/index.ts';
+import { type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { type Client, ignoring } from '../../../../kubernetes/client/index.ts';
+import type { Clock } from '../../../../platform/index.ts';
+import { type SentRequest, startTraffic, type Traffic } from '../traffic/index.ts';
+import { senderNamespace, type Target } from './choose-targets.ts';
+import { isLongKill } from './judge-kills.ts';
+import { isRoutedAt, timeOf } from './pod-history.ts';
+import type { ScenarioContext, Trouble } from './scenario.ts';
+import { isStopping, type TrialApp } from './trial-app.ts';
+import { recoveryMsMax, TroubleFinder } from './trouble-finder.ts';
+
+/** Requests a second. The total keeps a large project from starving its own pods. */
+const rateMax = 20;
+const rateMin = 4;
+const totalRateMax = 80;
+/** A target is calm after so many answers in a row if each pod has given one, and else after so many for each pod. */
+const streakMin = 4;
+const streakPerPod = 10;
+/** The requests of a pod that has lost its route get so much longer than twice the slowest answer. */
+const lastRequestsMs = 500;
+
+/** The traffic and the record of one run of a scenario, or of a calm phase. */
+export class ScenarioRun implements ScenarioContext {
+  readonly app: TrialApp;
+  readonly client: Client;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+  readonly targets: readonly Target[];
+  /** The uids of the pods whose grace period the trial has cut short. */
+  readonly hurried: Set<string> = new Set();
+  private readonly key: ScenarioKey;
+  private readonly startMs: number;
+  private readonly requests: RequestRecord[] = [];
+  private readonly actions: ScenarioRecord['actions'][number][] = [];
+  private readonly undos: (() => Promise<unknown>)[] = [];
+  private traffic: Traffic | undefined;
+  private finishing: Promise<ScenarioRecord> | undefined;
+
+  constructor(app: TrialApp, targets: readonly Target[], key: ScenarioKey = { kind: 'drain' }) {
+    this.app = app;
+    this.client = app.lab.client;
+    this.clock = app.lab.clock;
+    this.signal = app.lab.signal;
+    this.targets = targets;
+    this.key = key;
+    this.startMs = this.clock.nowMs() - 1; // the time 0 is for what was there before
+  }
+
+  /** Milliseconds since the start. */
+  get nowMs(): number {
+    return this.clock.nowMs() - this.startMs;
+  }
+
+  /** Starts the traffic. The caller then owes `stop`. */
+  async start(): Promise<void> {
+    const { targets } = this;
+    await this.app.look();
+    if (targets.length === 0) return;
+    this.traffic = await startTraffic(this.client, {
+      namespace: senderNamespace,
+      urls: targets.map(({ url, via }) => ({ url, via })),
+      perSecond: Math.max(rateMin, Math.min(rateMax, Math.floor(totalRateMax / targets.length))),
+      onRequest: (request) => this.add(request),
+    });
+    this.traffic.ended.catch(() => undefined); // `finish` reports it
+  }
+
+  podsOf(workload: AppliedObject): readonly Pod[] {
+    return this.app.podsOf(workload);
+  }
+
+  act(title: Message): number {
+    const atMs = this.nowMs;
+    this.actions.push({ atMs, title });
+    return atMs;
+  }
+
+  waitUntil(holds: () => boolean | Promise<boolean>, awaited: Message): Promise<void> {
+    return this.app.waitUntil(() => this.hurryPods().then(holds), awaited);
+  }
+
+  /** Like `awaitCalm`, for some workloads and whatever becomes of the requests. */
+  awaitRest(workloads: readonly AppliedObject[]): Promise<readonly Trouble[]> {
+    return this.settle(workloads, []);
+  }
+
+  /** `onLook` is called after each look. */
+  awaitCalm(onLook?: () => Promise<void>): Promise<readonly Trouble[]> {
+    return this.settle(this.app.workloads, this.targets, onLook);
+  }
+
+  read(): ScenarioRecord {
+    return {
+      key: this.key,
+      durationMs: this.nowMs,
+      requests: this.requests.toSorted((one, other) => one.atMs - other.atMs),
+      pods: this.app.recorder.read(this.startMs),
+      actions: [...this.actions],
+    };
+  }
+
+  finish(): Promise<ScenarioRecord> {
+    this.finishing ??= (async () => {
+      await this.traffic?.stop();
+      await this.app.recorder.sync();
+      return this.read();
+    })();
+    return this.finishing;
+  }
+
+  /** Ends the traffic, if `finish` has not. After a cancellation it does not wait for requests. Never rejects. */
+  async stop(): Promise<void> {
+    const stopping = this.traffic?.stop().catch(() => undefined);
+    if (!this.signal.aborted) await stopping;
+  }
+
+  onCleanUp(undo: () => Promise<unknown>): void {
+    this.undos.push(undo);
+  }
+
+  /** Undoes the scenario's changes, the last one first. */
+  async cleanUp(): Promise<void> {
+    for (const undo of this.undos.splice(0).reverse()) await undo();
+  }
+
+  private add({ target, atMs, durationMs, result, pod, isDenied }: SentRequest): void {
+    if (isDenied) return;
+    const isLost = typeof result !== 'number' || (result >= 500 && result !== this.targets[target]?.steadyError);
+    this.requests.push({ target, atMs: Math.max(0, atMs - this.startMs), durationMs, result, isLost, pod });
+  }
+
+  private async settle(
+    workloads: readonly AppliedObject[],
+    targets: readonly Target[],
+    onLook?: () => Promise<void>,
+  ): Promise<readonly Trouble[]> {
+    const { app } = this;
+    const finder = new TroubleFinder(app);
+    let troubles: readonly Trouble[] = [];
+    let rest: { readonly atMs: number; readonly awakeMs: number } | undefined;
+    const isOver = async (): Promise<boolean> => {
+      await onLook?.();
+      const open = workloads.filter((workload) => !app.isAtRest(workload));
+      if (open.length > 0) {
+        rest = undefined;
+        troubles = await finder.find(open);
+        return troubles.length > 0;
+      }
+
+      const { atMs, awakeMs } = (rest ??= { atMs: this.nowMs, awakeMs: app.awakeMs });
+      const failing = targets.filter((target) => !this.hasStreak(target, atMs));
+      if (failing.length === 0) return true;
+      if (app.awakeMs - awakeMs < recoveryMsMax) return false;
+      troubles = [...new Set(failing.flatMap((target) => target.workloads))].map((workload) => ({
+        workload,
+        pods: app.podsOf(workload).map(({ metadata }) => metadata.uid),
+      }));
+      return troubles.length > 0;
+    };
+    await this.waitUntil(isOver, message('The app has not come to rest.'));
+    return troubles;
+  }
+
+  /** True if the latest requests since this time show that all pods of a target answer. */
+  private hasStreak(target: Target, sinceMs: number): boolean {
+    const index = this.targets.indexOf(target);
+    const requests = this.requests.filter((request) => request.target === index && request.atMs >= sinceMs);
+    const streak = requests.slice(requests.findLastIndex(({ isLost }) => isLost) + 1);
+    const pods = target.workloads.flatMap((workload) => this.podsOf(workload));
+    const hasAnswered = ({ metadata }: Pod): boolean => streak.some(({ pod }) => pod === metadata.uid);
+    // A Service may prefer one pod.
+    return streak.length >= streakMin && (pods.every(hasAnswered) || streak.length >= streakPerPod * pods.length);
+  }
+
+  /** Ends the grace period of pods that only wait to be killed, if the trial has seen that before or would not judge it. */
+  private async hurryPods(): Promise<void> {
+    const { app } = this;
+    for (const workload of app.workloads)
+      for (const pod of app.podsOf(workload).filter(isStopping)) {
+        if (this.hurried.has(pod.metadata.uid) || !this.awaitsOnlyItsKill(workload, pod)) continue;
+        this.hurried.add(pod.metadata.uid);
+        this.act(message('Shorten the grace period of {0}', pod.metadata.name));
+        await deleteQuickly(this.client, pod);
+      }
+  }
+
+  private awaitsOnlyItsKill(workload: AppliedObject, { metadata }: Pod): boolean {
+    const { history } = this.app;
+    const pod = this.app.recorder.read(this.startMs).find(({ uid }) => uid === metadata.uid);
+    if (pod === undefined || isRoutedAt(pod)) return false;
+    const isStubborn = (container: string | undefined): boolean =>
+      this.app.habitsOf(workload).standIns.includes(container ?? '') ||
+      history.some((other) => isSameObject(other.workload, workload) && isLongKill(other, container));
+    const count = (container: string | undefined, ...types: readonly string[]): number =>
+      pod.events.filter((event) => event.container === container && types.includes(event.type)).length;
+    const running = pod.events.filter(
+      ({ type, container }) =>
+        type === 'signalled' && count(container, 'started') > count(container, 'exited', 'killed'),
+    );
+    if (running.length === 0 || !running.every(({ container }) => isStubborn(container))) return false;
+
+    const unroutedMs = pod.events.findLast(({ type }) => type === 'unrouted')?.atMs ?? 0;
+    const slowestMs = this.requests.reduce((most, each) => (each.isLost ? most : Math.max(most, each.durationMs)), 0);
+    return this.nowMs >= Math.max(unroutedMs + 2 * slowestMs, timeOf(pod, 'signalled')) + lastRequestsMs;
+  }
+}
+
+/** Deletes a pod with the shortest grace period in which the kubelet still stops it before it is gone. */
+export async function deleteQuickly(client: Client, { metadata }: Pod): Promise<void> {
+  const options = { gracePeriodSeconds: 1, preconditions: { uid: metadata.uid } };
+  await ignoring(['NotFound', 'Conflict'], client.resource(resourceRefs.Pod).delete(metadata, options));
+}
