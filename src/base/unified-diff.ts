@@ -21,6 +21,10 @@ export function unifiedDiff(before: string, after: string, compare = allStepsBet
   return Array.from(hunksOf(compare(linesOf(before), linesOf(after))), unifiedHunk).join('');
 }
 
+/** All lines of two texts, each with ' ', '-' or '+' before it. */
+export const stepsBetweenTexts = (before: string, after: string): readonly string[] =>
+  allStepsBetween(linesOf(before), linesOf(after));
+
 /** Groups the changes, with so many unchanged lines around each. */
 export function* hunksOf(steps: readonly string[], contextLines = 3): Generator<Hunk> {
   let [removed, added] = [0, 0];

@@ -61,6 +61,13 @@ export type { Mistake } from './mistakes/mistake.ts';
 export { monitorKinds } from './rules/unselected-monitor.ts';
 export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
-export { describeSeconds, describeWeakness } from './trial/measurement.ts';
+export { describeSeconds, describeWeakness, lengthMsOf, outageGapMsMax } from './trial/measurement.ts';
 export { titleOfScenario } from './trial/titles.ts';
 export { databaseOf, serverOf, stopsAsOriginal } from './mistakes/known-images.ts';
+export { crashOf, type FailedLog } from './trial/evidence.ts';
+export type { ExplainedWeakness } from './trial/explain-weakness.ts';
+export type { AddedObject, RemedyEdit } from './trial/remedies.ts';
+
+/** Loads the rules that explain what a trial has measured. */
+export const loadTrialRules = (): Promise<typeof import('./trial/explain-weakness.ts')> =>
+  import('./trial/explain-weakness.ts');

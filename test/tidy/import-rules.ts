@@ -15,7 +15,14 @@ const wings: Readonly<Record<string, readonly string[]>> = {
   nodes: [...ground, 'linux', 'images'],
   'add-ons': [...ground, 'linux', 'images', 'control-plane/controllers', 'tools'],
   lab: [...ground, 'linux', 'images', 'add-ons', 'control-plane', 'nodes', 'tools'],
-  tools: [...ground, 'why', 'control-plane/etcd/wire', 'control-plane/etcd/backup', 'editor/language/file-checks'],
+  tools: [
+    ...ground,
+    'why',
+    'control-plane/etcd/wire',
+    'control-plane/etcd/backup',
+    'editor/language/file-checks',
+    'editor/language/fixes',
+  ],
   editor: [...ground, 'why', 'tools'],
   webview: ['base', 'why', 'editor/protocol', 'editor/graph', 'editor/dashboard'],
 };
@@ -177,6 +184,7 @@ const parts: Readonly<Record<string, readonly string[]>> = {
   ],
   'tools/minikube': ['tools/shared', 'tools/kubectl', 'tools/docker', 'formats/messages', 'kubernetes/api', 'platform'],
   'tools/project': [
+    'editor/language',
     'tools/project/logs',
     'tools/why',
     'tools/project/apply',

@@ -14,7 +14,7 @@ export * from './links/navigate.ts';
 export * from './links/neighbourhood.ts';
 export * from './problem.ts';
 export * from './project-requests.ts';
-export { targetName } from './project/target-name.ts';
+export { targetName } from '../../formats/messages/index.ts';
 export * from './requests.ts';
 export * from './schema/schema.ts';
 export * from './documents/stringify.ts';

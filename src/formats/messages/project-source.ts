@@ -30,3 +30,11 @@ export interface ChartSource extends AnySource {
 
 /** The name of a chart's release, unless the user gives another one. */
 export const defaultReleaseName = (chartName: string): string => chartName.toLowerCase().replaceAll('_', '-');
+
+/** A target in a few letters: `dev`, or `cache + values-prod.yaml`. */
+export function targetName(source: ProjectSource): string {
+  const nameOf = (path: string): string => path.split(/[\\/]/).at(-1) ?? '';
+  return source.type === 'chart'
+    ? [source.release, ...source.valuesFiles.map(nameOf)].join(' + ')
+    : nameOf(source.folder);
+}

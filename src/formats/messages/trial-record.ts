@@ -65,6 +65,8 @@ export interface PodEvent {
   readonly port?: number | undefined;
   /** Of `exited` and `killed`. */
   readonly exitCode?: number | undefined;
+  /** Of `killed`: PID 1 has had no handler for the stop signal. */
+  readonly isSignalIgnored?: boolean | undefined;
 }
 
 /** In the order of a usual life. */
@@ -93,10 +95,16 @@ export type PodEventType =
   | 'gone';
 
 /** What fails a scenario. It is measured, and never taken from a manifest. */
-export type Weakness = {
-  readonly workload: AppliedObject;
-} /** `durationMs` is how long requests were being lost. */ & (
-  | { readonly type: 'lost-requests'; readonly lost: number; readonly sent: number; readonly durationMs: number }
+export type Weakness = { readonly workload: AppliedObject } & (
+  | {
+      readonly type: 'lost-requests';
+      readonly lost: number;
+      readonly sent: number;
+      /** How long requests were being lost. */
+      readonly durationMs: number;
+      /** The lost ones, also those to callers of the workload. Without them, no cause can be found. */
+      readonly requests?: readonly RequestRecord[];
+    }
   /** The rollout or the drain can't end. `pods` has the uids of those that block it. */
   | { readonly type: 'stuck'; readonly pods: readonly string[]; readonly node?: string | undefined }
   | { readonly type: 'killed'; readonly pods: readonly string[]; readonly afterMs: number }

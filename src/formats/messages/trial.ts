@@ -72,6 +72,8 @@ export interface FindingCause {
   readonly sentence: Message;
   /** What the source has or lacks at `place`, and what to do. It does not repeat the place. */
   readonly advice: Message;
+  /** The key of the row of remedies that the advice ends with. Absent if nothing is known to help. */
+  readonly remedy?: string | undefined;
   readonly place?: SourcePlace | undefined;
   /** The step of a lesson that explains it. */
   readonly lesson?: string | undefined;

@@ -32,6 +32,8 @@ interface Observed {
   isGone?: true;
   /** By container: how far the kubelet is with stopping it. */
   readonly stops: Map<string, ContainerChange['type']>;
+  /** The containers whose PID 1 has had no handler for its stop signal. */
+  ignoring?: readonly string[];
 }
 
 /** Reports what holds for each pod, and then each change at the moment when the API, a kubelet or the network makes it. */
@@ -73,14 +75,20 @@ export class PodObserver implements Disposable {
     // The kubelet may have heard of the deletion first.
     if (pod.metadata.deletionTimestamp !== undefined) this.setFlag(known, 'deleting', true);
 
+    if (type === 'ignoredStop') {
+      known.ignoring = [...(known.ignoring ?? []), container];
+      return;
+    }
+
     const stop = known.stops.get(container);
     if (type === 'started' || type === 'exited') known.stops.delete(container);
     else if (stop !== 'probeFailed') known.stops.set(container, type);
 
     if (type === 'probeFailed') this.report(known, 'probe-restart', { container });
     else if (type === 'started' || (type === 'signalled' && stop !== type)) this.report(known, type, { container });
-    else if (type === 'exited' && stop !== 'probeFailed')
-      this.report(known, stop === 'graceOver' ? 'killed' : 'exited', { container, exitCode });
+    else if (type === 'exited' && stop === 'graceOver')
+      this.report(known, 'killed', { container, exitCode, isSignalIgnored: known.ignoring?.includes(container) });
+    else if (type === 'exited' && stop !== 'probeFailed') this.report(known, 'exited', { container, exitCode });
   }
 
   dispose(): void {

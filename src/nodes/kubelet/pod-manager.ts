@@ -150,7 +150,7 @@ export function createPodManager(sources: PodManagerSources, inherited: readonly
       uid === undefined ? driversByName.get(`${namespace}/${name}`) : drivers.get(uid),
     onContainerEvent(event: ContainerEvent) {
       const { containers } = byContainer.get(event.containerId) ?? {};
-      if (event.type !== 'ignoredStop' && event.type !== 'limited') containers?.changed(event.containerId, event.type);
+      if (event.type !== 'limited') containers?.changed(event.containerId, event.type);
       if (event.type === 'exited') containers?.exited(event.containerId);
       else if (event.type === 'ignoredStop') containers?.ignoredStop(event.containerId);
       else if (event.type === 'limited') containers?.limited(event.containerId, event.message ?? '', event.reason);

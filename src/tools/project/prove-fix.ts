@@ -56,11 +56,7 @@ const guessesMax = 12;
  */
 export async function proveFix(host: FixHost, wanted: WantedFix): Promise<ProvenFix | undefined> {
   const { source, live, changes: ofLive } = wanted;
-  const chartHost = repeatableHost(host.chartHost ?? nodeChartHost);
-  const render: Render = async (which, texts) => {
-    const rendering = await renderSource({ ...host, chartHost, files: withTexts(host.files, texts) }, which);
-    return 'failure' in rendering ? undefined : rendering;
-  };
+  const render = createRender(host);
   const first = await render(source, new Map());
   const index = indexOfLive(first?.objects ?? [], live);
   const object = first?.objects[index];
@@ -85,6 +81,15 @@ export async function proveFix(host: FixHost, wanted: WantedFix): Promise<Proven
     [...best.texts].map(async ([file, after]) => ({ file, before: (await readOriginal(file)) ?? '', after })),
   );
   return { edits, objects, otherSources: await findOtherSources(host, render, wanted, first.inputs, best.texts) };
+}
+
+/** Renders sources with edited texts. Chance and time are the same in each rendering. */
+export function createRender(host: RenderHost): Render {
+  const chartHost = repeatableHost(host.chartHost ?? nodeChartHost);
+  return async (which, texts) => {
+    const rendering = await renderSource({ ...host, chartHost, files: withTexts(host.files, texts) }, which);
+    return 'failure' in rendering ? undefined : rendering;
+  };
 }
 
 /** A rendering with edits, and what the last one has changed beside its field. */
@@ -170,10 +175,11 @@ function differences(before: unknown, after: unknown, path: FieldPath): readonly
   return [...keys].flatMap((key) => differences(before[key], after[key], [...path, key]));
 }
 
-async function findOtherSources(
+/** The sources beside the wanted one whose objects change with these texts. */
+export async function findOtherSources(
   host: FixHost,
   render: Render,
-  { source: own, applied }: WantedFix,
+  { source: own, applied }: Pick<WantedFix, 'source' | 'applied'>,
   ownInputs: readonly string[],
   texts: FileTexts,
 ): Promise<ProvenFix['otherSources']> {

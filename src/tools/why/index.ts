@@ -6,7 +6,7 @@ export * from './known-requests.ts';
 export { describeProof, requestSummary } from './findings.ts';
 export { findReasonsAbout } from './object-reasons.ts';
 export { findOrigin, showPath } from './origins.ts';
-export { createSnapshot } from './snapshot.ts';
+export { createSnapshot, type Snapshot } from './snapshot.ts';
 export { runWhy } from './run-why.ts';
 export type { Report } from './report/part.ts';
 

@@ -13,6 +13,7 @@ import { schedulingCauses } from './scheduling.ts';
 import { serverCauses } from './servers.ts';
 import { settingCauses } from './settings.ts';
 import { storageCauses } from './storage.ts';
+import { trialCauses } from './trial.ts';
 import { workloadCauses } from './workloads.ts';
 import type { Cause } from './cause.ts';
 
@@ -33,6 +34,7 @@ export const causes = {
   ...serverCauses,
   ...settingCauses,
   ...storageCauses,
+  ...trialCauses,
   ...workloadCauses,
 };
 

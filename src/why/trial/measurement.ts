@@ -1,7 +1,11 @@
 import { type Message, message } from '../../base/index.ts';
-import { isSameObject, type ScenarioKey, type Weakness } from '../../formats/messages/index.ts';
+import { isSameObject, type RequestRecord, type ScenarioKey, type Weakness } from '../../formats/messages/index.ts';
 
-type LostRequests = Extract<Weakness, { type: 'lost-requests' }>;
+/** Losses that are closer than this belong to one outage. */
+export const outageGapMsMax: number = 1000;
+
+/** The weakness of a workload that has lost requests. */
+export type LostRequests = Extract<Weakness, { type: 'lost-requests' }>;
 
 /** Says what a scenario has measured: `The rollout of shop lost 61 of 215 requests in 4 s.` */
 export function describeWeakness(key: ScenarioKey, weakness: Weakness): Message {
@@ -39,6 +43,12 @@ export function describeWeakness(key: ScenarioKey, weakness: Weakness): Message 
 /** `4 s`. Less than a second has one decimal, and is never 0. */
 export function describeSeconds(ms: number): Message {
   return message('{0} s', ms < 950 ? Math.max(1, Math.round(ms / 100)) / 10 : Math.round(ms / 1000));
+}
+
+/** For how long these lost requests kept coming, without the pauses between outages. */
+export function lengthMsOf(lost: readonly RequestRecord[]): number {
+  const pausesMs = lost.map(({ atMs }, at) => atMs - (lost[at - 1]?.atMs ?? atMs));
+  return pausesMs.filter((pauseMs) => pauseMs <= outageGapMsMax).reduce((sum, pauseMs) => sum + pauseMs, 0);
 }
 
 function describeLoss({ lost, sent, durationMs }: LostRequests): Message {

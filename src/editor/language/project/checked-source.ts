@@ -5,7 +5,7 @@ import type { LanguageWorkspace } from '../workspace.ts';
 import { placeInputFindings } from './input-findings.ts';
 import { type Finding, placeProblems } from './place-findings.ts';
 import type { Rendering, Renderings } from './renderings.ts';
-import { targetName } from './target-name.ts';
+import { targetName } from '../../../formats/messages/index.ts';
 
 /** What the check of a source needs from the language server. */
 export interface SourceSurroundings {

@@ -21,7 +21,7 @@ import { shiftRange, type TextRange } from '../problem.ts';
 import { findRendered, refOfHeader, type RenderedRef, type TargetResult } from '../project-requests.ts';
 import { localUriOf, shownPath } from '../tool-files/node/file-paths.ts';
 import type { Rendering, Renderings } from './renderings.ts';
-import { targetName } from './target-name.ts';
+import { targetName } from '../../../formats/messages/index.ts';
 
 /** What finding an origin needs from the language server. Files are named by their URIs. */
 export interface OriginSurroundings {

@@ -1,7 +1,7 @@
 import { computedStrategy } from '../define-resource.ts';
 import type { KubernetesObject } from '../meta.ts';
 import { column, nameColumn } from '../printers/columns.ts';
-import { int32, int64, objectOf, text } from '../schema/open-api-parts.ts';
+import { flag, int32, int64, objectOf, text } from '../schema/open-api-parts.ts';
 import { defineLabResource } from './define-lab-resource.ts';
 
 // biome-ignore format: in the order of a usual life
@@ -21,6 +21,7 @@ export interface PodChange extends KubernetesObject {
     readonly container?: string | undefined;
     readonly port?: number | undefined;
     readonly exitCode?: number | undefined;
+    readonly isSignalIgnored?: boolean | undefined;
   };
 }
 
@@ -36,6 +37,7 @@ const schema = objectOf(
       container: text('The container, if the step is about one.'),
       port: int32('Of listening and closed: a port to which a Service leads.'),
       exitCode: int32('Of exited and killed.'),
+      isSignalIgnored: flag('Of killed: PID 1 has had no handler for the stop signal.'),
     }),
   },
 );

@@ -13,7 +13,7 @@ import type { DnsSettings } from './sandbox-config.ts';
 
 /** A step in the life of a container. graceOver: SIGKILL follows. probeFailed: the kubelet stops it for a probe. */
 export interface ContainerChange {
-  readonly type: 'started' | 'probeFailed' | 'signalled' | 'graceOver' | 'exited';
+  readonly type: 'started' | 'probeFailed' | 'signalled' | 'ignoredStop' | 'graceOver' | 'exited';
   readonly pod: Pod;
   readonly container: string;
   readonly exitCode?: number | undefined;

@@ -13,6 +13,8 @@ export interface ProjectImages {
   isPulled(image: string): boolean;
   /** Builds what the nodes lack, and resolves with the final names. */
   build(): Promise<ReadonlyMap<string, string>>;
+  /** The folder that a build was made from, by its final name. Undefined for a pulled image. */
+  contextOf(builtImage: string): string | undefined;
   /** Call it after the writes. */
   removeOld(): Promise<unknown>;
 }
@@ -58,6 +60,7 @@ export async function planProjectImages(
       built = result;
       return built.names;
     },
+    contextOf: (name) => plan.images.find(({ image }) => built?.names.get(image) === name)?.recipe.context,
     removeOld: async () => built && removeOldBuilds(host.images, plan, built),
   };
 }

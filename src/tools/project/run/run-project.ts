@@ -2,6 +2,7 @@ import { jsonEqual, message, MessageError } from '../../../base/index.ts';
 import type { AppliedObject, RunOutcome, RunRequest, RunResult } from '../../../formats/messages/index.ts';
 import { describeError as describeCommandError } from '../../kubectl/index.ts';
 import { titleOfRef } from '../apply/index.ts';
+import { containerImagesOf } from '../apply/send/index.ts';
 import { isWorkloadKind } from '../logs/index.ts';
 import { chooseSources } from './choose-sources.ts';
 import { openSession } from './lab-session.ts';
@@ -95,7 +96,7 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
 
   run.onWriting?.({ workloads: workloadsOf(plan), inputs: [...run.inputs] });
   const written = await writeRun(run, plan);
-  trial?.onWritten(writtenObjectsOf(plan, written));
+  trial?.onWritten(writtenObjectsOf(plan, written, images));
   for (const { ref } of plan.apply.steps.filter(takesBack)) {
     const text = message(
       '{0} was rolled back or given another image. It now follows the project again.',
@@ -126,11 +127,16 @@ function workloadsOf({ items }: RunPlan): readonly AppliedObject[] {
   return running.filter(({ ref }) => ref.name !== '').map(({ ref }) => appliedObjectOf(ref));
 }
 
-function writtenObjectsOf({ items }: RunPlan, { objects }: WrittenRun): readonly WrittenObject[] {
+function writtenObjectsOf(
+  { items }: RunPlan,
+  { objects }: WrittenRun,
+  images: ProjectImages,
+): readonly WrittenObject[] {
   return items.flatMap((item) => {
     const object = objects.get(item) ?? item.live;
     if (object === undefined || item.role === 'hook') return [];
-    return { ref: { ...item.ref, name: object.metadata.name }, object, source: item.part.source };
+    const contexts = containerImagesOf(object).flatMap((image) => images.contextOf(image) ?? []);
+    return { ref: { ...item.ref, name: object.metadata.name }, object, source: item.part.source, contexts };
   });
 }
 

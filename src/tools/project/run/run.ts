@@ -48,6 +48,8 @@ export interface WrittenObject {
   readonly object: KubernetesObject;
   /** With the namespace that it was given. */
   readonly source: ProjectSource;
+  /** The folders that its own images were built from. */
+  readonly contexts?: readonly string[];
 }
 
 /** What all steps of one run share. */

@@ -7,6 +7,7 @@ import type {
   TrialResult,
 } from '../../../formats/messages/index.ts';
 import type { Machine } from '../../shared/index.ts';
+import { createSnapshot } from '../../why/index.ts';
 import { refOfItem, titleOfRef } from '../apply/index.ts';
 import { openSession } from '../run/lab-session.ts';
 import type { Part } from '../run/plan/part.ts';
@@ -21,7 +22,6 @@ import { createExplainer } from './findings/explainer.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
 import { checkRequest, narrowRequest } from './narrow-request.ts';
 import { recallAnswers } from './recall-answers.ts';
-import { appliedNameOf } from './scenarios/find-addresses.ts';
 import { runScenarios } from './scenarios/run-scenarios.ts';
 
 /** What a trial needs of the computer. */
@@ -120,10 +120,6 @@ async function disturb(
   { onEvent, signal }: Options,
 ): Promise<TrialResult> {
   const { client, clock, kubectl } = openSession(await runHost.connect(), () => undefined);
-  const sources = written.map(({ object, source }) => ({
-    ref: { ...appliedNameOf(object), apiVersion: object.apiVersion },
-    source,
-  }));
   return runScenarios({
     client,
     clock,
@@ -133,7 +129,11 @@ async function disturb(
     objects: written.map(({ object }) => object),
     readReasons: (workloads) => readReasons(kubectl, workloads),
     exec: execWith(kubectl),
-    explain: createExplainer({ kubectl, objects: sources }),
+    explain: createExplainer({
+      machine: kubectl.machine,
+      objects: written,
+      readCluster: () => createSnapshot(kubectl, undefined),
+    }),
   });
 }
 

@@ -5,15 +5,19 @@ import {
   type Event,
   gatewayResources,
   type KubernetesObject,
+  type Pod,
   type ResourceRef,
   resourceRefs,
 } from '../../../../src/kubernetes/api/index.ts';
 import { createInformerFactory } from '../../../../src/kubernetes/client/index.ts';
+import type { Explain } from '../../../../src/tools/project/trial/findings/explainer.ts';
 import { runScenarios, type ScenarioOptions } from '../../../../src/tools/project/trial/scenarios/run-scenarios.ts';
 import { findReasonsAbout } from '../../../../src/tools/why/index.ts';
 import { describeWeakness, titleOfScenario } from '../../../../src/why/index.ts';
+import type { FindOptions } from '../../../../src/why/keeper/index.ts';
 import { NodeLab } from '../../../lab/cluster/node-config/harness.ts';
 import { passUntil } from '../../../support/pass-until.ts';
+import { readText } from '../../../why/clinic.ts';
 
 const resources = { ...resourceRefs, Gateway: gatewayResources.gateways, HTTPRoute: gatewayResources.routes };
 const english = (text: Message): string => say(text, inEnglish);
@@ -68,7 +72,11 @@ interface TrialChanges extends Partial<Pick<ScenarioOptions, 'request' | 'signal
   /** Before the trial begins. */
   arrange?(lab: NodeLab): Promise<unknown>;
   onEvent?(event: TrialEvent, lab: NodeLab): void;
+  explainer?(lab: NodeLab, sources: FindOptions, objects: readonly KubernetesObject[]): Explain;
 }
+
+const onlyMeasure: Explain = async ({ key }, weaknesses) =>
+  weaknesses.map((weakness) => ({ weakness, measurement: describeWeakness(key, weakness) }));
 
 /** Runs the objects in a simulated lab of three nodes, and then the scenarios. */
 export async function tryObjects(given: readonly object[], changes: TrialChanges = {}) {
@@ -96,7 +104,11 @@ export async function tryObjects(given: readonly object[], changes: TrialChanges
     informer: informers.informer,
     events: (fieldSelector: string) => informers.informer<Event>(resourceRefs.Event, { fieldSelector }),
     nowMs: () => clock.nowMs(),
-    readLog: async () => '',
+    async readLog({ metadata: { name, namespace = '' }, spec }: Pod, container: string, query: string) {
+      const kubelet = lab.cluster.kubelets.connect(spec.nodeName ?? '');
+      const log = await kubelet?.readLog({ name, namespace }, container, { previous: query.includes('previous=true') });
+      return log === undefined ? '' : readText(log);
+    },
     hasCustomKind: () => false,
   };
   const beginMs = clock.elapsedMs();
@@ -108,9 +120,13 @@ export async function tryObjects(given: readonly object[], changes: TrialChanges
     signal: changes.signal ?? new AbortController().signal,
     onEvent: (event) => changes.onEvent?.(event, lab),
     readReasons: (workloads) => findReasonsAbout(sources, workloads),
-    exec: async () => 0,
-    explain: async ({ key }, weaknesses) =>
-      weaknesses.map((weakness) => ({ weakness, measurement: describeWeakness(key, weakness) })),
+    exec: async ({ metadata: { name, namespace = '' }, spec }, container, command) =>
+      (
+        await lab.cluster.kubelets
+          .connect(spec.nodeName ?? '')
+          ?.exec({ name, namespace }, container, command, { tty: false })
+      )?.exitCode ?? 1,
+    explain: changes.explainer?.(lab, sources, objects) ?? onlyMeasure,
   });
   const result = await passUntil(clock, trial, 3_600_000);
   return { lab, result, seconds: Math.round((clock.elapsedMs() - beginMs) / 1000), ...summarize(result) };

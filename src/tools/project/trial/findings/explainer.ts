@@ -1,20 +1,36 @@
+import { type Message, message } from '../../../../base/index.ts';
+import type { SourcePlace } from '../../../../formats/index.ts';
 import type {
   Finding,
-  ObjectName,
-  ProjectSource,
+  FindingCause,
   ScenarioRecord,
   TrialTarget,
   Weakness,
 } from '../../../../formats/messages/index.ts';
-import { describeWeakness } from '../../../../why/index.ts';
-import type { Kubectl } from '../../../kubectl/index.ts';
+import {
+  describeWeakness,
+  type ExplainedWeakness,
+  lessonOf,
+  loadTrialRules,
+  type ManifestField,
+  manifestFieldOf,
+  pathInManifest,
+} from '../../../../why/index.ts';
+import { lookOnce } from '../../../../why/keeper/index.ts';
+import type { Machine } from '../../../shared/index.ts';
+import { describeProof, type Snapshot } from '../../../why/index.ts';
+import { existingPart, originOfLiveField } from '../../live-origin.ts';
+import type { WrittenObject } from '../../run/run.ts';
+import { readFailedLogs } from './failed-logs.ts';
+import { TriedProject } from './tried-project.ts';
 
 /** What an explainer reads. */
 export interface ExplainerHost {
-  /** Of the trial's lab, as `LabConnection.kubectl` gives it. Its machine has the project's files. */
-  readonly kubectl: Kubectl;
-  /** The objects that the run has written. */
-  readonly objects: readonly { readonly ref: ObjectName; readonly source: ProjectSource }[];
+  /** It has the project's files. */
+  readonly machine: Machine;
+  readonly objects: readonly WrittenObject[];
+  /** The trial's lab as it is now. */
+  readCluster(): Omit<Snapshot, 'gaps'>;
 }
 
 /**
@@ -28,7 +44,88 @@ export type Explain = (
 ) => Promise<readonly Finding[]>;
 
 /** Reads nothing yet. */
-export function createExplainer(_host: ExplainerHost): Explain {
-  return async ({ key }, weaknesses) =>
-    weaknesses.map((weakness) => ({ weakness, measurement: describeWeakness(key, weakness) }));
+export function createExplainer({ machine, objects, readCluster }: ExplainerHost): Explain {
+  const project = new TriedProject(machine, objects);
+
+  async function findCauses(
+    ...[record, weaknesses, targets]: Parameters<Explain>
+  ): Promise<readonly ExplainedWeakness[]> {
+    const snapshot = readCluster();
+    try {
+      const { explainWeakness } = await loadTrialRules();
+      const failedLogs = await readFailedLogs(snapshot, project, record, weaknesses);
+      const found = await lookOnce(snapshot, (view) =>
+        weaknesses.flatMap((weakness) =>
+          explainWeakness(weakness, {
+            record,
+            targets,
+            view,
+            objects: objects.map(({ object }) => object),
+            failedLogs,
+          }),
+        ),
+      );
+      snapshot.throwIfFailed();
+      return found;
+    } finally {
+      snapshot.dispose();
+    }
+  }
+
+  return async (record, weaknesses, targets) => {
+    if (weaknesses.length === 0) return [];
+    // Without its cause, a measurement is still true.
+    const explained = await findCauses(record, weaknesses, targets).catch(() =>
+      weaknesses.map((weakness) => ({ weakness })),
+    );
+    const findings: Finding[] = [];
+    for (const each of explained) {
+      const measurement = describeWeakness(record.key, each.weakness);
+      findings.push({ weakness: each.weakness, measurement, cause: await describeCause(project, each) });
+    }
+    return findings;
+  };
+}
+
+async function describeCause(
+  project: TriedProject,
+  { reason, remedy }: ExplainedWeakness,
+): Promise<FindingCause | undefined> {
+  if (reason === undefined) return undefined;
+  const { id, sentence, more, proof, next } = reason;
+  const advice = [more, next].reduce(joinSentences, undefined) ?? sentence;
+  const blamed = manifestFieldOf(reason);
+  const { makeFix } = await import('./make-fix.ts');
+  return {
+    id,
+    sentence: proof ? message('{0}\n{1}', sentence, describeProof(proof)) : sentence,
+    advice,
+    remedy: remedy?.id,
+    // The files may have changed since the run.
+    place: blamed && (await findPlace(project, blamed).catch(() => undefined)),
+    lesson: lessonOf(reason),
+    fix: remedy?.edit && (await makeFix(project, remedy.edit).catch(() => undefined)),
+  };
+}
+
+const joinSentences = (first: Message | undefined, second: Message | undefined): Message | undefined =>
+  first && second ? message('{0} {1}', first, second) : (first ?? second);
+
+/** The origin of a field. For an absent one, that of the nearest field around it. */
+async function findPlace(project: TriedProject, { object, field }: ManifestField): Promise<SourcePlace | undefined> {
+  const found = await project.trace(object);
+  if (found === undefined) return undefined;
+  const { traced, written } = found;
+  const live = written.object;
+  const path = pathInManifest(field, live, traced.object) ?? [];
+  const existing = existingPart(traced.object, path);
+  // In a chart, a block that exists may have all its values in another file.
+  const exact = originOfLiveField({ objects: [traced], notes: [] }, { live, path: field });
+  if (exact !== undefined && existing.length === path.length) return exact.places[0];
+
+  for (let length = existing.length; length >= 0; length--) {
+    const origin = traced.originOf(existing.slice(0, length));
+    if (origin !== undefined) return { file: origin.file, line: origin.line, column: origin.column };
+  }
+  return undefined;
 }

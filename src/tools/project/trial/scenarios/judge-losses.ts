@@ -8,6 +8,7 @@ import type {
   TrialTarget,
   Weakness,
 } from '../../../../formats/messages/index.ts';
+import { lengthMsOf, outageGapMsMax } from '../../../../why/index.ts';
 import { hasHad, isAvailableAt, isListeningAt, isRoutedAt, timeOf } from './pod-history.ts';
 import type { ScenarioOutcome } from './scenario.ts';
 
@@ -26,8 +27,6 @@ interface Charge {
 
 /** Fewer losses come from a gap so short that it may be the computer's. */
 const certainLossesMin = 3;
-/** Losses that are closer than this belong to one outage. */
-const outageGapMsMax = 1000;
 
 /** `isStandIn` is true for a workload that may stop otherwise than its original. */
 export function judgeLosses(
@@ -58,16 +57,11 @@ export function judgeLosses(
       lost: own.length,
       sent,
       durationMs: lengthMsOf(requests),
+      requests,
     };
     (isCertain ? verdict.weaknesses : verdict.doubts).push(weakness);
   }
   return verdict;
-}
-
-/** For how long these lost requests kept coming, without the pauses between outages. */
-export function lengthMsOf(lost: readonly RequestRecord[]): number {
-  const pausesMs = lost.map(({ atMs }, at) => atMs - (lost[at - 1]?.atMs ?? atMs));
-  return pausesMs.filter((pauseMs) => pauseMs <= outageGapMsMax).reduce((sum, pauseMs) => sum + pauseMs, 0);
 }
 
 /** Undefined if the request's own pod or workload shows no sign of being at fault. */

@@ -1,12 +1,12 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
 import type { AppliedObject, ScenarioRecord, Weakness } from '../../../../formats/messages/index.ts';
 import type { KubernetesObject, ResourceRef } from '../../../../kubernetes/api/index.ts';
-import { describeSeconds } from '../../../../why/index.ts';
+import { describeSeconds, lengthMsOf } from '../../../../why/index.ts';
 import { restartedAt } from '../../../kubectl/index.ts';
 import { holdOf } from '../../run/wait/workload-state.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
 import { judgeKills } from './judge-kills.ts';
-import { judgeLosses, lengthMsOf } from './judge-losses.ts';
+import { judgeLosses } from './judge-losses.ts';
 import { hasHad } from './pod-history.ts';
 import type { ScenarioOutcome, Trouble } from './scenario.ts';
 import type { ScenarioRun } from './scenario-run.ts';

@@ -53,9 +53,7 @@ export async function tryScenario(stage: Stage, scenario: PlannedScenario): Prom
     await restoreCalm(app, targets);
     last = await attempt(stage, scenario, false);
     const again = [...last.outcome.weaknesses, ...(last.outcome.doubts ?? [])];
-    doubts = doubts.filter(({ type, workload }) =>
-      again.some((other) => other.type === type && isSameObject(other.workload, workload)),
-    );
+    doubts = doubts.filter((doubt) => again.some((other) => isAlike(doubt, other)));
   }
 
   if (doubts.some(({ type }) => type === 'lost-requests')) {
@@ -70,7 +68,7 @@ export async function tryScenario(stage: Stage, scenario: PlannedScenario): Prom
   return {
     record,
     verdict: hasFailed ? 'failed' : isUntried ? 'not-tried' : 'passed',
-    findings: first.findings.filter(({ weakness }) => !dropped.includes(weakness)),
+    findings: first.findings.filter(({ weakness }) => !dropped.some((doubt) => isAlike(doubt, weakness))),
     notes: [...outcome.notes, ...dropped.map((doubt) => describeDropped(record, doubt))],
   };
 }
@@ -98,6 +96,10 @@ async function attempt(stage: Stage, scenario: PlannedScenario, isExplained: boo
     await run.stop();
   }
 }
+
+/** A finding may have only a share of its weakness. */
+const isAlike = (one: Weakness, other: Weakness): boolean =>
+  one.type === other.type && isSameObject(one.workload, other.workload);
 
 const describeDropped = ({ key }: ScenarioRecord, doubt: Weakness): Message =>
   message('{0} That did not recur in a repetition, so it does not count.', describeWeakness(key, doubt));
