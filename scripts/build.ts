@@ -176,6 +176,7 @@ export const bundles: readonly BuildOptions[] = [
       'webview/logs': 'webview/logs/main.ts',
       'webview/preview': 'webview/preview/main.ts',
       'webview/read': 'webview/read/main.ts',
+      'webview/trial': 'webview/trial/main.ts',
       'webview/welcome': 'webview/welcome/main.ts',
     },
     outdir: 'dist',

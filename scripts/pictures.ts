@@ -11,6 +11,7 @@ import { captureDocker } from './pictures/docker.ts';
 import { captureLesson } from './pictures/lesson.ts';
 import { captureRun } from './pictures/run.ts';
 import { captureOverview, captureTabs } from './pictures/tabs.ts';
+import { captureTrial } from './pictures/trial.ts';
 import { captureWhy } from './pictures/why.ts';
 import { root } from './root.ts';
 
@@ -58,6 +59,12 @@ function readmePictures(language: 'en' | 'ko', suffix: string): Picture[] {
       name: `run${suffix}`,
       project: 'hello',
       take: (page, workspace) => captureRun(page, workspace, language),
+    },
+    {
+      ...besideGraph,
+      name: `trial${suffix}`,
+      project: 'shop',
+      take: (page, workspace) => captureTrial(page, workspace, language),
     },
     { name: `screenshot${suffix}`, folder: 'media', settings, take: (page) => captureLesson(page, language) },
     { ...besideGraph, name: `docker${suffix}`, folder: path.join('media', 'graph'), take: captureDocker },

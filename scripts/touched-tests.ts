@@ -19,6 +19,7 @@ export function touchedWalks(changed: readonly string[]): string[] {
     logs: 'logs',
     preview: 'objects',
     read: 'read',
+    trial: 'trial',
     welcome: 'first',
   };
   const pages = changed.flatMap((file) => /^webview\/([^/]+)\/(?!.*\.md$)/.exec(file)?.[1] ?? []);

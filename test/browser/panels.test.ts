@@ -18,6 +18,7 @@ import { checkLessonReading } from './lesson-reading.ts';
 import { checkEntryPoints, checkObjectsBehaviour } from './objects-behaviour.ts';
 import { checkLabels } from './objects-labels.ts';
 import { checkOverview } from './objects-overview.ts';
+import { checkTrialBehaviour, checkTrialFits } from './trial-page.ts';
 import { it } from '../support/window/fixture.ts';
 import { screens } from '../support/window/walk.ts';
 
@@ -44,6 +45,8 @@ it('the panels can be used', async ({ walk }) => {
   await step('a lesson on labels marks pairs and the last -l, unless a step hides labels', () => checkLabels(browser));
   await step('the tab Docker draws images and containers, and works by keyboard', () => checkDockerTab(browser));
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
+  await step('a trial’s first finding is in sight with its picture, also of 20 pods', () => checkTrialFits(browser));
+  await step('a trial is stopped, read as text and repeated by keyboard', () => checkTrialBehaviour(browser));
   await step('replies and results of a lesson come into sight', () =>
     checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
   );

@@ -121,7 +121,7 @@ it('a learner looks at their apps on a small screen, in Korean', async ({ walk }
     await expectCommands(
       'lesson',
       ['Kill Cluster Process', 'Reset Lesson', 'Open Dashboard'],
-      ['End Mock Exam', 'Run in the Lab', 'Run on Save'],
+      ['End Mock Exam', 'Run in the Lab', 'Run on Save', 'Run a Trial'],
     );
     await picture('views-lesson');
   });

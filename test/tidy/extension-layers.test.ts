@@ -9,7 +9,8 @@ const extension = 'src/editor/extension/';
 const layers = {
   cluster: 'connection apply break lab other-cluster',
   editing: 'documents tool-files typing language targets manifests releases live-files',
-  views: 'why terminal tree objects graph monitoring argo-cd workloads workflows run real-cluster lenses status-bar',
+  views:
+    'why terminal tree objects graph monitoring argo-cd workloads workflows run trial real-cluster lenses status-bar',
   course: 'scene player project library layout workplace run replay panel practice transfer map book welcome',
 };
 

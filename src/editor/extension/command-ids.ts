@@ -71,6 +71,7 @@ export const commandIds = [
   'drydock.run',
   'drydock.chooseWhatToRun',
   'drydock.runOnSave',
+  'drydock.trial',
   'drydock.runWorkflow',
   'drydock.openLesson',
   'drydock.readLesson',

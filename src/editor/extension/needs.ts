@@ -90,6 +90,7 @@ export const commandNeeds: Readonly<Record<CommandId, readonly Need[]>> = {
   'drydock.run': [],
   'drydock.chooseWhatToRun': [],
   'drydock.runOnSave': [],
+  'drydock.trial': [],
   'drydock.runWorkflow': ['git', 'programs'],
   'drydock.openLesson': [],
   'drydock.readLesson': [],

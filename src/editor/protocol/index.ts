@@ -9,6 +9,7 @@ export * from './panel.ts';
 export * from './past.ts';
 export * from './preview-panel.ts';
 export * from './read-panel.ts';
+export * from './trial-panel.ts';
 export * from './welcome-panel.ts';
 export * from './course-panel.ts';
 export type * from './objects.ts';

@@ -1,9 +1,10 @@
 import type { RunThread, RunThreadListener, Variables } from '../extension/runtime/run-thread.ts';
 
 /** Like startRunWorker, but in this thread, because only it reaches the tab's files and labs. */
-export function serveRunsInThread(variables: Variables, { onMessage, onCrash }: RunThreadListener): RunThread {
+export function serveRunsInThread(variables: Variables, listener: RunThreadListener): RunThread {
+  const { onCrash } = listener;
   const loading = import('../extension/views/run/serve-runs.ts').then(({ serveRuns }) =>
-    serveRuns(onMessage, variables),
+    serveRuns(listener, variables),
   );
   return {
     send: (message) => void loading.then((runs) => runs.send(message)).catch(onCrash),

@@ -27,6 +27,8 @@ export interface ScenarioRecord {
   readonly pods: readonly PodRecord[];
   /** What the trial itself did, such as `Drain node-2`. */
   readonly actions: readonly { readonly atMs: number; readonly title: Message }[];
+  /** From then on, a service is away on purpose, so lost requests are expected. */
+  readonly expectedSinceMs?: number | undefined;
 }
 
 /** One GET on a new connection. */

@@ -38,10 +38,19 @@ export interface TrialResult {
   readonly verdict: 'passed' | 'failed' | 'untried' | 'cancelled';
   /** Why no scenario, or not every one, has run. */
   readonly problem?: { readonly reason: Message; readonly place?: SourcePlace | undefined } | undefined;
+  /** Set if that problem is the number of workloads. */
+  readonly tooMany?: TooManyWorkloads | undefined;
   readonly targets: readonly TrialTarget[];
   readonly scenarios: readonly ScenarioResult[];
   /** What is simulated, what was not tried, and at the end the Pod Security level. */
   readonly notes: readonly Message[];
+}
+
+/** The workloads of a project that is too large for one trial. */
+export interface TooManyWorkloads {
+  /** As `TrialRequest.workloads` takes them. */
+  readonly names: readonly string[];
+  readonly workloadsMax: number;
 }
 
 /** One scenario with its verdict. */

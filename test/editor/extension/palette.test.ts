@@ -62,6 +62,7 @@ const neededAt: Partial<Record<CommandId, readonly Moment[]>> = {
   'drydock.run': ['fresh', 'running'],
   'drydock.chooseWhatToRun': ['fresh', 'running'],
   'drydock.runOnSave': ['fresh', 'running'],
+  'drydock.trial': ['fresh', 'running'],
 };
 
 /** The manual writes these buttons in bold, as it does commands. */
@@ -141,12 +142,12 @@ describe('the Command Palette', () => {
   });
 
   it('has no Run in a lesson, and neither has any other menu', () => {
-    const ids = ['drydock.run', 'drydock.chooseWhatToRun', 'drydock.runOnSave'];
+    const ids = ['drydock.run', 'drydock.chooseWhatToRun', 'drydock.runOnSave', 'drydock.trial'];
     const items = Object.values(menus).flatMap(
       (all) => all?.filter(({ command }) => ids.includes(command ?? '')) ?? [],
     );
     const keys = { ...running, resourceExtname: '.yaml', resourceLangId: 'dockerfile', explorerResourceIsFolder: true };
-    expect(items.filter(({ when }) => holds(when, keys))).toHaveLength(4);
+    expect(items.filter(({ when }) => holds(when, keys))).toHaveLength(6);
     expect(items.filter(({ when }) => holds(when, { ...keys, 'drydock.inLesson': true }))).toEqual([]);
   });
 

@@ -1,13 +1,22 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import type { RunEvent, RunQuestion, RunRequest, RunResult } from '../../../formats/messages/index.ts';
+import type {
+  RunEvent,
+  RunQuestion,
+  RunRequest,
+  RunResult,
+  TrialEvent,
+  TrialRequest,
+  TrialResult,
+} from '../../../formats/messages/index.ts';
 
 /** Added to the environment of a thread. They name its lab and its proxy. */
 export type Variables = Readonly<Record<string, string>>;
 
-/** What the extension sends. It waits for the end of each run before it sends the next. */
+/** What the extension sends. It waits for the end of each run or trial before it sends the next. */
 export type ToRunThread =
   | { readonly type: 'run'; readonly request: RunRequest }
+  | { readonly type: 'trial'; readonly request: TrialRequest }
   | { readonly type: 'answer'; readonly value: unknown }
   /** Another run follows, so this one need not wait for the app. */
   | { readonly type: 'outdate' }
@@ -17,7 +26,9 @@ export type ToRunThread =
 export type FromRunThread =
   | { readonly type: 'event'; readonly event: RunEvent }
   | { readonly type: 'question'; readonly question: RunQuestion }
-  | { readonly type: 'done'; readonly result: RunResult };
+  | { readonly type: 'done'; readonly result: RunResult }
+  | { readonly type: 'trial-event'; readonly event: TrialEvent }
+  | { readonly type: 'trial-done'; readonly result: TrialResult };
 
 /** Where the runs of a window do their work. */
 export interface RunThread {

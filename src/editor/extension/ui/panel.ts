@@ -7,7 +7,9 @@ import { tabsOfPanel } from './editor-column.ts';
 import { currentLanguage } from './l10n.ts';
 
 /** A panel's folder in webview/. Its script and its view type have this name too. */
-type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'logs' | 'preview' | 'read' | 'welcome';
+type PanelName = 'course' | 'dashboard' | 'graph' | 'lesson' | 'logs' | 'preview' | 'read' | 'trial' | 'welcome';
+
+const neverRestored: readonly PanelName[] = ['logs', 'preview', 'trial'];
 
 /** A page that is covered at once may never load. */
 const loadMsMax = 3000;
@@ -38,7 +40,7 @@ export function createPanel(
     retainContextWhenHidden: name !== 'welcome',
     enableFindWidget: name === 'read',
   };
-  const stale = name === 'preview' || name === 'logs' ? [] : tabsOfPanel(name); // these are not restored
+  const stale = neverRestored.includes(name) ? [] : tabsOfPanel(name);
   const panel = vscode.window.createWebviewPanel(`drydock.${name}`, title, { viewColumn, preserveFocus }, options);
   if (stale.length > 0) void vscode.window.tabGroups.close(stale, true);
   return panel;

@@ -1,2 +1,3 @@
 export { trialCommand } from './command/trial-command.ts';
+export { createTrialLabStarter } from './lab/trial-lab.ts';
 export { runTrial, type TrialHost, type TrialOptions } from './run-trial.ts';

@@ -1,13 +1,23 @@
-import { message, MessageError } from '../../../base/index.ts';
+import { type Message, message, MessageError } from '../../../base/index.ts';
 import {
   type AppliedObject,
   isSameObject,
   type ScenarioKey,
+  type TooManyWorkloads,
   type TrialRequest,
 } from '../../../formats/messages/index.ts';
 
 /** A trial disturbs one workload after the other, so each one makes it longer. */
 export const workloadsMax: number = 20;
+
+/** Has the names among which the user can choose. */
+export class TooManyWorkloadsError extends MessageError {
+  readonly tooMany: TooManyWorkloads;
+  constructor(names: readonly string[], reason: Message) {
+    super(reason);
+    this.tooMany = { names, workloadsMax };
+  }
+}
 
 /** The kinds that a trial disturbs, each with kubectl's short name. */
 const shortKinds = new Map([
@@ -44,7 +54,8 @@ export function narrowRequest(request: TrialRequest, objects: readonly AppliedOb
 
   const count = new Set(named ?? all).size;
   if (count > workloadsMax && scenario === undefined)
-    throw new MessageError(
+    throw new TooManyWorkloadsError(
+      all.map((each) => nameOfWorkload(each, all)),
       message(
         'A trial disturbs at most {0} workloads, and this one has {1}. Choose some with {2}: {3}',
         workloadsMax,

@@ -20,7 +20,7 @@ import { execWith } from './backing/data.ts';
 import { checkKinds } from './check-kinds.ts';
 import { createExplainer } from './findings/explainer.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
-import { checkRequest, narrowRequest } from './narrow-request.ts';
+import { checkRequest, narrowRequest, TooManyWorkloadsError } from './narrow-request.ts';
 import { recallAnswers } from './recall-answers.ts';
 import { runScenarios } from './scenarios/run-scenarios.ts';
 
@@ -87,6 +87,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
   const disposables = new DisposableStore();
   const runHost = disposables.add(createRunHost(lab.machine));
   let request = given;
+  let tooMany: TrialResult['tooMany'];
   let objects: readonly WrittenObject[] = [];
   try {
     const { outcome } = await runProject(runHost, given.run, {
@@ -96,7 +97,12 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
       trial: {
         memory: await recallAnswers(host.machine),
         async onRendered(session, parts) {
-          request = narrowRequest(given, parts.flatMap(workloadsOfPart));
+          try {
+            request = narrowRequest(given, parts.flatMap(workloadsOfPart));
+          } catch (error) {
+            if (error instanceof TooManyWorkloadsError) tooMany = error.tooMany;
+            throw error;
+          }
           await checkKinds(session, parts);
           await startCountingCalls(session.client);
         },
@@ -105,7 +111,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
         },
       },
     });
-    if (outcome.type !== 'ready') return resultOfOutcome(outcome);
+    if (outcome.type !== 'ready') return { ...resultOfOutcome(outcome), ...(tooMany && { tooMany }) };
     for (const text of outcome.warnings ?? []) onEvent({ type: 'run', event: { type: 'note', text } });
     return await disturb(runHost, objects, request, options);
   } finally {

@@ -20,6 +20,12 @@ export const runLink = (uri: vscode.Uri, title: string = t('Run in the Lab')): v
 /** The other commands of a run. */
 export const moreRunLinks = (uri: vscode.Uri): readonly vscode.Command[] => [
   {
+    title: t('Run a Trial'),
+    tooltip: t('Finds out in a temporary lab whether the app survives a rollout, a drain and a lost database.'),
+    command: 'drydock.trial',
+    arguments: [uri],
+  },
+  {
     title: t('Run on Save'),
     tooltip: t('Runs again after each save.'),
     command: 'drydock.runOnSave',

@@ -45,6 +45,14 @@ export async function runOnce(run: ShownRun): Promise<RunResult> {
   }
 }
 
+/** Prints a step, its output, or a note. */
+export function printRunEvent(terminal: RunTerminal, event: RunEvent): void {
+  if (event.type === 'output') terminal.printOutput(translateServerTexts(event.text, 'program'));
+  else if (event.type === 'note') for (const line of say(event.text, t).split('\n')) terminal.print(line);
+  else if (event.command === undefined) terminal.print(say(event.title, t));
+  else terminal.printCommand(event.command);
+}
+
 async function runInLab(run: ShownRun, showState: (text: string) => void): Promise<RunResult> {
   const { tools, terminal, runner, request, isManual, stopping, outdated } = run;
   const { cluster } = tools;
@@ -63,13 +71,8 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
   };
 
   const showEvent = (event: RunEvent): void => {
-    if (event.type === 'output') terminal.printOutput(translateServerTexts(event.text, 'program'));
-    else if (event.type === 'note') for (const line of say(event.text, t).split('\n')) terminal.print(line);
-    else {
-      showState(say(event.title, t));
-      if (event.command === undefined) terminal.print(say(event.title, t));
-      else terminal.printCommand(event.command);
-    }
+    if (event.type === 'step') showState(say(event.title, t));
+    printRunEvent(terminal, event);
   };
   const events = batchEvents(realClock, showEvent);
   let unanswered: Message | undefined;

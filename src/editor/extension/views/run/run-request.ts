@@ -12,7 +12,7 @@ import type { LabRunTools } from './run-tools.ts';
  * Checks that the user may run a file or folder now, and saves the files of its project. Without one, it takes the
  * active editor's file, or else the window's folder. Rejects with the reason, or if the user cancels.
  */
-export async function requestFor({ lessonMode }: LabRunTools, given: unknown): Promise<RunRequest> {
+export async function requestFor({ lessonMode }: Pick<LabRunTools, 'lessonMode'>, given: unknown): Promise<RunRequest> {
   const start = given instanceof vscode.Uri ? given : activeFile();
   if (lessonMode.isOn || (start !== undefined && isOfLesson(start)))
     throw new Error(t('Lessons and exams teach these commands. Close them, and run a project of your own.'));

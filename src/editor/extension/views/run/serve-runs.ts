@@ -1,33 +1,46 @@
 import { createDeferred, type Deferred } from '../../../../base/index.ts';
-import type { RunRequest } from '../../../../formats/messages/index.ts';
+import type { RunQuestion, RunRequest, TrialRequest } from '../../../../formats/messages/index.ts';
 import { createRunHost, runProject } from '../../../../tools/project/run/index.ts';
 import { createNodeMachine } from '../../../../tools/shared/index.ts';
-import type { FromRunThread, RunThread, Variables } from '../../runtime/run-thread.ts';
+import type { RunThread, RunThreadListener, Variables } from '../../runtime/run-thread.ts';
 
-/** The thread's side: does the runs that arrive, all on one host. `post` reaches the extension. */
-export function serveRuns(post: (message: FromRunThread) => void, variables: Variables = {}): RunThread {
-  const machine = createNodeMachine();
-  const host = createRunHost({ ...machine, environment: { ...machine.environment, ...variables } });
+/** The thread's side: does the runs that arrive, all on one host, and the trials. The listener is the extension. */
+export function serveRuns({ onMessage: post, onCrash }: RunThreadListener, variables: Variables = {}): RunThread {
+  const own = createNodeMachine();
+  const machine = { ...own, environment: { ...own.environment, ...variables } };
+  const host = createRunHost(machine);
   let stopping = new AbortController();
   let outdating = new AbortController();
   let answer: Deferred<unknown> | undefined;
 
-  const run = async (request: RunRequest): Promise<void> => {
+  const begin = () => {
     stopping = new AbortController();
-    outdating = new AbortController();
     const { signal } = stopping;
+    const ask = async (question: RunQuestion): Promise<unknown> => {
+      if (signal.aborted) return undefined;
+      answer = createDeferred();
+      post({ type: 'question', question });
+      return answer.promise;
+    };
+    return { signal, ask };
+  };
+  const run = async (request: RunRequest): Promise<void> => {
+    outdating = new AbortController();
     const result = await runProject(host, request, {
-      signal,
+      ...begin(),
       outdated: outdating.signal,
       onEvent: (event) => post({ type: 'event', event }),
-      async ask(question) {
-        if (signal.aborted) return undefined;
-        answer = createDeferred();
-        post({ type: 'question', question });
-        return answer.promise;
-      },
     });
     post({ type: 'done', result });
+  };
+  const runTrial = async (request: TrialRequest): Promise<void> => {
+    const options = begin();
+    const trials = await import('../../../../tools/project/trial/index.ts');
+    const result = await trials.runTrial({ machine, startLab: trials.createTrialLabStarter(machine) }, request, {
+      ...options,
+      onEvent: (event) => post({ type: 'trial-event', event }),
+    });
+    post({ type: 'trial-done', result });
   };
   const cancel = (): void => {
     stopping.abort();
@@ -37,6 +50,7 @@ export function serveRuns(post: (message: FromRunThread) => void, variables: Var
   return {
     send(message) {
       if (message.type === 'run') void run(message.request);
+      else if (message.type === 'trial') runTrial(message.request).catch(onCrash);
       else if (message.type === 'answer') answer?.resolve(message.value);
       else if (message.type === 'outdate') outdating.abort();
       else cancel();

@@ -128,7 +128,8 @@ const sayAddress = (address: AppAddress, all: readonly AppAddress[]): string =>
 const rangeOf = ({ line, column }: SourcePlace): vscode.Range =>
   new vscode.Range(Math.max(0, line - 1), Math.max(0, column - 1), Math.max(0, line - 1), lineCharactersMax);
 
-async function openPlace(place: SourcePlace): Promise<void> {
+/** Shows a file, with the cursor at a place. */
+export async function openPlace(place: SourcePlace): Promise<void> {
   const uri = fileUri(place.file);
   const { start } = rangeOf(place);
   const selection = new vscode.Range(start, start);

@@ -1,21 +1,38 @@
-import { createDeferred, type Disposable, DisposableStore, toDisposable } from '../../../../base/index.ts';
-import type { RunEvent, RunOutcome, RunQuestion, RunRequest, RunResult } from '../../../../formats/messages/index.ts';
+import {
+  createDeferred,
+  type Deferred,
+  type Disposable,
+  DisposableStore,
+  toDisposable,
+} from '../../../../base/index.ts';
+import type {
+  RunEvent,
+  RunOutcome,
+  RunQuestion,
+  RunRequest,
+  RunResult,
+  TrialEvent,
+  TrialRequest,
+  TrialResult,
+} from '../../../../formats/messages/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
-import type { RunThread, RunThreadListener, Variables } from '../../runtime/run-thread.ts';
+import type { FromRunThread, RunThread, RunThreadListener, ToRunThread, Variables } from '../../runtime/run-thread.ts';
 
-/** One run, and who follows it. */
-export interface RunJob {
-  readonly request: RunRequest;
+interface Job<Request, Event> {
+  readonly request: Request;
   /** Identifies the connection to the lab. A restarted lab may have other ports and certificates. */
   readonly session: object;
   readonly variables: Variables;
   readonly signal: AbortSignal;
   /** Aborts when another run is wanted. */
-  readonly outdated: AbortSignal;
-  onEvent(event: RunEvent): void;
+  readonly outdated?: AbortSignal;
+  onEvent(event: Event): void;
   /** Resolves with undefined to cancel the run. */
   ask(question: RunQuestion): Promise<unknown>;
 }
+
+/** One run, and who follows it. */
+export type RunJob = Job<RunRequest, RunEvent>;
 
 type StartThread = (variables: Variables, listener: RunThreadListener) => RunThread;
 
@@ -33,9 +50,7 @@ const cancelMsMax = 10_000;
 /** The result of a run that has found out nothing about its project. */
 export const resultOf = (outcome: RunOutcome): RunResult => ({ outcome, workloads: [], inputs: [] });
 
-const cancelled = resultOf({ type: 'cancelled' });
-
-/** Does one run at a time in a thread, and keeps that thread with its connections and caches for the next run. */
+/** Does one run or trial at a time in a thread, and keeps that thread with its connections and caches for the next run. */
 export class WarmRunner implements Disposable {
   private readonly start: StartThread;
   private readonly clock: Pick<Clock, 'schedule'>;
@@ -50,26 +65,52 @@ export class WarmRunner implements Disposable {
 
   /** Rejects if the thread crashes. */
   async run(job: RunJob): Promise<RunResult> {
-    const { request, signal, outdated } = job;
-    if (signal.aborted) return cancelled;
+    const ended = createDeferred<RunResult | undefined>();
+    const result = await this.serve(job, { type: 'run', request: job.request }, ended, (message) => {
+      if (message.type === 'event') job.onEvent(message.event);
+      else if (message.type === 'done') ended.resolve(message.result);
+    });
+    return result ?? resultOf({ type: 'cancelled' });
+  }
+
+  /** Resolves with undefined if it was cancelled without a result. Rejects if the thread crashes. */
+  runTrial(job: Job<TrialRequest, TrialEvent>): Promise<TrialResult | undefined> {
+    const ended = createDeferred<TrialResult | undefined>();
+    return this.serve(job, { type: 'trial', request: job.request }, ended, (message) => {
+      if (message.type === 'trial-event') job.onEvent(message.event);
+      else if (message.type === 'trial-done') ended.resolve(message.result);
+    });
+  }
+
+  dispose(): void {
+    this.idleTimer?.dispose();
+    this.endThread();
+  }
+
+  private async serve<Result>(
+    job: Job<unknown, never>,
+    first: ToRunThread,
+    ended: Deferred<Result | undefined>,
+    take: (message: FromRunThread) => void,
+  ): Promise<Result | undefined> {
+    const { signal, outdated } = job;
+    if (signal.aborted) return undefined;
     this.idleTimer?.dispose();
     const thread = this.threadFor(job);
-    const ended = createDeferred<RunResult>();
     const own = new DisposableStore();
 
     const answer = (value: unknown): void => thread.send({ type: 'answer', value });
     this.listener = {
       onCrash: ended.reject,
       onMessage(message) {
-        if (message.type === 'event') job.onEvent(message.event);
-        else if (message.type === 'done') ended.resolve(message.result);
+        if (message.type !== 'question') take(message);
         // A dialog stays open after a cancel, and its answer must not reach the next run.
         else job.ask(message.question).then((value) => signal.aborted || answer(value), giveUp);
       },
     };
     const giveUp = (error?: unknown): void => {
       this.endThread();
-      if (error === undefined) ended.resolve(cancelled);
+      if (error === undefined) ended.resolve(undefined);
       else ended.reject(error);
     };
     const cancel = (): void => {
@@ -77,9 +118,9 @@ export class WarmRunner implements Disposable {
       own.add(this.clock.schedule(cancelMsMax, () => giveUp()));
     };
 
-    thread.send({ type: 'run', request });
+    thread.send(first);
     own.add(whenAborted(signal, cancel));
-    own.add(whenAborted(outdated, () => thread.send({ type: 'outdate' })));
+    if (outdated !== undefined) own.add(whenAborted(outdated, () => thread.send({ type: 'outdate' })));
     try {
       return await ended.promise;
     } finally {
@@ -89,12 +130,7 @@ export class WarmRunner implements Disposable {
     }
   }
 
-  dispose(): void {
-    this.idleTimer?.dispose();
-    this.endThread();
-  }
-
-  private threadFor(job: RunJob): RunThread {
+  private threadFor(job: Job<unknown, never>): RunThread {
     const variables = JSON.stringify(job.variables);
     if (this.warm?.session === job.session && this.warm.variables === variables) return this.warm.thread;
     this.endThread();

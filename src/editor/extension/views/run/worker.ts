@@ -3,4 +3,10 @@ import { type MessagePort, parentPort } from 'node:worker_threads';
 import { serveRuns } from './serve-runs.ts';
 
 const port = parentPort as MessagePort;
-port.on('message', serveRuns((message) => port.postMessage(message)).send);
+const { send } = serveRuns({
+  onMessage: (message) => port.postMessage(message),
+  onCrash(error) {
+    throw error; // it ends the thread
+  },
+});
+port.on('message', send);

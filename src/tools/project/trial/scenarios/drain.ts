@@ -43,6 +43,7 @@ export async function drainNodes(
   const drains: Drains = { run, nodes, blocked: [], met: new Set(), troubles: [], isHalted: false };
   await drainRound(drains, early, () => run.awaitCalm());
   const lateMs = isOver(drains) || late.length === 0 ? Number.POSITIVE_INFINITY : run.nowMs;
+  if (Number.isFinite(lateMs)) run.expectedSinceMs = lateMs;
   await drainRound(drains, late, () => run.awaitRest(late));
   const record = await run.finish();
 

@@ -31,6 +31,7 @@ export async function rollOut(
     resource.patch(workload, { spec: { template: { metadata: { annotations: { [restartedAt]: value } } } } });
   const { placeholder, standIns } = app.habitsOf(workload);
   const isExcused = isGapExpected || placeholder !== undefined;
+  if (isExcused) run.expectedSinceMs = 0;
   run.act(message('Roll out {0}', workload.name));
   await stamp(new Date(run.clock.nowMs()).toISOString());
   const troubles = await (isExcused ? run.awaitRest([workload]) : run.awaitCalm());

@@ -39,6 +39,8 @@ export class ScenarioRun implements ScenarioContext {
   private readonly key: ScenarioKey;
   private readonly startMs: number;
   private readonly requests: RequestRecord[] = [];
+  /** Set it when a service without a second replica begins to move. */
+  expectedSinceMs: number | undefined;
   private readonly actions: ScenarioRecord['actions'][number][] = [];
   private readonly undos: (() => Promise<unknown>)[] = [];
   private traffic: Traffic | undefined;
@@ -104,6 +106,7 @@ export class ScenarioRun implements ScenarioContext {
       requests: this.requests.toSorted((one, other) => one.atMs - other.atMs),
       pods: this.app.recorder.read(this.startMs),
       actions: [...this.actions],
+      expectedSinceMs: this.key.kind === 'outage' || this.key.kind === 'data' ? 0 : this.expectedSinceMs,
     };
   }
 

@@ -17,9 +17,9 @@ it('cancels a run at its open question, and the same thread then asks once and r
   writeFileSync(path.join(root, 'kustomization.yaml'), 'resources: [settings.yaml]\n');
   writeFileSync(kubeconfig, host.kubeconfig);
   let threadCount = 0;
-  const start = (variables: Variables, { onMessage }: RunThreadListener) => {
+  const start = (variables: Variables, { onMessage, onCrash }: RunThreadListener) => {
     threadCount++;
-    return serveRuns((message) => onMessage(structuredClone(message)), variables);
+    return serveRuns({ onMessage: (message) => onMessage(structuredClone(message)), onCrash }, variables);
   };
   const runner = new WarmRunner(start, realClock);
   onTestFinished(() => runner.dispose());

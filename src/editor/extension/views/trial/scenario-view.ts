@@ -1,0 +1,46 @@
+import { hunksOf, stepsBetweenTexts } from '../../../../base/index.ts';
+import type { SourcePlace } from '../../../../formats/index.ts';
+import type { Finding, FindingFix, ScenarioResult } from '../../../../formats/messages/index.ts';
+import type { FindingView, FixView, ScenarioView } from '../../../protocol/index.ts';
+import { shownPath } from '../../editing/targets/target-names.ts';
+import type { ScenarioState } from './trial-state.ts';
+
+/** What the page gets of a scenario. lessonTitles: by the lessons' ids. */
+export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMap<string, string>): ScenarioView {
+  const { key, pending, result, targets, staleness, before } = scenario;
+  if (pending !== undefined || result === undefined) {
+    const state = pending === undefined ? 'not-run' : pending.record === undefined ? 'waiting' : 'running';
+    return { key, state, targets, ...pending, findings: [], notes: [], before: measurementsOf(result) };
+  }
+
+  const findings = result.findings.map(({ weakness, measurement, cause }: Finding): FindingView => {
+    const [lessonId = ''] = cause?.lesson?.split('/') ?? [];
+    return {
+      weakness,
+      measurement,
+      sentence: cause?.sentence,
+      advice: cause?.advice,
+      place: cause?.place && sayPlace(cause.place),
+      lessonTitle: lessonTitles.get(lessonId),
+      fix: cause?.fix && staleness === undefined ? viewOfFix(cause.fix) : undefined,
+    };
+  });
+  const { verdict, record, notes } = result;
+  return { key, state: verdict, staleness, targets, record, findings, notes, before: measurementsOf(before) };
+}
+
+/** `k8s/app.yaml:17` */
+export const sayPlace = ({ file, line }: Pick<SourcePlace, 'file' | 'line'>): string => `${shownPath(file)}:${line}`;
+
+const measurementsOf = (result: ScenarioResult | undefined): ScenarioView['before'] =>
+  result?.findings.map(({ measurement }) => measurement) ?? [];
+
+function viewOfFix({ title, edits, sideEffects }: FindingFix): FixView {
+  const hunks = edits.flatMap(({ file, before = '', after }) =>
+    Array.from(hunksOf(stepsBetweenTexts(before, after), 0), (hunk) => ({
+      place: sayPlace({ file, line: hunk.after.start + 1 }),
+      lines: hunk.steps,
+    })),
+  );
+  return { title, hunks, sideEffects };
+}

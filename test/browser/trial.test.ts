@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'vitest';
+import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
+import { it } from '../support/window/fixture.ts';
+import { inKorean as t } from '../support/window/korean.ts';
+import { chooseInMenu, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { trialSteps, trialWait, weakShopFiles } from './trial-steps.ts';
+
+it('Run a Trial takes a weak app from its finding to a pass', async ({ walk }) => {
+  const folder = path.join(walk.scratch, 'store');
+  for (const [name, text] of Object.entries(weakShopFiles)) {
+    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
+    writeFileSync(path.join(folder, name), text);
+  }
+  const settings = {
+    'drydock.language': 'ko',
+    'workbench.secondarySideBar.defaultVisibility': 'hidden',
+  };
+  const code = await startVsCode(walk, 'trial', { settings });
+  const page = await code.open(folder);
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await closeWelcome(page);
+  await trialSteps(page, walk.step, 'trial');
+
+  await walk.step('the user’s lab has never started, and Undo takes the fix back', async () => {
+    assert.equal(existsSync(path.join(code.lab, 'kubeconfig')), false);
+    await page.locator('.view-line', { hasText: 'readinessProbe' }).click();
+    await page.keyboard.press('ControlOrMeta+Z');
+    await page.locator('.tab.dirty').waitFor();
+  });
+  await walk.step(
+    'a trial from the Explorer saves the file first, and closing its panel lets another start',
+    async () => {
+      const start = () =>
+        chooseInMenu(page, page.locator('.explorer-folders-view .monaco-list-row[aria-label="k8s"]'), 'Run a Trial');
+      const sources = page.locator('.quick-input-widget .monaco-list-row', { hasText: 'k8s' }).first();
+      await start();
+      await sources.waitFor();
+      await page.keyboard.press('Enter');
+      const onDisk = () => readFileSync(path.join(folder, 'k8s', 'app.yaml'), 'utf8');
+      await expect.poll(onDisk, { timeout: waitMsMax }).toBe(weakShopFiles['k8s/app.yaml']);
+      await (await webviewWith(page, '.verdict')).locator('.scenario.running').waitFor(trialWait);
+      await page.locator('.tab', { hasText: t('Trial: {0}', '') }).click({ button: 'middle' });
+      await start();
+      await sources.waitFor();
+    },
+  );
+});
