@@ -48,8 +48,18 @@ export async function findBackingServices(client: Client, records: readonly PodR
   return [...found.values()];
 }
 
+/** The workloads of these pods that have connected to a backing service. */
+export async function findCallers(
+  client: Client,
+  records: readonly PodRecord[],
+  service: AppliedObject,
+): Promise<readonly AppliedObject[]> {
+  const calls = await readCalls(client, records);
+  return [...new Set(calls.flatMap(({ from, to }) => (isSameObject(to, service) ? from : [])))];
+}
+
 /** Which of these pods' workloads have connected to which others. */
-export async function readCalls(
+async function readCalls(
   client: Client,
   records: readonly PodRecord[],
 ): Promise<readonly Record<'from' | 'to', AppliedObject>[]> {

@@ -1,4 +1,5 @@
 import { type Message, message } from '../../../../base/index.ts';
+import { hasBuildSuffix } from '../../../../formats/index.ts';
 import {
   type AppliedObject,
   isSameObject,
@@ -7,7 +8,7 @@ import {
   type Weakness,
 } from '../../../../formats/messages/index.ts';
 import { type Container, isPodReady, type Pod, type Probe, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { describeSeconds, placeholdersOf } from '../../../../why/index.ts';
+import { describeSeconds, placeholdersOf, stopsAsOriginal } from '../../../../why/index.ts';
 import type { ScenarioContext, ScenarioOutcome, Trouble } from '../scenarios/scenario.ts';
 import { isTask } from './backing-services.ts';
 
@@ -68,16 +69,15 @@ export class Callers {
    * fails that could have given up by now. Resolves with a note if it has.
    */
   async awaitFailingProbes(service: string): Promise<readonly Message[]> {
-    const { clock, waitUntil, read } = this.context;
+    const { context } = this;
     const failures = await this.readProbeFailures();
-    const isRestarted = (each: Watched): boolean => eventsOf(read(), each).some(isRestart);
+    const isRestarted = (each: Watched): boolean => eventsOf(context.read(), each).some(isRestart);
     const pending = this.watched.filter((each) => this.isImpatient(each) && failures.has(each) && !isRestarted(each));
     if (pending.length === 0) return [];
 
-    const endMs =
-      clock.elapsedMs() + Math.max(...pending.map(({ container }) => 2 * roundMsOf(container.livenessProbe)));
-    const isOver = (): boolean => pending.every(isRestarted) || clock.elapsedMs() >= endMs;
-    await waitUntil(isOver, message('A liveness probe has not come to a result.'));
+    const endMs = context.awakeMs + Math.max(...pending.map(({ container }) => 2 * roundMsOf(container.livenessProbe)));
+    const isOver = (): boolean => pending.every(isRestarted) || context.awakeMs >= endMs;
+    await context.waitUntil(isOver, message('A liveness probe has not come to a result.'));
     const text = message(
       '{0} stayed away a little longer, because a liveness probe was failing for which {1} can be enough.',
       service,
@@ -88,43 +88,50 @@ export class Callers {
 
   /** Resolves with the workloads that have not recovered in their time. One that was restarted is not waited for. */
   async awaitRecovery(service: AppliedObject): Promise<readonly Trouble[]> {
-    const { read, waitUntil } = this.context;
+    const { context } = this;
     const isServed = (): boolean => {
-      const events = read().pods.flatMap(({ workload, events }) => (isSameObject(workload, service) ? events : []));
+      const events = context
+        .read()
+        .pods.flatMap(({ workload, events }) => (isSameObject(workload, service) ? events : []));
       const opened = events.filter(({ type }) => type === 'listening');
       const openCount = opened.length - events.filter(({ type }) => type === 'closed').length;
       return openCount >= opened.filter(({ atMs }) => atMs === 0).length;
     };
-    await waitUntil(isServed, message('{0} has not come back.', service.name));
+    await context.waitUntil(isServed, message('{0} has not come back.', service.name));
 
-    const backMs = read().durationMs;
+    const backMs = context.read().durationMs;
     const probesMs = this.watched.map(({ container: { readinessProbe: probe } }) =>
       probe === undefined ? 0 : roundMsOf(probe) * (probe.successThreshold ?? 1),
     );
     this.waitedMs = recoveryMs + Math.max(...probesMs);
+    const endMs = context.awakeMs + this.waitedMs;
     let troubles: readonly Trouble[] = [];
     const isOver = (): boolean => {
-      const record = read();
+      const record = context.read();
       if (this.watched.some((each) => eventsOf(record, each).some(isRestart))) troubles = [];
       else if (record.durationMs < backMs + steadyMs) return false;
       else troubles = this.workloads.flatMap((workload) => this.findTrouble(record, workload, backMs) ?? []);
-      return troubles.length === 0 || record.durationMs >= backMs + this.waitedMs;
+      return troubles.length === 0 || context.awakeMs >= endMs;
     };
-    await waitUntil(isOver, message('The callers of {0} have not come to rest.', service.name));
+    await context.waitUntil(isOver, message('The callers of {0} have not come to rest.', service.name));
     return troubles;
   }
 
-  /** `direct` are the workloads that were seen to call the service. Those behind them fail only because of them. */
+  /** `direct` are the workloads that were seen to call the service. Those behind them fail only because of them. Restarts count until `untilMs`. */
   async judge(
     record: ScenarioRecord,
     stragglers: readonly Trouble[],
     direct: readonly AppliedObject[],
+    untilMs: number,
   ): Promise<Required<Omit<ScenarioOutcome, 'isUntried'>>> {
     const failures = await this.readProbeFailures();
     const outcome = { weaknesses: [] as Weakness[], doubts: [] as Weakness[], notes: [] as Message[] };
     for (const workload of this.workloads) {
       const having = (holds: (event: PodEvent) => boolean): readonly Watched[] =>
-        this.watched.filter((each) => each.workload === workload && eventsOf(record, each).some(holds));
+        this.watched.filter(
+          (each) =>
+            each.workload === workload && eventsOf(record, each).some((event) => event.atMs < untilMs && holds(event)),
+        );
       const crashed = having(({ type }) => type === 'exited');
       const restarted = having(({ type }) => type === 'probe-restart');
       const impatient = restarted.filter((each) => this.isImpatient(each));
@@ -153,16 +160,16 @@ export class Callers {
 
   /** Undefined if all its pods are ready, and the latest requests to it were answered. */
   private findTrouble({ requests }: ScenarioRecord, workload: AppliedObject, backMs: number): Trouble | undefined {
-    const { podsOf, targets } = this.context;
+    const { targets } = this.context;
     const own = requests.filter(({ target }) =>
       targets[target]?.workloads.some((each) => isSameObject(each, workload)),
     );
     // A request is recorded when it ends, so one that hangs comes late.
     const lastMs = own.reduce((latest, { atMs }) => Math.max(latest, atMs), -Infinity);
     const lost = own.filter(({ isLost, atMs, durationMs }) => isLost && atMs + durationMs > lastMs - steadyMs);
-    const pods = podsOf(workload).filter(
-      (pod) => !isPodReady(pod) || lost.some((each) => each.pod === pod.metadata.uid),
-    );
+    const pods = this.context
+      .podsOf(workload)
+      .filter((pod) => !isPodReady(pod) || lost.some((each) => each.pod === pod.metadata.uid));
     const isFailing = pods.length > 0 || lost.length > 0 || (own.length > 0 && lastMs < backMs);
     return isFailing ? { workload, pods: pods.map(({ metadata }) => metadata.uid) } : undefined;
   }
@@ -190,12 +197,13 @@ export class Callers {
   }
 }
 
-/** The containers that keep running, without placeholders. */
+/** The containers that keep running, without placeholders and the lab's own versions of other people's apps. */
 function ownContainersOf(pod: Pod): readonly Container[] {
   const { containers, initContainers = [] } = pod.spec;
   const placeholders = placeholdersOf(pod).map(({ container }) => container);
   return [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')].filter(
-    (container) => !placeholders.includes(container),
+    (container) =>
+      !placeholders.includes(container) && (hasBuildSuffix(container.image ?? '') || stopsAsOriginal(container)),
   );
 }
 

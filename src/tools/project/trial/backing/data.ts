@@ -4,8 +4,8 @@ import { type Pod, podCondition, resourceRefs } from '../../../../kubernetes/api
 import { joinProcess, type Kubectl, RemoteExitError } from '../../../kubectl/index.ts';
 import { isServing, setCordon } from '../disruptions/index.ts';
 import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
-import type { BackingService } from './backing-services.ts';
-import { findObstacle, notTried } from './outage.ts';
+import { type BackingService, findCallers } from './backing-services.ts';
+import { findObstacle, notTried, restartAfterwards } from './outage.ts';
 
 /** Runs a command in a container, and resolves with its exit code. */
 export type Exec = (pod: Pod, container: string, command: readonly string[]) => Promise<number>;
@@ -13,15 +13,8 @@ export type Exec = (pod: Pod, container: string, command: readonly string[]) => 
 const markerName = '.drydock-trial';
 
 /** Puts a marker into a database's data folder, replaces its pod, and looks for the marker. */
-export function dataScenario(service: BackingService, exec: Exec, onLoss: () => void): Scenario {
-  return {
-    key: { kind: 'data', workload: service.workload },
-    async run(context) {
-      const outcome = await run(context, service, exec);
-      if (outcome.weaknesses.length > 0) onLoss();
-      return outcome;
-    },
-  };
+export function dataScenario(service: BackingService, exec: Exec): Scenario {
+  return { key: { kind: 'data', workload: service.workload }, run: (context) => run(context, service, exec) };
 }
 
 /** As `kubectl exec`. */
@@ -55,7 +48,10 @@ async function run(context: ScenarioContext, service: BackingService, exec: Exec
   context.act(message('Look for the marker'));
   if ((await exec(successor, container, ['sh', '-c', 'test -e "$0" && { rm -f "$0"; true; }', marker])) === 0)
     return { weaknesses: [], notes: [] };
-  if (role === 'store') return { weaknesses: [{ type: 'data-lost', workload, container, folder }], notes: [] };
+  if (role === 'store') {
+    restartAfterwards(context, await findCallers(context.client, context.read().pods, workload));
+    return { weaknesses: [{ type: 'data-lost', workload, container, folder }], notes: [] };
+  }
   const note = message(
     '{0} lost its data with its pod. It has no setting for persistence, so it counts as a cache.',
     name,
@@ -65,14 +61,17 @@ async function run(context: ScenarioContext, service: BackingService, exec: Exec
 
 /** Resolves with the pod's successor, once that is ready. It gets another node if it can, since a hostPath stays behind. */
 async function replace(context: ScenarioContext, workload: AppliedObject, pod: Pod): Promise<Pod> {
-  const { client, podsOf, waitUntil } = context;
+  const { client } = context;
   const { name, uid } = pod.metadata;
   const { nodeName = '' } = pod.spec;
-  const earlier = podsOf(workload).map(({ metadata }) => metadata.uid);
+  const earlier = context.podsOf(workload).map(({ metadata }) => metadata.uid);
   const findSuccessor = (): Pod | undefined =>
-    podsOf(workload).find(
-      ({ metadata }) => !earlier.includes(metadata.uid) && (workload.kind !== 'StatefulSet' || metadata.name === name),
-    );
+    context
+      .podsOf(workload)
+      .find(
+        ({ metadata }) =>
+          !earlier.includes(metadata.uid) && (workload.kind !== 'StatefulSet' || metadata.name === name),
+      );
   const awaited = message('{0} has not been replaced.', name);
 
   context.act(message('Replace {0}', name));
@@ -80,13 +79,17 @@ async function replace(context: ScenarioContext, workload: AppliedObject, pod: P
   await client.resource(resourceRefs.Pod).delete(pod.metadata);
   const isDecided = (each: Pod | undefined): boolean =>
     each !== undefined && (each.spec.nodeName ?? podCondition(each, 'PodScheduled')) !== undefined;
-  await waitUntil(() => isDecided(findSuccessor()), awaited);
+  await context.waitUntil(() => isDecided(findSuccessor()), awaited);
   await setCordon(client, nodeName, false);
 
   let successor = pod;
-  await waitUntil(() => {
+  await context.waitUntil(() => {
     successor = findSuccessor() ?? pod;
-    return successor !== pod && isServing(successor) && podsOf(workload).every(({ metadata }) => metadata.uid !== uid);
+    return (
+      successor !== pod &&
+      isServing(successor) &&
+      context.podsOf(workload).every(({ metadata }) => metadata.uid !== uid)
+    );
   }, awaited);
   return successor;
 }

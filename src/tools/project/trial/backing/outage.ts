@@ -1,11 +1,12 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
-import { type AppliedObject, isSameObject, type ScenarioRecord } from '../../../../formats/messages/index.ts';
+import type { AppliedObject, ScenarioRecord } from '../../../../formats/messages/index.ts';
 import { type KubernetesObject, type ResourceRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import type { Client } from '../../../../kubernetes/client/index.ts';
 import { describeSeconds } from '../../../../why/index.ts';
 import { isServing, trialLabel } from '../disruptions/index.ts';
 import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
-import { type BackingService, readCalls } from './backing-services.ts';
+import { deleteQuickly } from '../scenarios/scenario-run.ts';
+import { type BackingService, findCallers } from './backing-services.ts';
 import { Callers } from './callers.ts';
 
 /** How long a backing service stays away. */
@@ -34,6 +35,12 @@ export function findObstacle({ workload, placeholder }: BackingService): Scenari
 
 /** The outcome of a scenario that can show nothing. */
 export const notTried = (reason: Message): ScenarioOutcome => ({ weaknesses: [], notes: [reason], isUntried: true });
+
+/** Gives these workloads new pods once the scenario is explained. A program may create its tables when it starts. */
+export function restartAfterwards(context: ScenarioContext, workloads: readonly AppliedObject[]): void {
+  const pods = workloads.flatMap((workload) => (workload.kind === 'Pod' ? [] : context.podsOf(workload)));
+  context.onCleanUp(() => Promise.all(pods.map((pod) => deleteQuickly(context.client, pod))));
+}
 
 async function run(
   context: ScenarioContext,
@@ -64,12 +71,12 @@ async function run(
   const stragglers = await callers.awaitRecovery(workload);
 
   const record = await context.finish();
-  const direct = (await readCalls(context.client, record.pods)).flatMap(({ from, to }) =>
-    isSameObject(to, workload) ? from : [],
-  );
+  const direct = await findCallers(context.client, record.pods, workload);
   // A program that finds its tables gone can't show whether it would have recovered.
-  const isExcused = stragglers.length > 0 && hasLostData(workload);
-  const outcome = await callers.judge(record, isExcused ? [] : stragglers, direct);
+  const isEmpty = hasLostData(workload);
+  const isExcused = isEmpty && stragglers.length > 0;
+  const outcome = await callers.judge(record, isEmpty ? [] : stragglers, direct, isEmpty ? backMs : Infinity);
+  restartAfterwards(context, isEmpty ? direct : stragglers.map((each) => each.workload));
   notes.push(...describeGap(name, record, backMs - goneMs), ...outcome.notes);
   if (isExcused) notes.push(message('{0} came back without its data, so the recovery was not judged.', name));
 

@@ -1,28 +1,45 @@
-import { type AppliedObject, isSameObject } from '../../../../formats/messages/index.ts';
+import { type Message, message } from '../../../../base/index.ts';
+import { type AppliedObject, isSameObject, type ScenarioResult } from '../../../../formats/messages/index.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { BackingService } from './backing-services.ts';
 import { dataScenario, type Exec } from './data.ts';
 import { outageScenario } from './outage.ts';
 
-/** The scenarios about a project's backing services. */
-export interface BackingPlan {
-  /**
-   * Run them in this order, and before all else that replaces the pod of a backing service. Only an outage judges
-   * whether a caller lives through that.
-   */
-  readonly scenarios: readonly Scenario[];
-  /** True once a database has lost its data. Leave its pods alone then: an app is not to blame for missing tables. */
-  hasLostData(workload: AppliedObject): boolean;
-}
+/** The results of a trial's scenarios so far. */
+type Results = readonly ScenarioResult[];
 
-/** The data come first, so that each later scenario knows whether a database keeps them. */
-export function planBacking(services: readonly BackingService[], exec: Exec): BackingPlan {
-  const lost: AppliedObject[] = [];
-  const hasLostData = (workload: AppliedObject): boolean => lost.some((each) => isSameObject(each, workload));
-  const databases = services.filter(({ isDatabase }) => isDatabase);
-  const scenarios = [
-    ...databases.map((service) => dataScenario(service, exec, () => lost.push(service.workload))),
+/**
+ * The scenarios about a project's backing services. Run them before all else that replaces the pod of one. The data come
+ * first, so that each later scenario knows whether a database keeps them.
+ */
+export function planBacking(services: readonly BackingService[], exec: Exec, results: Results): readonly Scenario[] {
+  const hasLostData = (workload: AppliedObject): boolean => hasFailed(results, 'data', workload);
+  return [
+    ...services.filter(({ isDatabase }) => isDatabase).map((service) => dataScenario(service, exec)),
     ...services.map((service) => outageScenario(service, { services, hasLostData })),
   ];
-  return { scenarios, hasLostData };
 }
+
+/** Why a rollout or a drain leaves a backing service alone, if it does. It would only find a known weakness again. */
+export function describeSparing(results: Results, workload: AppliedObject): Message | undefined {
+  if (hasFailed(results, 'data', workload))
+    return message('{0} was not moved, because it would lose its data again.', workload.name);
+  if (hasFailed(results, 'outage', workload))
+    return message('{0} was not moved, because its callers would fail as in its outage.', workload.name);
+  return undefined;
+}
+
+/** Why an app no longer comes to rest, if a database has lost its data. The app is not to blame for missing tables. */
+export function describeDataLoss(results: Results): Message | undefined {
+  const [lost] = results.flatMap(({ findings }) => findings).filter(({ weakness }) => weakness.type === 'data-lost');
+  if (lost === undefined) return undefined;
+  return message(
+    'The app no longer works, since {0} has lost its data. Fix that first: the remaining scenarios were not tried.',
+    lost.weakness.workload.name,
+  );
+}
+
+const hasFailed = (results: Results, kind: 'data' | 'outage', workload: AppliedObject): boolean =>
+  results.some(
+    ({ record: { key }, verdict }) => verdict === 'failed' && key.kind === kind && isSameObject(key.workload, workload),
+  );

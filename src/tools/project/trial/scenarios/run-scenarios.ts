@@ -1,4 +1,4 @@
-import { DisposableStore, type Message, message, trialEndpointDelayMs } from '../../../../base/index.ts';
+import { DisposableStore, type Message, message, MessageError, trialEndpointDelayMs } from '../../../../base/index.ts';
 import {
   type AppliedObject,
   isSameObject,
@@ -14,7 +14,7 @@ import { describeError } from '../../run/run.ts';
 import { findBackingServices } from '../backing/backing-services.ts';
 import type { Exec } from '../backing/data.ts';
 import { notTried } from '../backing/outage.ts';
-import { planBacking } from '../backing/plan-backing.ts';
+import { describeDataLoss, describeSparing, planBacking } from '../backing/plan-backing.ts';
 import { describePodSecurity } from '../backing/pod-security.ts';
 import { recordPods } from '../backing/record-pods.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
@@ -60,14 +60,18 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
     await establishCalm(app, targets);
 
     const chosen = workloads.filter((workload) => isChosen(workload, request));
-    const planned = (await planScenarios(app, chosen, options.exec)).filter(({ key }) =>
+    const planned = (await planScenarios(app, chosen, options.exec, scenarios)).filter(({ key }) =>
       isSameKey(key, request.scenario ?? key),
     );
     const stage: Stage = { ...options, app, targets };
     notes.push(...describeSilence(app, chosen, targets), await describePodSecurity(client, objects));
     onEvent({ type: 'planned', targets: targets.map(publish), scenarios: planned.map(({ key }) => key) });
     for (const [at, scenario] of planned.entries()) {
-      if (at > 0) await restoreCalm(app, targets);
+      if (at > 0)
+        await restoreCalm(app, targets).catch((error: unknown) => {
+          const loss = error instanceof MessageError ? describeDataLoss(scenarios) : undefined;
+          throw loss ? new MessageError(loss) : error;
+        });
       const result = await tryScenario(stage, scenario);
       scenarios.push(result);
       onEvent({ type: 'scenario', result });
@@ -92,24 +96,25 @@ async function planScenarios(
   app: TrialApp,
   chosen: readonly AppliedObject[],
   exec: Exec,
+  results: readonly ScenarioResult[],
 ): Promise<readonly PlannedScenario[]> {
   const services = await findBackingServices(app.lab.client, app.history);
-  const { scenarios, hasLostData } = planBacking(services, exec);
+  const scenarios = planBacking(services, exec, results);
   const backing = services.map(({ workload }) => workload);
   const withGap = backing.filter((workload) => wantedPodsOf(app.viewOf(workload).live) === 1);
-  const describeSparing = ({ name }: AppliedObject): Message =>
-    message('{0} was not moved, because it would lose its data again.', name);
 
   const rolloutOf = (workload: AppliedObject): PlannedScenario => ({
     key: { kind: 'rollout', workload },
-    run: async (run) =>
-      hasLostData(workload) ? notTried(describeSparing(workload)) : rollOut(run, workload, withGap.includes(workload)),
+    async run(run) {
+      const sparing = describeSparing(results, workload);
+      return sparing ? notTried(sparing) : rollOut(run, workload, withGap.includes(workload));
+    },
   });
   const drain = async (run: ScenarioRun): Promise<ScenarioOutcome> => {
-    const spared = chosen.filter(hasLostData);
-    const moved = chosen.filter((workload) => !spared.includes(workload));
+    const sparings = chosen.flatMap((workload) => describeSparing(results, workload) ?? []);
+    const moved = chosen.filter((workload) => describeSparing(results, workload) === undefined);
     const outcome = await drainNodes(run, moved, withGap);
-    return { ...outcome, notes: [...outcome.notes, ...spared.map(describeSparing)] };
+    return { ...outcome, notes: [...outcome.notes, ...sparings] };
   };
   const rolling = chosen.filter(({ kind }) => rolloutKinds.includes(kind));
   return [

@@ -61,6 +61,10 @@ export class ScenarioRun implements ScenarioContext {
     return this.clock.nowMs() - this.startMs;
   }
 
+  get awakeMs(): number {
+    return this.app.awakeMs;
+  }
+
   /** Starts the traffic. The caller then owes `stop`. */
   async start(): Promise<void> {
     const { targets } = this;

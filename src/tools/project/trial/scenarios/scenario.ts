@@ -23,6 +23,8 @@ export interface ScenarioContext {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   readonly targets: readonly TrialTarget[];
+  /** For limits: it stands still while the computer sleeps or stalls. */
+  readonly awakeMs: number;
   /** As a watch shows them: with those that are stopping, and without those that have ended. */
   podsOf(workload: AppliedObject): readonly Pod[];
   /** Adds what the trial does now to the record, and returns its time there. */
