@@ -163,8 +163,8 @@ it('reports a caller that crashes once', async () => {
     [
       "Rollout of api: passed",
       "Data of db: passed",
-      "Outage of db: passed",
-      "Rollout of db: passed",
+      "Outage of db: failed crashed of api",
+      "Rollout of db: not-tried",
       "Drain of the nodes: passed",
     ]
   `);

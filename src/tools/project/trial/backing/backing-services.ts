@@ -6,6 +6,7 @@ import {
   type Pod,
   resourceRefs,
   type TrafficEnd,
+  type TrafficFlow,
 } from '../../../../kubernetes/api/index.ts';
 import type { Client } from '../../../../kubernetes/client/index.ts';
 import { databaseOf, placeholdersOf, serverOf } from '../../../../why/index.ts';
@@ -19,6 +20,8 @@ export interface BackingService {
   readonly placeholder?: string | undefined;
   /** True for a placeholder of a database too. */
   readonly isDatabase: boolean;
+  /** The workloads that had connected to it when all was calm. */
+  readonly callers: readonly AppliedObject[];
 }
 
 /** The lab counts calls from the first look at them on. Call this before the project starts: a pool connects only once. */
@@ -28,10 +31,10 @@ export async function startCountingCalls(client: Client): Promise<void> {
 
 /** Finds the backing services among the workloads of these pods, while all is calm. */
 export async function findBackingServices(client: Client, records: readonly PodRecord[]): Promise<BackingService[]> {
-  const [pods, reports, calls] = await Promise.all([
+  const [pods, reports, flows] = await Promise.all([
     client.resource(resourceRefs.Pod).list(),
     client.resource(resourceRefs.AccessReport).list(),
-    readCalls(client, records),
+    client.resource(resourceRefs.TrafficFlow).list(),
   ]);
   const found = new Map<AppliedObject, BackingService>();
   for (const { uid, workload } of records) {
@@ -42,35 +45,41 @@ export async function findBackingServices(client: Client, records: readonly PodR
     const placeholder = placeholdersOf(pod).find(({ container }) => container === pod.spec.containers[0]);
     const isDatabase = (database ?? (placeholder && databaseOf(placeholder.container))) !== undefined;
     const hasClaim = pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined);
-    if (isDatabase || (hasClaim && calls.some(({ to }) => to === workload)))
-      found.set(workload, { workload, database, isDatabase, placeholder: database ? undefined : placeholder?.program });
+    const callers = callersIn(flows.items, records, workload);
+    const program = database ? undefined : placeholder?.program;
+    if (isDatabase || (hasClaim && callers.length > 0))
+      found.set(workload, { workload, database, isDatabase, callers, placeholder: program });
   }
   return [...found.values()];
 }
 
-/** The workloads of these pods that have connected to a backing service. */
+/** The workloads of these pods that have connected to a backing service, if given only since this time of the API. */
 export async function findCallers(
   client: Client,
   records: readonly PodRecord[],
   service: AppliedObject,
+  since = '',
 ): Promise<readonly AppliedObject[]> {
-  const calls = await readCalls(client, records);
-  return [...new Set(calls.flatMap(({ from, to }) => (isSameObject(to, service) ? from : [])))];
+  const { items } = await client.resource(resourceRefs.TrafficFlow).list();
+  return callersIn(
+    items.filter(({ metadata }) => metadata.creationTimestamp >= since),
+    records,
+    service,
+  );
 }
 
-/** Which of these pods' workloads have connected to which others. */
-async function readCalls(
-  client: Client,
+function callersIn(
+  flows: readonly TrafficFlow[],
   records: readonly PodRecord[],
-): Promise<readonly Record<'from' | 'to', AppliedObject>[]> {
-  const { items } = await client.resource(resourceRefs.TrafficFlow).list();
+  service: AppliedObject,
+): AppliedObject[] {
   const workloadAt = (end: TrafficEnd | undefined): AppliedObject | undefined =>
     records.find(({ name, workload }) => name === end?.name && workload.namespace === end.namespace)?.workload;
-  return items.flatMap(({ spec }) => {
-    const from = workloadAt(spec.source);
-    const to = workloadAt(spec.destination);
-    return from && to && !isTask(from) && !isSameObject(from, to) ? { from, to } : [];
+  const callers = flows.flatMap(({ spec, status }) => {
+    const callee = workloadAt(spec.destination);
+    return status.connections > 0 && callee && isSameObject(callee, service) ? (workloadAt(spec.source) ?? []) : [];
   });
+  return [...new Set(callers)].filter((caller) => !isTask(caller) && !isSameObject(caller, service));
 }
 
 /** True for a workload whose pods are meant to end. */

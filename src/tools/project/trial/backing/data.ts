@@ -4,7 +4,7 @@ import { type Pod, podCondition, resourceRefs } from '../../../../kubernetes/api
 import { joinProcess, type Kubectl, RemoteExitError } from '../../../kubectl/index.ts';
 import { isServing, setCordon } from '../disruptions/index.ts';
 import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
-import { type BackingService, findCallers } from './backing-services.ts';
+import type { BackingService } from './backing-services.ts';
 import { findObstacle, notTried, restartAfterwards } from './outage.ts';
 
 /** Runs a command in a container, and resolves with its exit code. */
@@ -49,7 +49,7 @@ async function run(context: ScenarioContext, service: BackingService, exec: Exec
   if ((await exec(successor, container, ['sh', '-c', 'test -e "$0" && { rm -f "$0"; true; }', marker])) === 0)
     return { weaknesses: [], notes: [] };
   if (role === 'store') {
-    restartAfterwards(context, await findCallers(context.client, context.read().pods, workload));
+    restartAfterwards(context, service.callers);
     return { weaknesses: [{ type: 'data-lost', workload, container, folder }], notes: [] };
   }
   const note = message(

@@ -11,6 +11,8 @@ import { Callers } from './callers.ts';
 
 /** How long a backing service stays away. */
 const awayMs = 20_000;
+/** A caller may connect only now and then, or only in an init container. */
+const connectMsMax = 15_000;
 
 /** What an outage must know of the rest of the trial. */
 export interface OutageSurroundings {
@@ -55,6 +57,7 @@ async function run(
   const callers = new Callers(context, exempt, awayMs);
   if (callers.workloads.length === 0)
     return notTried(message('No program of the project could show how it does without {0}.', name));
+  await awaitConnections(context, service);
   await callers.awaitLivenessProbes();
 
   const { length: podCount } = context.podsOf(workload);
@@ -76,13 +79,29 @@ async function run(
   const isEmpty = hasLostData(workload);
   const isExcused = isEmpty && stragglers.length > 0;
   const outcome = await callers.judge(record, isEmpty ? [] : stragglers, direct, isEmpty ? backMs : Infinity);
-  restartAfterwards(context, isEmpty ? direct : stragglers.map((each) => each.workload));
+  restartAfterwards(context, isEmpty ? service.callers : stragglers.map((each) => each.workload));
   notes.push(...describeGap(name, record, backMs - goneMs), ...outcome.notes);
   if (isExcused) notes.push(message('{0} came back without its data, so the recovery was not judged.', name));
 
-  const isUnused = direct.length === 0 && !record.requests.some(({ isLost }) => isLost);
+  const isUnused = direct.length + service.callers.length === 0 && !record.requests.some(({ isLost }) => isLost);
   if (isUnused) notes.push(message('No pod was seen to call {0}. Name a URL that needs it.', name));
   return { ...outcome, notes, isUntried: isUnused || isExcused };
+}
+
+/** An earlier scenario may have replaced pods. A caller that has not connected again would not notice the outage. */
+async function awaitConnections(context: ScenarioContext, { workload, callers }: BackingService): Promise<void> {
+  const endMs = context.awakeMs + connectMsMax;
+  const [since] = context
+    .podsOf(workload)
+    .map(({ metadata }) => metadata.creationTimestamp)
+    .sort();
+  await context.waitUntil(
+    async () => {
+      const connected = await findCallers(context.client, context.read().pods, workload, since);
+      return callers.every((caller) => connected.includes(caller)) || context.awakeMs >= endMs;
+    },
+    message('The callers of {0} have not come to rest.', workload.name),
+  );
 }
 
 /**

@@ -13,6 +13,7 @@ import { describeResult, type Target } from './choose-targets.ts';
 import type { Trouble } from './scenario.ts';
 import { deleteQuickly, ScenarioRun } from './scenario-run.ts';
 import { type TrialApp, workloadResources } from './trial-app.ts';
+import { recoveryMsMax } from './trouble-finder.ts';
 
 const calmMs = 1500;
 /** A busy computer may spoil a calm phase, but not so many in a row. */
@@ -77,8 +78,11 @@ export async function measureCalm(
   );
 }
 
-/** Brings the app back to calm after a scenario. It replaces the pods that would be slow to recover, or never would. */
-export function restoreCalm(app: TrialApp, targets: readonly Target[]): Promise<void> {
+/**
+ * Brings the app back to calm after a scenario. It replaces the pods that would be slow to recover, or never would.
+ * `excuse` says why the app may be broken for good. It then gives up early, and rejects with that.
+ */
+export function restoreCalm(app: TrialApp, targets: readonly Target[], excuse?: Message): Promise<void> {
   return underTraffic(app, targets, async (run) => {
     const listPods = (): readonly Pod[] =>
       app.workloads.flatMap((each) => (each.kind === 'Pod' ? [] : app.podsOf(each)));
@@ -90,8 +94,13 @@ export function restoreCalm(app: TrialApp, targets: readonly Target[]): Promise<
       }
     };
 
-    const troubles = await run.awaitCalm(() => replace((pod) => old.has(pod.metadata.uid) && isBackingOff(pod)));
+    const endMs = app.awakeMs + recoveryMsMax;
+    const troubles = await run.awaitCalm(() => {
+      if (excuse !== undefined && app.awakeMs > endMs) throw new MessageError(excuse);
+      return replace((pod) => old.has(pod.metadata.uid) && isBackingOff(pod));
+    });
     if (troubles.length === 0) return;
+    if (excuse !== undefined) throw new MessageError(excuse);
     await replace(({ metadata }) => troubles.some(({ pods }) => pods.includes(metadata.uid)));
     const lasting = await run.awaitCalm();
     if (lasting.length > 0) throw new MessageError(describeTroubles(lasting));

@@ -1,4 +1,4 @@
-import { DisposableStore, type Message, message, MessageError, trialEndpointDelayMs } from '../../../../base/index.ts';
+import { DisposableStore, type Message, message, trialEndpointDelayMs } from '../../../../base/index.ts';
 import {
   type AppliedObject,
   isSameObject,
@@ -67,11 +67,7 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
     notes.push(...describeSilence(app, chosen, targets), await describePodSecurity(client, objects));
     onEvent({ type: 'planned', targets: targets.map(publish), scenarios: planned.map(({ key }) => key) });
     for (const [at, scenario] of planned.entries()) {
-      if (at > 0)
-        await restoreCalm(app, targets).catch((error: unknown) => {
-          const loss = error instanceof MessageError ? describeDataLoss(scenarios) : undefined;
-          throw loss ? new MessageError(loss) : error;
-        });
+      if (at > 0) await restoreCalm(app, targets, describeDataLoss(scenarios));
       const result = await tryScenario(stage, scenario);
       scenarios.push(result);
       onEvent({ type: 'scenario', result });
