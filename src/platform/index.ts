@@ -12,6 +12,7 @@ export * from './proxy.ts';
 export * from './tls.ts';
 export type * from './tree-listener.ts';
 export * from './world.ts';
+export type * from './file-cache.ts';
 export type * from './packages.ts';
 export type * from './repo-server.ts';
 export type * from './direct-folder.ts';

@@ -12,7 +12,9 @@ import {
 } from '../../control-plane/apiserver/index.ts';
 import { codeOf, labNameVariable, messageOf, variableLines } from '../../base/index.ts';
 import { type ClusterHost, startFurtherApiServer, startHost } from '../cluster/index.ts';
+import type { FileCache } from '../../platform/index.ts';
 import {
+  createFileCache,
   createPackages,
   createRealWorld,
   createRepoServer,
@@ -36,6 +38,8 @@ import { waitForStop } from './wait-for-stop.ts';
 import { whenFree } from './when-free.ts';
 import { createJq } from '../jq/index.ts';
 
+const trialBuildsBytesMax = 1024 ** 3;
+
 const log = (line: string): void => void process.stderr.write(`${line}\n`);
 
 /** Runs a cluster until a signal ends it. Rejects with one line for the user if it fails. */
@@ -43,7 +47,9 @@ export async function runUp(options: UpOptions): Promise<void> {
   const scratchFolder = retryWhileBusySync(makeScratchFolder);
   process.once('exit', () => removeScratch(scratchFolder));
   const end = new AbortController();
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => end.abort());
+  // A trial must not take the end of its lab for a failure of the app, so nothing stops one by one there.
+  const onSignal = (): void => (options.isForTrial ? process.exit(1) : end.abort());
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, onSignal);
   // The extension starts this program with a message channel. When the channel closes, the window is closed, and the
   // cluster is no longer needed.
   process.once('disconnect', () => end.abort());
@@ -73,7 +79,7 @@ export async function runUp(options: UpOptions): Promise<void> {
       strictInit: options.strictInit,
       untrusted: options.untrusted,
       trust: options.trust,
-      isForTrial: options.isForTrial === true,
+      ...(options.isForTrial && { isForTrial: true, buildCache: openTrialBuilds(options) }),
       unknownImages: options.unknownImages,
       preloadPath: path.join(__dirname, 'pod-preload.js'),
       jq: createJq(),
@@ -115,6 +121,13 @@ export async function runUp(options: UpOptions): Promise<void> {
   });
   if (options.emptyMachines && process.send === undefined) log(machinesAdvice(options.dataFolder));
   await Promise.all([sayReady(host, folder, kubeconfig), rejectIfFailed(host)]);
+}
+
+/** A command may give other files without downloads, so those builds are apart. */
+function openTrialBuilds({ downloads }: UpOptions): FileCache {
+  const cache = createFileCache(path.join(cacheFolder(), 'trial-builds'), trialBuildsBytesMax);
+  const prefix = downloads ? '' : 'offline ';
+  return { read: (key) => cache.read(prefix + key), write: (key, bytes) => cache.write(prefix + key, bytes) };
 }
 
 function followPortRequests(host: Pick<ClusterHost, 'setPortsReleased'>): void {

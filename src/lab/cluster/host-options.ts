@@ -1,5 +1,5 @@
 import type { ApiServerOptions, AuditPolicy } from '../../control-plane/apiserver/index.ts';
-import type { Packages, PortNeighbours, RepoServer, World } from '../../platform/index.ts';
+import type { FileCache, Packages, PortNeighbours, RepoServer, World } from '../../platform/index.ts';
 import type { OuterEtcdOptions } from './external-etcd.ts';
 import type { Program } from '../../linux/kernel/index.ts';
 
@@ -38,6 +38,8 @@ export interface HostOptions extends OuterEtcdOptions, Pick<ApiServerOptions, 'e
   readonly programsFolder: string;
   /** Where `npm install` and other versions of Node.js come from. Default: nowhere. */
   readonly packages?: Packages;
+  /** Shares the results of builds' commands with other labs. Default: they are this lab's own. */
+  readonly buildCache?: FileCache | undefined;
   /** Reads git repositories. Default: the cluster has no Applications. */
   readonly repoServer?: RepoServer;
   /** Who else may have a port of the computer. Default: nothing is known. */

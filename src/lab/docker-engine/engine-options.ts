@@ -1,7 +1,7 @@
 import { type ByteDuplex, serverText } from '../../base/index.ts';
 import type { FailedBuild } from '../../kubernetes/api/index.ts';
 import type { RuntimeOptions } from '../../nodes/containers/index.ts';
-import type { ComputerPorts, MachineFolder, World } from '../../platform/index.ts';
+import type { ComputerPorts, FileCache, MachineFolder, World } from '../../platform/index.ts';
 import { refuse } from './docker-error.ts';
 
 /** What the engine needs from the lab. */
@@ -11,6 +11,8 @@ export interface EngineOptions {
   readonly runtime: RuntimeOptions;
   /** The ports that Docker shares with the cluster. Default: its own. */
   readonly computerPorts?: ComputerPorts;
+  /** Keeps the layers of RUN instructions for other labs. Default: they are not shared. */
+  readonly buildCache?: FileCache | undefined;
   /** If files are damaged, goes on with what can be read, and logs it. */
   readonly salvage?: boolean | undefined;
   /** The lab's folder on this machine, for messages. */

@@ -5,6 +5,7 @@ import { createRuntime, type ImageStore } from '../../nodes/containers/index.ts'
 import { createRegistry } from '../../images/index.ts';
 import { ComputerPorts } from '../../platform/index.ts';
 import { Bridges, predefined } from './bridge-networks.ts';
+import { StepCache } from './build/step-cache.ts';
 import { ContainerList } from './containers/container-list.ts';
 import { reportContainers } from './containers/container-report.ts';
 import { openBlobs } from './files/blobs.ts';
@@ -38,6 +39,7 @@ export interface Engine {
   readonly hub: Hub;
   readonly images: LocalImages;
   readonly runBuilds: RunBuilds;
+  readonly stepCache: StepCache | undefined;
   readonly containers: ContainerList;
   readonly volumes: NamedVolumes;
   readonly bridges: Bridges;
@@ -86,6 +88,7 @@ export async function openEngine(options: EngineOptions): Promise<Engine> {
   const engine: Engine = {
     ...{ around, format, hub, images, containers, bridges, taskImages, pastEvents },
     runBuilds: new RunBuilds(() => engine),
+    stepCache: options.buildCache && new StepCache(options.buildCache, format.blobs, around.pause),
     volumes: new NamedVolumes(around, await tables.open('volumes.json')),
     saveRetries: new SaveRetries(world.clock, world.disk.reserve.createReservation()),
     runtime: createRuntime({

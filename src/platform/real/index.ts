@@ -23,6 +23,7 @@ export function createRealWorld(diskFolder: string): World {
 
 export { writeCertificate } from './certificates.ts';
 export { realClock, timerMsMax } from './clock.ts';
+export { createFileCache } from './file-cache.ts';
 export { findGit, type Git, type GitProgram, gitText, gitTextIfAny } from './git.ts';
 export { isAlive } from './is-alive.ts';
 export { lockFolder, lockHolder } from './lock.ts';

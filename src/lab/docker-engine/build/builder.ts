@@ -20,6 +20,7 @@ import { digestOf } from '../files/blobs.ts';
 import { changesOf, copyOf, type TreeEntry } from '../files/file-tree.ts';
 import { timeText } from '../identifiers.ts';
 import type { LocalImage } from '../images/local-images.ts';
+import type { ImageStep } from '../images/oci-image.ts';
 import { type Progress, pullImage } from '../images/pull-and-push.ts';
 import { createRequest, type RunConfig, runConfig, toEnv, variablesOf } from '../run-config.ts';
 import { commandOfRun, configure } from './config-instructions.ts';
@@ -163,7 +164,7 @@ export class Builder {
   }
 
   private async step(stage: Stage, instruction: Instruction): Promise<void> {
-    const { images, format, around } = this.engine;
+    const { images, format, around, stepCache } = this.engine;
     const { name, rest, flags, documents, text } = instruction;
     const base = stage.image;
     const before = base?.config ?? runConfig(null, '');
@@ -182,9 +183,9 @@ export class Builder {
     for (const options of mountOptionsOf(instruction, variables))
       if (options.get('type') === 'secret') secrets.push(planSecret(options, this.request.secrets, workingFolder));
       else mounts.push(...(await planMount(options, await filesOf(options.get('from')), workingFolder, around.pause)));
-    const inputs = [copy?.digest, ...mounts.map(({ digest }) => digest), ...documents];
+    const description = [text, [...variables], copy?.digest, ...mounts.map(({ digest }) => digest), ...documents];
 
-    const cacheKey = await digestOf([JSON.stringify([base?.id, text, [...variables], ...inputs])], around.pause);
+    const cacheKey = await digestOf([JSON.stringify([base?.id, ...description])], around.pause);
     const cached = this.request.usesCache
       ? [...images.byId.values()].findLast((one) => one.cacheKey === cacheKey)
       : undefined;
@@ -194,8 +195,11 @@ export class Builder {
       if (!this.results.has(cached.id)) this.results.set(cached.id, 'cached'); // an earlier stage may have built it
       return this.say(' ---> Using cache');
     }
-    let changes: Iterable<TreeEntry> | undefined;
-    if (name === 'RUN')
+    const sharedKey = (await stepCache?.keyOf(base, description)) ?? '';
+    const reused = name === 'RUN' && this.request.usesCache ? await stepCache?.findLayer(sharedKey) : undefined;
+    let changes: ImageStep['changes'] = reused;
+    if (reused !== undefined) await this.say(' ---> Using cache');
+    else if (name === 'RUN')
       changes = await this.run(
         base,
         {
@@ -216,6 +220,7 @@ export class Builder {
     }
     const created = timeText(around.world.clock.nowMs());
     const image = await format.extend(base, { created, createdBy: text, config, changes });
+    await stepCache?.add(sharedKey, image, name !== 'RUN' ? 'other' : reused ? 'reused' : 'ran');
     this.results.set(image.id, 'built');
     stage.image = images.addUnsaved({
       ...image,

@@ -49,8 +49,8 @@ export interface ImageStep {
   readonly author?: string | undefined;
   readonly comment?: string | undefined;
   readonly config: RunConfig;
-  /** The new layer, if the step has one. */
-  readonly changes?: Iterable<TreeEntry> | undefined;
+  /** The new layer, if the step has one: its entries, or its tar archive. */
+  readonly changes?: Iterable<TreeEntry> | Uint8Array | undefined;
 }
 
 /** The step in an image's history that has made a layer of the lab's catalog. */
@@ -97,7 +97,8 @@ export class ImageFormat {
     base: OciImage | undefined,
     { created, createdBy, author, comment, config, changes }: ImageStep,
   ): Promise<OciImage> {
-    const newLayers = changes === undefined ? [] : [await toNewBlob(writeTar(changes, this.pause), this.pause)];
+    const archive = changes instanceof Uint8Array ? slicesOf(changes) : changes && writeTar(changes, this.pause);
+    const newLayers = archive === undefined ? [] : [await toNewBlob(archive, this.pause)];
     const added = newLayers.map((layer) => layer.descriptor);
     const configBlob = await this.toJsonBlob({
       architecture: 'amd64',
