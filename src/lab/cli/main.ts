@@ -10,7 +10,7 @@ import { tellWindow } from './tell-window.ts';
 const [verb, ...args] = process.argv.slice(2);
 if (verb === 'up' && !args.includes('--help')) void orExit(() => runUp(parseUpOptions(args)));
 else if (verb === trialLabVerb && process.send !== undefined)
-  void orExit(() => runUp({ ...parseUpOptions(['--memory', '--unknown-images=placeholder']), isForTrial: true }));
+  void orExit(() => runUp({ ...parseUpOptions(['--memory']), isForTrial: true }));
 else if (verb === 'etcd-env' && !args.includes('--help')) void orExit(() => printEtcdVariables(args));
 else if (verb === 'files' && !args.includes('--help')) void orExit(printFiles);
 else if (verb === '--version') process.stdout.write(`drydock ${drydockVersion}\n`);

@@ -127,6 +127,7 @@ export function bootMachine(options: MachinesOptions, machine: Hardware): Booted
       runtimeVersion: drydockVersion,
       staticPods,
       trustHold: spec.runtime?.trustHold,
+      lenientPlaceholders: spec.runtime?.lenientPlaceholders,
       untilProgramsLoadable: options.world.processes.untilProgramsLoadable,
       onError: machine.onError,
       onRegistrationRefused: () => service.settled.resolve(), // the cure needs a running cluster

@@ -195,6 +195,7 @@ function runtimeOptions(options: HostOptions, lessons: LessonContainers): Founda
   const notes = { onVersionNote: log, onUnconfined, onAddonsAllowed: sayOnce(log, addonsAllowedText) };
   return {
     unknownImages,
+    lenientPlaceholders: options.isForTrial === true,
     strictInit: options.strictInit !== false,
     isOfLesson: (owner) => lessons.includes(owner),
     ...(options.untrusted === true
@@ -213,6 +214,7 @@ async function startDocker(
     world: { ...world, disk: { ...world.disk, ...subDisk(world.disk, dockerFolder) } },
     folder: options.folder && `${options.folder}/${dockerFolder}`,
     salvage: options.salvage,
+    buildCache: options.buildCache,
     labFolder: options.folder,
     runtime,
     computerPorts,

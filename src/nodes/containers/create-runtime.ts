@@ -28,7 +28,7 @@ export function createRuntime(spec: RuntimeSpec): {
     loadedImage: spec.options?.loadedImage,
     pinnedName: spec.pinnedName,
     ownImages: spec.options?.ownImages,
-    unknownImages: spec.options?.unknownImages ?? 'error',
+    unknownImages: spec.options?.lenientPlaceholders ? 'named-placeholder' : (spec.options?.unknownImages ?? 'error'),
     async fetchNode(reference, version) {
       const files = spec.options?.processFiles;
       const note = await fetchNodeVersion(files?.packages, reference, version);

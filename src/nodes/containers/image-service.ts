@@ -1,4 +1,6 @@
+import { placeholderFor } from '../../base/index.ts';
 import {
+  familiarName,
   ImageError,
   type ImageReference,
   type OwnImage,
@@ -28,7 +30,7 @@ export function createImageService(options: {
   readonly loadedImage?: ((reference: ImageReference) => Promise<Image | undefined>) | undefined;
   readonly pinnedName?: ((reference: ImageReference) => Promise<ImageReference | undefined>) | undefined;
   readonly ownImages?: (() => Promise<readonly OwnImage[]>) | undefined;
-  readonly unknownImages: 'error' | 'placeholder';
+  readonly unknownImages: 'error' | 'placeholder' | 'named-placeholder';
   /** Fetches the Node.js that an image names. */
   readonly fetchNode: (reference: ImageReference, version: string) => Promise<void>;
 }): ImageService {
@@ -85,6 +87,8 @@ export function createImageService(options: {
       return { image: registry.resolve(reference.name), isPlaceholder: false };
     } catch (error) {
       if (options.unknownImages === 'error' || !(error instanceof ImageError) || error.code !== 'NotFound') throw error;
+      if (options.unknownImages === 'named-placeholder')
+        return { image: registry.resolve(placeholderFor(familiarName(reference.name))), isPlaceholder: false };
       return { image: placeholderImage(reference.name), isPlaceholder: true };
     }
   }

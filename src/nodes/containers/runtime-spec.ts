@@ -13,6 +13,11 @@ export interface RuntimeOptions {
    * placeholder.
    */
   readonly unknownImages?: 'error' | 'placeholder';
+  /**
+   * If true, each unknown image gets a placeholder by name, and no placeholder holds up its pod: its probes and hooks
+   * succeed, and as an init container or in a Job it ends at once.
+   */
+  readonly lenientPlaceholders?: boolean;
   /** Finds an image that was pushed with Docker. */
   readonly pushedImage?: (reference: ImageReference) => Promise<Image | undefined>;
   /** Finds an image that was loaded into all nodes, as by `minikube image load`. */

@@ -76,6 +76,7 @@ export interface KubeletOptions {
   /** A volume with this path of the node is mounted only after the promise. */
   readonly beforeHostPath?: (path: string) => Promise<void> | undefined;
   readonly trustHold?: NodeContext['trustHold'];
+  readonly lenientPlaceholders?: NodeContext['lenientPlaceholders'];
   readonly untilProgramsLoadable?: NodeContext['untilProgramsLoadable'];
   readonly askNfsServer?: NodeStorage['askNfsServer'];
   /** Why the runtime has no pod network. The Node is not Ready then. Call reportStatus() after a change. */
@@ -193,6 +194,7 @@ export function startKubelet(options: KubeletOptions): Kubelet {
     secrets: store.add(createObjectCache(client, retryClock, secrets, options.onSecretRead)),
     tokens: store.add(createTokenManager(transport, clock)),
     trustHold: options.trustHold,
+    lenientPlaceholders: options.lenientPlaceholders,
     onContainerChange: options.onContainerChange,
     nodeName: settings.name,
     hostIp: settings.internalIp,

@@ -14,7 +14,14 @@ async function startLab() {
   const machine = createSimulatedWorld(1);
   const { clock } = machine;
   const trial = createTrialConditions(machine);
-  const spec = { nodes: 1, systemPods: false, tokenSigner, computerPorts: trial.computerPorts, ...trial.spec };
+  const spec = {
+    nodes: 1,
+    systemPods: false,
+    tokenSigner,
+    runtime: { lenientPlaceholders: true },
+    computerPorts: trial.computerPorts,
+    ...trial.spec,
+  };
   const cluster = await startCluster({ world: trial.world, store: openMemoryStore(), spec });
   onTestFinished(() => cluster.stop().finally(() => trial.dispose()));
   await clock.advance(5000);
@@ -115,3 +122,25 @@ it('gives a load balancer its address, and takes no port of the computer', async
   expect(JSON.stringify(status)).not.toContain('error');
   expect(await lab.machine.sockets.isListening('127.0.0.1', 30_080)).toBe(false);
 });
+
+it.each(['mongo:7', 'example.org/team/queue:1'])(
+  'lets a pod become ready whose placeholder %s fails every check',
+  async (image) => {
+    const lab = await startLab();
+    const failing = { exec: { command: ['mongosh', '--eval', 'ping'] } };
+    const main = {
+      name: 'main',
+      image,
+      readinessProbe: failing,
+      livenessProbe: { grpc: { port: 9000 }, periodSeconds: 1 },
+      lifecycle: { postStart: failing },
+      securityContext: { runAsNonRoot: image !== 'mongo:7' },
+    };
+    const initContainers = [{ name: 'seed', image, ...failing.exec }];
+    await lab.resource('pods').create({ metadata: { name: 'store' }, spec: { initContainers, containers: [main] } });
+    await lab.clock.advance(20_000);
+    const { status } = (await lab.findPod('store')) ?? {};
+    expect(status?.containerStatuses).toMatchObject([{ ready: true, restartCount: 0 }]);
+    expect(status?.conditions?.map(({ type }) => type)).toContain('placeholder.lab.drydock.dev/main');
+  },
+);

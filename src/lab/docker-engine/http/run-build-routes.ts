@@ -12,6 +12,11 @@ export const runBuildRoutes: Routes = {
     ...runBuilds.list(),
     publicImages: hub.inCatalog(call.texts('image')),
   }),
+  async 'GET /drydock/missing-images'({ hub }, call): Promise<readonly string[]> {
+    const missing: string[] = [];
+    for (const image of call.texts('image')) if (!(await hub.has(image))) missing.push(image);
+    return missing;
+  },
   // Takes the parameters of POST /build too.
   async 'POST /drydock/builds'(engine, call) {
     const request = await readBuildRequest(engine, call);

@@ -42,7 +42,10 @@ export async function containerConfig(
     },
   });
   const expanded = (texts: readonly string[]) => texts.map((text) => expand(text, (name) => environment.get(name)));
-  verifyRunAsNonRoot(pod, spec, image.user);
+  const lenient = context.lenientPlaceholders ? image : undefined;
+  const placeholder = placeholderCommand(pod, spec, lenient);
+  // The user of the real image is unknown.
+  if (lenient === undefined || placeholder === undefined) verifyRunAsNonRoot(pod, spec, image.user);
   if (attempt === 0)
     for (const message of labDifferences(pod, spec, image.user))
       owner.tell('Normal', 'LabDifference', message, spec.name);
@@ -50,7 +53,6 @@ export async function containerConfig(
   const privileges = privilegesOf(spec);
   const target = pod.spec.ephemeralContainers?.find(({ name }) => name === spec.name)?.targetContainerName;
   const targetId = target === undefined ? undefined : owner.worker.container(target)?.newestRun?.containerId;
-  const placeholder = placeholderCommand(pod, spec);
   const inputs = StartInputs.of(owner, spec);
   if (inputs !== undefined) (volumes.startInputs ??= new Map()).set(spec.name, inputs);
   const isObserved = placeholder === undefined && needsAccessLog(pod, image);

@@ -33,6 +33,8 @@ export interface NodeContext {
   readonly secrets: ObjectCache<Secret>;
   readonly tokens: TokenManager;
   readonly trustHold?: TrustHold | undefined;
+  /** As in RuntimeOptions. */
+  readonly lenientPlaceholders?: boolean | undefined;
   readonly storage: NodeStorage;
   readonly nodeName: string;
   readonly hostIp: string;

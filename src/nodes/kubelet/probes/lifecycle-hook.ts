@@ -1,9 +1,10 @@
 import type { LifecycleHandler } from '../../../kubernetes/api/index.ts';
-import { askHttp, collectOutput, portNumber, type ProbeTarget, type ProbeTools } from './run-probe.ts';
+import { askHttp, collectOutput, isExempt, portNumber, type ProbeTarget, type ProbeTools } from './run-probe.ts';
 
 /** Runs a postStart or preStop hook. Rejects if it fails. Kubernetes: kubelet/lifecycle, handlerRunner.Run. */
 export async function runHook(handler: LifecycleHandler, target: ProbeTarget, tools: ProbeTools): Promise<void> {
   if (handler.sleep !== undefined) return tools.clock.sleep(handler.sleep.seconds * 1_000);
+  if (isExempt(target, tools)) return;
   if (handler.exec !== undefined) {
     const output = collectOutput();
     const command = handler.exec.command ?? [];

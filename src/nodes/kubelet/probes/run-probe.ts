@@ -32,6 +32,8 @@ export interface ProbeTools {
   readonly clock: Clock;
   /** The clock of the real machine, if the other one can run faster. Default: the other one. */
   readonly machineClock?: Clock;
+  /** If true, the probes and hooks of placeholders succeed. */
+  readonly lenientPlaceholders?: boolean | undefined;
 }
 
 export interface ProbeTarget {
@@ -55,6 +57,7 @@ export async function runProbe(
   target: ProbeTarget,
   tools: ProbeTools,
 ): Promise<ProbeOutcome> {
+  if (isExempt(target, tools)) return { result: 'success', output: '' };
   const timeout = new AbortController();
   const { clock, machineClock = clock } = tools;
   const startedMs = machineClock.elapsedMs();
@@ -79,6 +82,10 @@ export async function runProbe(
     timer.dispose();
   }
 }
+
+/** True for a placeholder whose probes and hooks are not run, because only the real program could answer them. */
+export const isExempt = ({ containerId }: ProbeTarget, { lenientPlaceholders, runtime }: ProbeTools): boolean =>
+  lenientPlaceholders === true && runtime.containerStatus(containerId)?.placeholder !== undefined;
 
 /** A variable with valueFrom is empty here. Kubernetes: ExpandContainerCommandOnlyStatic. */
 function expandStatic(command: readonly string[], { container }: ProbeTarget): readonly string[] {

@@ -9,6 +9,8 @@ import type { RunMemory } from './run-memory.ts';
 export interface ProjectImages {
   /** As they are planned. */
   readonly names: ReadonlyMap<string, string>;
+  /** The images that are not built. */
+  readonly others: readonly string[];
   /** True if the user has said that this image comes from its registry. */
   isPulled(image: string): boolean;
   /** Builds what the nodes lack, and resolves with the final names. */
@@ -52,6 +54,7 @@ export async function planProjectImages(
   let built: BuiltImages | undefined;
   return {
     names: new Map(plan.images.map(({ image, builtImage }) => [image, builtImage])),
+    others: images.filter((image) => !plan.images.some((own) => own.image === image)),
     isPulled: (image) => plan.pulled.includes(image),
     async build() {
       const commandFolder = request.workingFolder ?? request.root;

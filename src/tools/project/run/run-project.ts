@@ -76,6 +76,7 @@ async function runSteps(given: Run, onPlan: (plan: RunPlan) => void): Promise<Ru
   const parts = await renderParts(run, chosen.sources);
   await trial?.onRendered(lab, parts);
   const images = await planProjectImages(run, chosen, parts, memory);
+  await trial?.onImages(images);
   const jobMemory = { memory, folder: chosen.project.root };
   const askAbout = createQuestioner(run, chosen.project);
   const decide = (names: ReadonlyMap<string, string>): Promise<RunPlan> =>

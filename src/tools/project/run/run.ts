@@ -13,6 +13,7 @@ import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.
 import { hintOf } from '../../helm/index.ts';
 import type { LabSession } from './lab-session.ts';
 import type { Part } from './plan/part.ts';
+import type { ProjectImages } from './project-images.ts';
 import type { RunHost } from './run-host.ts';
 import type { RunMemory } from './run-memory.ts';
 
@@ -37,6 +38,8 @@ interface TrialHooks {
   readonly memory: RunMemory;
   /** Called before any build or question about images. It may end the run. */
   onRendered(lab: LabSession, parts: readonly Part[]): Promise<void>;
+  /** Called before any build. */
+  onImages(images: Pick<ProjectImages, 'others' | 'isPulled'>): Promise<void>;
   /** Gets all objects of the project, apart from the hooks of charts. */
   onWritten(objects: readonly WrittenObject[]): void;
 }

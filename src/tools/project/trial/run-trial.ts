@@ -19,6 +19,7 @@ import { startCountingCalls } from './backing/backing-services.ts';
 import { execWith } from './backing/data.ts';
 import { checkKinds } from './check-kinds.ts';
 import { createExplainer } from './findings/explainer.ts';
+import { doubtPass, excuseStart, findStandIns, type StandIns } from './lab/stand-ins.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
 import { checkRequest, narrowRequest, TooManyWorkloadsError } from './narrow-request.ts';
 import { recallAnswers } from './recall-answers.ts';
@@ -89,6 +90,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
   let request = given;
   let tooMany: TrialResult['tooMany'];
   let objects: readonly WrittenObject[] = [];
+  let standIns: StandIns = { all: [], unknown: [] };
   try {
     const { outcome } = await runProject(runHost, given.run, {
       signal,
@@ -106,14 +108,18 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
           await checkKinds(session, parts);
           await startCountingCalls(session.client);
         },
+        async onImages(images) {
+          standIns = await findStandIns(runHost.images, images);
+        },
         onWritten(written) {
           objects = written;
         },
       },
     });
+    if (outcome.type === 'not-ready') return excuseStart(resultOfOutcome(outcome), standIns);
     if (outcome.type !== 'ready') return { ...resultOfOutcome(outcome), ...(tooMany && { tooMany }) };
     for (const text of outcome.warnings ?? []) onEvent({ type: 'run', event: { type: 'note', text } });
-    return await disturb(runHost, objects, request, options);
+    return doubtPass(await disturb(runHost, objects, request, options), standIns);
   } finally {
     disposables.dispose();
   }
