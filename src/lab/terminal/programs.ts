@@ -87,7 +87,8 @@ export function terminalPrograms(
       (process) => {
         const verb = process.args[1] ?? '';
         if (verb === '__complete') return completeDrydock(process, tools);
-        return (drydockTools.includes(verb) ? tool() : drydock)(process);
+        const isRefused = verb === 'trial' && !context.isTrusted; // it starts a lab, as `drydock up` does
+        return (drydockTools.includes(verb) && !isRefused ? tool() : drydock)(process);
       },
     ],
     ['ssh', onNodes(tool('ssh'))],

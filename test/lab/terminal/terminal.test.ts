@@ -503,6 +503,7 @@ describe.runIf(onPosix)('A program of the computer', () => {
       'ssh',
       'drydock shell -c mark',
       'drydock workflow run',
+      'drydock trial',
       'DRYDOCK_DOCKER=mark docker ps',
       'KUBE_EDITOR=mark kubectl edit cm a',
       'kubectl --kubeconfig plugin.json get pods',

@@ -12,6 +12,9 @@ import { type ClusterProcessOptions, DamagedLabError, NewerLabError } from '../.
 import { createLabWorld } from '../lab-world.ts';
 import { realNeighbours, registerRunningLab } from './running-labs.ts';
 
+/** A trial's lab keeps its state in memory. */
+export type TabLabOptions = ClusterProcessOptions & { readonly isForTrial?: boolean };
+
 /** A lab that runs in this thread. */
 export type TabHost = Pick<ClusterHost, 'ready' | 'failed' | 'setPortsReleased' | 'stop'>;
 
@@ -20,18 +23,18 @@ export type TabHost = Pick<ClusterHost, 'ready' | 'failed' | 'setPortsReleased' 
  * the folder is in use. Rejects with the errors of startClusterProcess.
  */
 export async function startTabHost(
-  options: ClusterProcessOptions,
+  options: TabLabOptions,
   startNodeWorker: () => WebWorker,
   signal: AbortSignal,
 ): Promise<TabHost | undefined> {
   const { dataDir: folder, kubeconfigPath, onLog: log, nodes, unknownImages } = options;
-  const { emptyMachines = false, binPacking = false, strictInit = true, salvage = false } = options;
+  const { emptyMachines = false, binPacking = false, strictInit = true, salvage = false, isForTrial = false } = options;
   const scratchFolder = await mkdtemp(path.join(tmpdir(), 'drydock-run-'));
   const start = () =>
     startHost({
-      ...{ folder, log, nodes, unknownImages, emptyMachines, binPacking, strictInit, salvage },
+      ...{ folder, log, nodes, unknownImages, emptyMachines, binPacking, strictInit, salvage, isForTrial },
       world: createLabWorld(folder, startNodeWorker),
-      persistent: true,
+      persistent: !isForTrial,
       port: 0,
       preloadPath: path.join(bundlesFolder, 'pod-preload.js'),
       jq: createJq(),

@@ -1,8 +1,9 @@
 import { createDeferred, Emitter, messageOf } from '../../../base/index.ts';
 import { waitForStop } from '../../../lab/cli/wait-for-stop.ts';
 import { realClock } from '../../../platform/real/clock.ts';
-import type { ClusterProcess, ClusterProcessOptions } from '../../extension/runtime/cluster-process.ts';
+import type { ClusterProcess } from '../../extension/runtime/cluster-process.ts';
 import { startNodeWorker, untilCrashAnswered } from './crash-guard.ts';
+import type { TabLabOptions } from './start-host.ts';
 
 /** How each running lab is ended, by its process id. */
 const running = new Map<number, (reason: string) => Promise<void>>();
@@ -21,7 +22,7 @@ process.kill = (pid, signal = 'SIGTERM') => {
 export const loadLab = () => import('./start-host.ts');
 
 /** Like startClusterProcess, but the lab runs in this thread. A slow download has no deadline. */
-export function startTabLab(options: ClusterProcessOptions): ClusterProcess {
+export function startTabLab(options: TabLabOptions): ClusterProcess {
   const pid = ++lastPid;
   const ending = new AbortController();
   const exited = createDeferred<string>();

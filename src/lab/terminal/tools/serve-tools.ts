@@ -23,11 +23,24 @@ interface ToolPort {
   postMessage(message: FromTool | WindowCall | GuardCall): void;
 }
 
-type Tool = (machine: DockerMachine, args: readonly string[]) => Promise<number>;
+type Tool = (machine: DockerMachine, args: readonly string[], disposables: DisposableStore) => Promise<number>;
 
 const loadMinikube = () => import('../../../tools/minikube/index.ts');
 const loadRun = () => import('../../../tools/project/run/index.ts');
-const loadTrial = () => import('../../../tools/project/trial/index.ts');
+
+/** On the site, no thread or process ends with a killed command. So its end must stop the trial and its lab. */
+const runTrial: Tool = async (machine, args, disposables) => {
+  const { createTrialLabStarter, trialCommand } = await import('../../../tools/project/trial/index.ts');
+  const onInterrupt: DockerMachine['onInterrupt'] = (run) => {
+    disposables.add(toDisposable(run));
+    return machine.onInterrupt(run);
+  };
+  return trialCommand({ ...machine, onInterrupt }, args, async (signal) => {
+    const lab = await createTrialLabStarter(machine)(signal);
+    disposables.add(toDisposable(() => void lab.stop())); // the trial may wait for a file that never comes
+    return lab;
+  });
+};
 
 const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonly<Record<string, Tool>> => ({
   kubectl: runKubectl,
@@ -39,7 +52,7 @@ const toolsOf = (askWindow: (action: WindowAction) => Promise<boolean>): Readonl
   restore: runRestore,
   run: async (machine, args) => (await loadRun()).runCommand(machine, args),
   ssh: runSsh,
-  trial: async (machine, args) => (await loadTrial()).trialCommand(machine, args),
+  trial: runTrial,
   why: runWhy,
   minikube: async (machine, args) => (await loadMinikube()).runMinikube(machine, args, askWindow),
   kind: async (machine, args) => (await loadMinikube()).runKind(machine, args, askWindow),
@@ -75,7 +88,7 @@ export function serveTools(port: ToolPort, onCrash?: (error: unknown) => void): 
     const parts = await withLanguage(remote.parts);
     const { files, readPaths } = watchReads(name, parts.files);
     const machine = { ...toolMachine({ ...parts, files }, disposables), ...(guard && { guard }) };
-    const exitCode = (await ownValue(tools, name)?.(machine, args)) ?? 127;
+    const exitCode = (await ownValue(tools, name)?.(machine, args, disposables)) ?? 127;
     const readFiles = exitCode === 0 ? [] : await readPaths();
     current = undefined;
     disposables.dispose();

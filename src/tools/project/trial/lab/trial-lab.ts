@@ -7,7 +7,7 @@ import { startLabProcess } from './node/lab-process.ts';
 export interface TrialLab {
   /** For `createRunHost`. It leads to this lab alone. */
   readonly machine: Machine & { readonly labAccess?: LabAccess };
-  /** Resolves with the reason if the lab ends before `stop`, as after kill -9. Otherwise it stays pending. */
+  /** Resolves with the reason if the lab ends otherwise than by `stop`, as after kill -9, and then before `stop` does. */
   readonly lost?: Promise<Message>;
   /** Resolves when its processes and files are gone. Never rejects. */
   stop(): Promise<void>;
@@ -27,13 +27,9 @@ export function createTrialLabStarter(machine: Machine, bundles?: string): Start
   return async (signal) => {
     signal.throwIfAborted();
     const lab = startLabProcess(machine.environment, bundles);
-    let isStopping = false;
-    const stop = (): Promise<void> => {
-      isStopping = true;
-      return lab.stop();
-    };
+    const { stop } = lab;
     const lost = new Promise<Message>((resolve) => {
-      void lab.exited.then((how) => isStopping || resolve(message("The trial's lab has ended with {0}.", how)));
+      void lab.exited.then((how) => how && resolve(message("The trial's lab has ended with {0}.", how)));
     });
 
     signal.addEventListener('abort', stop);

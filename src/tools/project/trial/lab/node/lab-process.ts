@@ -11,8 +11,8 @@ import { type Machine, withProxyPassword } from '../../../../shared/index.ts';
 export interface LabProcess {
   /** Resolves with the administrator's kubeconfig. Rejects if the lab ends before it is ready. */
   readonly ready: Promise<{ readonly file: string; readonly text: string }>;
-  /** Resolves when nothing is left of it, with how it has ended: `SIGKILL`, `code 1`. */
-  readonly exited: Promise<string>;
+  /** Resolves when nothing is left of it. Unless `stop` has ended it, tells how it has ended: `SIGKILL`, `code 1`. */
+  readonly exited: Promise<string | undefined>;
   /** Resolves after `exited`. It may be called again. */
   stop(): Promise<void>;
 }
@@ -38,19 +38,25 @@ export function startLabProcess(environment: Machine['environment'], bundles: st
   });
 
   let folder: string | undefined;
+  /** The ends that `stop` may have caused. A client can see the lab's death, and stop it, before this process does. */
+  const expectedEnds = new Set<string>();
   const ended = new Promise<string>((resolve) => {
     child.once('error', ({ message }) => resolve(message));
-    child.once('close', (code, signal) => resolve(signal ?? `code ${code}`));
+    child.once('close', (code, signal) => {
+      if (signal !== null) processGroups.signal(child, 'SIGKILL'); // it had no time to end its npm
+      resolve(signal ?? `code ${code}`);
+    });
   });
   // A killed lab has left its folder. If this fails too, the next start of any lab removes it.
   const exited = ended.then(async (how) => {
     if (folder !== undefined) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
-    return how;
+    return expectedEnds.has(how) ? undefined : how;
   });
   const kubeconfig = new Promise<string>((resolve, reject) => {
     child.on('message', (value) => {
       const message = parseClusterHostMessage(value);
       if (message.type === 'failed') reject(new Error(message.message));
+      if (message.type === 'stopFailed') expectedEnds.add('code 1');
       if (message.type !== 'ready') return;
       folder = path.dirname(message.kubeconfig);
       resolve(message.kubeconfig);
@@ -61,8 +67,12 @@ export function startLabProcess(environment: Machine['environment'], bundles: st
     ready: kubeconfig.then(async (file) => ({ file, text: await readFile(file, 'utf8') })),
     exited,
     async stop() {
+      expectedEnds.add('code 0');
       if (child.connected) child.send(stopRequest, () => undefined); // an error means that it is ending
-      const deadline = startDeadline(realClock, stopMsMax, () => processGroups.signal(child, 'SIGKILL'));
+      const deadline = startDeadline(realClock, stopMsMax, () => {
+        expectedEnds.add('SIGKILL').add('code 1'); // the second on Windows
+        processGroups.signal(child, 'SIGKILL');
+      });
       await ended;
       deadline.dispose();
       await exited;
