@@ -2,17 +2,13 @@ import { containerImagesOf } from '../apply/send/index.ts';
 import { buildImages, type BuiltImages, planImages, removeOldBuilds } from '../images/index.ts';
 import type { ChosenSources } from './choose-sources.ts';
 import type { Part } from './plan/part.ts';
-import { type Run, RunEnd } from './run.ts';
+import { type OtherImages, type Run, RunEnd } from './run.ts';
 import type { RunMemory } from './run-memory.ts';
 
 /** The project's own images. Names lead from an image as the manifests have it to its build. */
-export interface ProjectImages {
+export interface ProjectImages extends OtherImages {
   /** As they are planned. */
   readonly names: ReadonlyMap<string, string>;
-  /** The images that are not built. */
-  readonly others: readonly string[];
-  /** True if the user has said that this image comes from its registry. */
-  isPulled(image: string): boolean;
   /** Builds what the nodes lack, and resolves with the final names. */
   build(): Promise<ReadonlyMap<string, string>>;
   /** The folder that a build was made from, by its final name. Undefined for a pulled image. */

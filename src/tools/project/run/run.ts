@@ -13,7 +13,6 @@ import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.
 import { hintOf } from '../../helm/index.ts';
 import type { LabSession } from './lab-session.ts';
 import type { Part } from './plan/part.ts';
-import type { ProjectImages } from './project-images.ts';
 import type { RunHost } from './run-host.ts';
 import type { RunMemory } from './run-memory.ts';
 
@@ -39,9 +38,16 @@ interface TrialHooks {
   /** Called before any build or question about images. It may end the run. */
   onRendered(lab: LabSession, parts: readonly Part[]): Promise<void>;
   /** Called before any build. */
-  onImages(images: Pick<ProjectImages, 'others' | 'isPulled'>): Promise<void>;
+  onImages(images: OtherImages): Promise<void>;
   /** Gets all objects of the project, apart from the hooks of charts. */
   onWritten(objects: readonly WrittenObject[]): void;
+}
+
+/** The images of a project that are not built. */
+export interface OtherImages {
+  readonly others: readonly string[];
+  /** True if the user has said that this image comes from its registry. */
+  isPulled(image: string): boolean;
 }
 
 /** An object of a project in the lab. */

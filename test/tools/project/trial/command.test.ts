@@ -125,19 +125,31 @@ it('can’t try a kind that the project does not define, and blames the project 
 });
 
 it('fails an app that does not become ready, with the cause and its line', async () => {
-  const project = createProject('trial-typo', { 'k8s/web.yaml': deployment('web', 'ngnix') });
+  const project = createProject('trial-typo', { 'k8s/web.yaml': deployment('web', 'nginx', 'command: [ngnix]') });
   const { output, errors, exitCode } = await trial(project, 'k8s -n trial-typo --json');
   expect([exitCode, JSON.parse(output)]).toMatchObject([
     1,
     {
       verdict: 'failed',
       problem: {
-        reason: expect.stringMatching(/^Deployment web has not become ready\.\n.*ngnix/),
-        place: { file: 'k8s/web.yaml', line: 13 },
+        reason: expect.stringMatching(/^Deployment web has not become ready\.\n.*ngnix/s),
+        place: { file: 'k8s/web.yaml', line: 15 },
       },
     },
   ]);
   expect(errors).toContain('Creating Namespace trial-typo\nApplying k8s\nWaiting for Deployment web\n');
+});
+
+it('does not blame an app that fails to start beside a placeholder', async () => {
+  const files = {
+    'k8s/web.yaml': deployment('web', 'nginx', 'command: [ngnix]'),
+    'k8s/db.yaml': deployment('db', 'mongo'),
+  };
+  const { output, exitCode } = await trial(createProject('trial-mongo', files), 'k8s -n trial-mongo --json');
+  expect([exitCode, JSON.parse(output).notes[0]]).toEqual([
+    2,
+    'The app may need what the lab has only as a placeholder: mongo.',
+  ]);
 });
 
 it('shows the output of a failed build', async () => {

@@ -2,7 +2,7 @@ import { addOnOfImage, isAbsentImage, message, otherLanguage, placeholderNamed }
 import { isValidImageName, originalRepositoryOf } from '../../../../formats/index.ts';
 import type { TrialResult } from '../../../../formats/messages/index.ts';
 import type { ImageHost } from '../../images/index.ts';
-import type { ProjectImages } from '../../run/project-images.ts';
+import type { OtherImages } from '../../run/run.ts';
 
 /** The images of a project for which a trial's lab runs placeholders. */
 export interface StandIns {
@@ -12,10 +12,7 @@ export interface StandIns {
 }
 
 /** Asks the lab which images it lacks. */
-export async function findStandIns(
-  { engine }: ImageHost,
-  { others, isPulled }: Pick<ProjectImages, 'others' | 'isPulled'>,
-): Promise<StandIns> {
+export async function findStandIns({ engine }: ImageHost, { others, isPulled }: OtherImages): Promise<StandIns> {
   const image = others.filter(isValidImageName);
   const missing = image.length === 0 ? [] : await engine.get<readonly string[]>('/drydock/missing-images', { image });
   return {
