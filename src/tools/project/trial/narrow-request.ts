@@ -64,7 +64,7 @@ export function narrowRequest(request: TrialRequest, objects: readonly AppliedOb
         listNames(all),
       ),
     );
-  return { ...request, scenario, workloads: named?.map(({ kind, name }) => `${kind}/${name}`) };
+  return { ...request, scenario, workloads: named?.map((each) => nameOfWorkload(each, [])) };
 }
 
 /** The name for `--scenario`. It is short if that is clear among `workloads`, and without them it is the whole one. */

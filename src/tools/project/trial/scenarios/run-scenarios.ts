@@ -1,4 +1,4 @@
-import { DisposableStore, type Message, message, trialEndpointDelayMs } from '../../../../base/index.ts';
+import { DisposableStore, type Message, message, MessageError, trialEndpointDelayMs } from '../../../../base/index.ts';
 import {
   type AppliedObject,
   isSameObject,
@@ -19,6 +19,7 @@ import { describePodSecurity } from '../backing/pod-security.ts';
 import { recordPods } from '../backing/record-pods.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
 import type { Explain } from '../findings/explainer.ts';
+import { nameOfScenario } from '../narrow-request.ts';
 import { awaitWorkloads, establishCalm, holdAutoscalers, restoreCalm } from './calm.ts';
 import { chooseTargets, type Target } from './choose-targets.ts';
 import { drainNodes } from './drain.ts';
@@ -60,9 +61,8 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
     await establishCalm(app, targets);
 
     const chosen = workloads.filter((workload) => isChosen(workload, request));
-    const planned = (await planScenarios(app, chosen, options.exec, scenarios)).filter(({ key }) =>
-      isSameKey(key, request.scenario ?? key),
-    );
+    const all = await planScenarios(app, chosen, options.exec, scenarios);
+    const planned = pickScenarios(all, request.scenario, workloads);
     const stage: Stage = { ...options, app, targets };
     notes.push(...describeSilence(app, chosen, targets), await describePodSecurity(client, objects));
     onEvent({ type: 'planned', targets: targets.map(publish), scenarios: planned.map(({ key }) => key) });
@@ -119,6 +119,20 @@ async function planScenarios(
     ...rolling.filter((workload) => backing.includes(workload)).map(rolloutOf),
     { key: { kind: 'drain' }, run: drain },
   ];
+}
+
+/** Throws if the project lacks the wanted one. Only a running project shows which workloads are backing services. */
+function pickScenarios(
+  all: readonly PlannedScenario[],
+  wanted: ScenarioKey | undefined,
+  workloads: readonly AppliedObject[],
+): readonly PlannedScenario[] {
+  const picked = all.filter(({ key }) => isSameKey(key, wanted ?? key));
+  if (wanted === undefined || picked.length > 0) return picked;
+  const names = all.map(({ key }) => nameOfScenario(key, workloads)).join(', ');
+  throw new MessageError(
+    message('This trial has no scenario {0}. Its scenarios are: {1}', nameOfScenario(wanted, workloads), names),
+  );
 }
 
 /** A pod that may end is a task, like a Job. */
