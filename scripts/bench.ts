@@ -21,6 +21,7 @@ import { measureRun } from './bench/run/suite.ts';
 import { measureSite } from './bench/site.ts';
 import { measureLoops, measureSoak } from './bench/soak/suite.ts';
 import { measureTerminal } from './bench/terminal.ts';
+import { measureTrial } from './bench/trial/suite.ts';
 import { measureProcessStart } from './bench/process-start.ts';
 import { measureWaits } from './bench/waits.ts';
 import { measureWhy } from './bench/why.ts';
@@ -41,6 +42,7 @@ const suites: Readonly<Record<string, () => Promise<readonly Row[]>>> = {
   helm: () => measureHelm(folder),
   release: () => measureRelease(folder),
   run: () => measureRun(folder),
+  trial: () => measureTrial(folder),
   python: () => measurePython(folder),
   builds: () => measureBuilds(folder),
   network: () => measureNetwork(folder),

@@ -10,7 +10,7 @@ import { type BackingService, findCallers } from './backing-services.ts';
 import { Callers } from './callers.ts';
 
 /** How long a backing service stays away. */
-const awayMs = 20_000;
+export const awayMs: number = 20_000;
 /** A caller may connect only now and then, or only in an init container. */
 const connectMsMax = 15_000;
 

@@ -15,7 +15,8 @@ import { deleteQuickly, ScenarioRun } from './scenario-run.ts';
 import { type TrialApp, workloadResources } from './trial-app.ts';
 import { recoveryMsMax } from './trouble-finder.ts';
 
-const calmMs = 1500;
+/** How long the undisturbed app must lose no request. */
+export const calmMs: number = 1500;
 /** A busy computer may spoil a calm phase, but not so many in a row. */
 const calmPhasesMax = 5;
 
