@@ -166,3 +166,52 @@ it('holds an autoscaled workload at its minimum', async () => {
   expect(verdicts).toEqual(['Rollout of shop: passed', 'Drain of the nodes: passed']);
   expect(notes).toEqual(['The trial holds shop at the minimum of its autoscaler: N.']);
 });
+
+it('passes a sound StatefulSet behind a headless Service', async () => {
+  const { verdicts } = await tryObjects([
+    workload('shop', { kind: 'StatefulSet', spec: { serviceName: 'shop' }, container: after('sleep 2') }),
+    service('shop', { clusterIP: 'None' }),
+  ]);
+  expect(verdicts).toEqual(['Rollout of shop: passed', 'Drain of the nodes: passed']);
+});
+
+it('finds a rollout for which a quota has no room', async () => {
+  const quota = object('v1', 'ResourceQuota', 'pods', { spec: { hard: { pods: '2' } } });
+  const { verdicts, result } = await tryObjects([quota, ...app('shop')]);
+  expect(verdicts).toEqual(['Rollout of shop: failed stuck of shop', 'Drain of the nodes: passed']);
+  expect(result.scenarios[0]?.record.durationMs).toBeLessThan(8000);
+});
+
+it('finds a rollout whose new pod crashes beside the old one', async () => {
+  const container = {
+    ...after('mkdir /data/lock || exit 1'),
+    volumeMounts: [{ name: 'data', mountPath: '/data' }],
+  };
+  const pod = {
+    nodeSelector: { 'kubernetes.io/hostname': 'node-2' },
+    volumes: [{ name: 'data', hostPath: { path: '/tmp' } }],
+  };
+  const { verdicts } = await tryObjects(app('shop', { spec: { replicas: 1 }, container, pod }), { request });
+  expect(verdicts).toEqual(['Rollout of shop: failed stuck of shop']);
+});
+
+it('ends without a verdict if a new pod is neither ready nor broken', async () => {
+  const container = {
+    ...after('mkdir /data/lock || sleep 9999'),
+    volumeMounts: [{ name: 'data', mountPath: '/data' }],
+  };
+  const pod = {
+    nodeSelector: { 'kubernetes.io/hostname': 'node-2' },
+    volumes: [{ name: 'data', hostPath: { path: '/tmp' } }],
+  };
+  const { verdicts, result } = await tryObjects(app('shop', { spec: { replicas: 1 }, container, pod }), { request });
+  expect(result.verdict).toBe('untried');
+  expect(verdicts).toEqual(['The trial has waited for 300 s. The app has not come to rest.']);
+});
+
+it('waits for a sidecar, and blames only the container that was killed', async () => {
+  const sidecar = { name: 'agent', image: 'busybox', command: ['sleep', '9999'], restartPolicy: 'Always' };
+  const { verdicts, seconds } = await tryObjects(app('shop', { pod: { initContainers: [sidecar] } }));
+  expect(verdicts).toEqual(['Rollout of shop: failed killed of shop', 'Drain of the nodes: passed']);
+  expect(seconds).toBeLessThan(55);
+});

@@ -11,6 +11,7 @@ import {
 } from '../../../../src/kubernetes/api/index.ts';
 import { createInformerFactory } from '../../../../src/kubernetes/client/index.ts';
 import type { Explain } from '../../../../src/tools/project/trial/findings/explainer.ts';
+import { startCountingCalls } from '../../../../src/tools/project/trial/backing/backing-services.ts';
 import { runScenarios, type ScenarioOptions } from '../../../../src/tools/project/trial/scenarios/run-scenarios.ts';
 import { findReasonsAbout } from '../../../../src/tools/why/index.ts';
 import { describeWeakness, titleOfScenario } from '../../../../src/why/index.ts';
@@ -92,6 +93,7 @@ export async function tryObjects(given: readonly object[], changes: TrialChanges
   const informers = createInformerFactory({ client, clock });
   informers.start();
   onTestFinished(() => (informers.dispose(), lab.stop()));
+  await lab.passUntil(startCountingCalls(client));
   await changes.prepare?.(lab);
   const objects: KubernetesObject[] = [];
   for (const each of given as readonly KubernetesObject[]) {

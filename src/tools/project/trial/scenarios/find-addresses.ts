@@ -12,6 +12,7 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { ingressRulesOf, mayServePages, portNumberIn } from '../../../../why/index.ts';
 import { ingressHost } from '../traffic/index.ts';
+import { lastingContainersOf } from './trial-app.ts';
 
 /** A URL that may become a target. */
 export interface Address extends TrialTarget {
@@ -127,11 +128,12 @@ function addressesOfRoute(route: HttpRoute, around: Surroundings): readonly Addr
 }
 
 function addressesOfService(service: Service, around: Surroundings): readonly Address[] {
-  const { clusterIP, ports = [], publishNotReadyAddresses, selector = {} } = service.spec;
+  const { clusterIP, internalTrafficPolicy, ports = [], publishNotReadyAddresses, selector = {} } = service.spec;
   const workloads = workloadsBehind(service, around);
   const pod = workloads[0] && around.pods.get(workloads[0]);
-  // Such a Service is for the members of a set, and promises no answer.
-  if (pod === undefined || publishNotReadyAddresses || singlePodLabels.some((label) => label in selector)) return [];
+  const isForOnePod = internalTrafficPolicy === 'Local' || singlePodLabels.some((label) => label in selector);
+  // Such Services promise no steady answers.
+  if (pod === undefined || publishNotReadyAddresses || isForOnePod) return [];
 
   const isHeadless = clusterIP === 'None';
   const hasBalancer = ofKind<Service>(around, 'Service').some(
@@ -140,7 +142,9 @@ function addressesOfService(service: Service, around: Surroundings): readonly Ad
   );
   if (isHeadless && hasBalancer) return [];
   return ports.flatMap((port) => {
-    const podPort = pod.spec.containers.flatMap((each) => portNumberIn(each, port.targetPort || port.port) ?? [])[0];
+    const podPort = lastingContainersOf(pod).flatMap(
+      (each) => portNumberIn(each, port.targetPort || port.port) ?? [],
+    )[0];
     if (podPort === undefined || (port.protocol ?? 'TCP') !== 'TCP' || ![port.port, podPort].every(mayServePages))
       return [];
     const url = new URL(`${schemeOf(port)}://${hostOf(service)}:${isHeadless ? podPort : port.port}`).href;

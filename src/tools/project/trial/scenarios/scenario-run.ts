@@ -1,7 +1,8 @@
-import { type Message, message } from '../../../../base/index.ts';
+import { type Message, message, trialEndpointDelayMs } from '../../../../base/index.ts';
 import {
   type AppliedObject,
   isSameObject,
+  type PodEventType,
   type RequestRecord,
   type ScenarioKey,
   type ScenarioRecord,
@@ -199,24 +200,25 @@ export class ScenarioRun implements ScenarioContext {
       }
   }
 
-  private awaitsOnlyItsKill(workload: AppliedObject, { metadata }: Pod): boolean {
-    const { history } = this.app;
-    const pod = this.app.recorder.read(this.startMs).find(({ uid }) => uid === metadata.uid);
+  private awaitsOnlyItsKill(workload: AppliedObject, { metadata, spec }: Pod): boolean {
+    const { app } = this;
+    const pod = app.recorder.read(this.startMs).find(({ uid }) => uid === metadata.uid);
     if (pod === undefined || isRoutedAt(pod)) return false;
-    const isStubborn = (container: string | undefined): boolean =>
-      this.app.habitsOf(workload).standIns.includes(container ?? '') ||
-      history.some((other) => isSameObject(other.workload, workload) && isLongKill(other, container));
-    const count = (container: string | undefined, ...types: readonly string[]): number =>
-      pod.events.filter((event) => event.container === container && types.includes(event.type)).length;
-    const running = pod.events.filter(
-      ({ type, container }) =>
-        type === 'signalled' && count(container, 'started') > count(container, 'exited', 'killed'),
-    );
-    if (running.length === 0 || !running.every(({ container }) => isStubborn(container))) return false;
+    const stateOf = (name: string): PodEventType | undefined =>
+      pod.events.findLast(({ container }) => container === name)?.type;
+    const isStubborn = (name: string): boolean =>
+      app.habitsOf(workload).standIns.includes(name) ||
+      app.history.some((other) => isSameObject(other.workload, workload) && isLongKill(other, name));
+    const names = [...spec.containers, ...(spec.initContainers ?? [])].map(({ name }) => name);
+    const signalled = names.filter((name) => stateOf(name) === 'signalled');
+    const isInHook = spec.containers.some(({ name }) => stateOf(name) === 'started');
+    if (isInHook || signalled.length === 0 || !signalled.every(isStubborn)) return false;
 
+    // A headless Service has no route, and its name leads to the pod just as long.
     const unroutedMs = pod.events.findLast(({ type }) => type === 'unrouted')?.atMs ?? 0;
+    const lastSentMs = Math.max(unroutedMs, timeOf(pod, 'deleting') + trialEndpointDelayMs);
     const slowestMs = this.requests.reduce((most, each) => (each.isLost ? most : Math.max(most, each.durationMs)), 0);
-    return this.nowMs >= Math.max(unroutedMs + 2 * slowestMs, timeOf(pod, 'signalled')) + lastRequestsMs;
+    return this.nowMs >= Math.max(lastSentMs + 2 * slowestMs, timeOf(pod, 'signalled')) + lastRequestsMs;
   }
 }
 

@@ -2,6 +2,7 @@ import { type Message, message, MessageError } from '../../../../base/index.ts';
 import { hasBuildSuffix } from '../../../../formats/index.ts';
 import { type AppliedObject, isSameObject, type PodRecord } from '../../../../formats/messages/index.ts';
 import {
+  type Container,
   controllerOf,
   isPodTerminal,
   type KubernetesObject,
@@ -109,11 +110,13 @@ export class TrialApp {
     for (const [workload, { pods }] of this.views) {
       const records = pods.flatMap((pod) => this.recordOf(pod) ?? []);
       const [first = [], ...others] = records.map((record) => openPortsAt(record));
-      const containers = pods[0]?.spec.containers ?? [];
+      const containers = pods.slice(0, 1).flatMap(lastingContainersOf);
       this.habits.set(workload, {
         ports: first.filter((port) => others.every((ports) => ports.includes(port))),
         isRouted: records.length > 0 && records.every((record) => isRoutedAt(record)),
-        placeholder: pods.flatMap(placeholdersOf).find(({ pod, container }) => runsOn(pod, container.name))?.program,
+        placeholder: pods
+          .flatMap(placeholdersOf)
+          .find(({ pod, container }) => lastingContainersOf(pod).includes(container))?.program,
         standIns: containers
           .filter((container) => !hasBuildSuffix(container.image ?? '') && !stopsAsOriginal(container))
           .map(({ name }) => name),
@@ -205,6 +208,8 @@ export const isStopping = ({ metadata }: Pod): boolean => metadata.deletionTimes
 /** True if the scheduler has found no node for a pod. */
 export const isUnschedulable = (pod: Pod): boolean => podCondition(pod, 'PodScheduled')?.status === 'False';
 
-/** False for an init container that ends before the others start. */
-const runsOn = ({ spec }: Pod, container: string): boolean =>
-  !spec.initContainers?.some(({ name, restartPolicy }) => name === container && restartPolicy !== 'Always');
+/** The containers and sidecars of a pod. */
+export const lastingContainersOf = ({ spec }: Pod): readonly Container[] => [
+  ...spec.containers,
+  ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always'),
+];
