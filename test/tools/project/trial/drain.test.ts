@@ -93,14 +93,13 @@ it('expects the gap of a backing service, and still finds a loss on the same nod
   expect(notes).toContain('With one replica, a gap is expected while store moves. Requests lost in it: N, in N s.');
 });
 
-it('passes an app whose backing service has one replica', async () => {
-  const { verdicts } = await tryObjects([...store, ...app('shop', { container: callsStore })]);
-  expect(verdicts).toEqual([
-    'Rollout of shop: passed',
-    'Outage of store: passed',
-    'Rollout of store: passed',
-    ...passed,
-  ]);
+it('expects that gap in its rollout too', async () => {
+  const scenario = { kind: 'rollout', workload: { kind: 'StatefulSet', namespace: 'default', name: 'store' } } as const;
+  const { verdicts, notes } = await tryObjects([...store, ...app('shop', { container: callsStore })], {
+    request: { scenario },
+  });
+  expect(verdicts).toEqual(['Rollout of store: passed']);
+  expect(notes).toEqual(['With one replica, a gap is expected while store moves. Requests lost in it: N, in N s.']);
 });
 
 it('leaves bare pods, and workloads that were not chosen', async () => {

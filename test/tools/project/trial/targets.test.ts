@@ -167,3 +167,8 @@ it('stops when it is cancelled', async () => {
   });
   expect(result).toMatchObject({ verdict: 'cancelled', problem: undefined, scenarios: [] });
 });
+
+it('can not try an app whose only Service leads to a closed port', async () => {
+  const { verdicts } = await tryObjects([workload('shop'), service('shop', { ports: [{ port: 80, targetPort: 81 }] })]);
+  expect(verdicts).toEqual(['http://shop.default/ gives no HTTP response (the connection is refused).']);
+});

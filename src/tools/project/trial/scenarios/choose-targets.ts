@@ -22,7 +22,7 @@ const silentMsMax = 30_000;
 /** An error is steady once it has lasted so long. Before that, a pod may be warming up, or a route on its way. */
 const steadyMs = 10_000;
 
-/** Tries each address of the project, or the given URLs, and keeps those that answer. Rejects if a given one does not. */
+/** Tries each address of the project, or the given URLs, and keeps those that answer. Rejects if a given one does not, or all refuse. */
 export async function chooseTargets(
   app: TrialApp,
   objects: readonly KubernetesObject[],
@@ -50,7 +50,8 @@ export async function chooseTargets(
   const addresses = isGiven ? urls.map((url) => addressOfUrl(url, around)) : findAddresses(around).filter(isReal);
   const targets: Target[] = [];
   const notes: Message[] = [];
-  for (const [address, request] of await tryAddresses(app, addresses.slice(0, targetsMax))) {
+  const tries = [...(await tryAddresses(app, addresses.slice(0, targetsMax)))];
+  for (const [address, request] of tries) {
     const { url, workloads } = address;
     const obstacle = describeObstacle(address, request);
     if (obstacle !== undefined && isGiven) throw new MessageError(obstacle);
@@ -65,6 +66,12 @@ export async function chooseTargets(
     if (steadyError)
       notes.push(message('{0} always answers with {1}, so that status counts as no loss.', url, steadyError));
   }
+
+  // A pass would mislead if the app's only way in is broken. A stand-in may lack a port of its original.
+  const isBroken = ([{ workloads, isHeadless }, { result }]: (typeof tries)[number]): boolean =>
+    result === 'refused' && !isHeadless && workloads.every((each) => app.habitsOf(each).standIns.length === 0);
+  const broken = targets.length === 0 ? tries.find(isBroken) : undefined;
+  if (broken !== undefined) throw new MessageError(describeObstacle(...broken) as Message);
   if (addresses.length > targetsMax) notes.push(message('Only the first {0} addresses get requests.', targetsMax));
   return { targets, notes };
 }

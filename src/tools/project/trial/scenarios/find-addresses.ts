@@ -18,6 +18,8 @@ import { lastingContainersOf } from './trial-app.ts';
 export interface Address extends TrialTarget {
   /** The ingress controller or gateway that is asked for the URL. */
   readonly via?: string | undefined;
+  /** Such a Service may exist only to give the pods of a StatefulSet their names. */
+  readonly isHeadless?: boolean;
   /** The path of a probe, should the URL's own get no response. */
   readonly otherPath?: string | undefined;
 }
@@ -148,7 +150,7 @@ function addressesOfService(service: Service, around: Surroundings): readonly Ad
     if (podPort === undefined || (port.protocol ?? 'TCP') !== 'TCP' || ![port.port, podPort].every(mayServePages))
       return [];
     const url = new URL(`${schemeOf(port)}://${hostOf(service)}:${isHeadless ? podPort : port.port}`).href;
-    return { url, object: appliedNameOf(service), workloads, otherPath: probePathOf(pod, podPort) };
+    return { url, object: appliedNameOf(service), workloads, isHeadless, otherPath: probePathOf(pod, podPort) };
   });
 }
 
