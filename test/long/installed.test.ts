@@ -9,6 +9,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import { packageVsix } from '../../scripts/package.ts';
 import { root } from '../../scripts/root.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { filesOfApp, soundApps } from '../tools/project/trial/sample-apps.ts';
 
 const scratch = temporaryFolder();
 const tarball = path.join(scratch, `drydock-${manifest.version}.tgz`);
@@ -20,9 +21,10 @@ const lacks = (command: string) => spawnSync('sh', ['-c', command]).status !== 0
 /** Makes a project. Returns a function that runs a script in it, with the project's commands on the PATH. */
 function project(name: string, files: Readonly<Record<string, string>> = {}) {
   const cwd = path.join(scratch, name);
-  mkdirSync(cwd);
-  for (const [file, text] of Object.entries({ 'package.json': '{"type":"module"}', ...files }))
+  for (const [file, text] of Object.entries({ 'package.json': '{"type":"module"}', ...files })) {
+    mkdirSync(path.dirname(path.join(cwd, file)), { recursive: true });
     writeFileSync(path.join(cwd, file), text);
+  }
   const own = Object.entries(process.env).filter(([variable]) => !/^(?:npm_|VITEST)/.test(variable));
   const env = { ...Object.fromEntries(own), PATH: `${cwd}/node_modules/.bin:${process.env['PATH']}`, NO_COLOR: '1' };
   return async (script: string) => (await promisify(execFile)('sh', ['-ec', script], { cwd, env })).stdout;
@@ -122,4 +124,11 @@ it('the example for envtest passes', async ({ skip }) => {
   const sh = project('envtest', { 'a_test.go': goTest });
   await sh(`npm install ${tarball}; go mod init a; go get sigs.k8s.io/controller-runtime@v0.22.4; go mod tidy`);
   expect(await sh(example('sh', 'rm -f ready.json'))).toMatch(/^ok\s+a\s/);
+});
+
+it('the CI job of docs/trial.md passes a sound app', async () => {
+  const steps = readFileSync(path.join(root, 'docs', 'trial.md'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
+  const sh = project('trial', filesOfApp(soundApps.plain));
+  await sh(`cp ${tarball} .; npm install --save-dev ./${path.basename(tarball)}; rm -r node_modules`);
+  expect(await sh(steps.join('\n'))).toContain('The app has passed.');
 });

@@ -165,6 +165,8 @@ it('has the documented JSON', async () => {
             type: 'lost-requests',
             workload: cart,
             measurement: 'It lost a request.',
+            sent: 2,
+            lost: 1,
             cause: {
               id: 'late',
               sentence: expect.stringMatching(/^New pods/),

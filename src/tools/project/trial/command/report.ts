@@ -44,6 +44,9 @@ export interface FindingReport {
   readonly type: Weakness['type'];
   readonly workload: Workload;
   readonly measurement: string;
+  /** Of the requests to this workload, if it has lost some. */
+  readonly sent: number | null;
+  readonly lost: number | null;
   readonly cause: {
     readonly id: string;
     readonly sentence: string;
@@ -83,6 +86,8 @@ export async function reportOf(machine: Machine, result: TrialResult, t: Transla
     type: weakness.type,
     workload: workloadOf(weakness.workload),
     measurement: text(measurement),
+    sent: weakness.type === 'lost-requests' ? weakness.sent : null,
+    lost: weakness.type === 'lost-requests' ? weakness.lost : null,
     cause: cause
       ? {
           id: cause.id,
