@@ -6,12 +6,13 @@ export interface BenchApp {
   readonly files: Readonly<Record<string, string>>;
   readonly workloads: readonly WorkloadFacts[];
   readonly verdict: 'passed' | 'failed';
+  /** Without those that are not tried. */
   readonly scenarioCount: number;
 }
 
 const shop = { replicas: 2, warmUpMs: 2000, probePeriodMs: 1000, preStopMs: 5000 };
 const api = { replicas: 2, probePeriodMs: 5000, graceMs: 30_000 };
-const postgres = { replicas: 1, probePeriodMs: 5000, isStatefulSet: true, isDatabase: true };
+const postgres = { replicas: 1, probePeriodMs: 5000, isStatefulSet: true, isDatabase: true, isSpared: true };
 
 /** It ignores SIGTERM, and crashes when PostgreSQL ends its session. It needs no packages, so nothing is downloaded. */
 const apiServer = `const { connect } = require('net');
@@ -86,6 +87,6 @@ export const benchApps: Readonly<Record<string, BenchApp>> = {
     },
     workloads: [api, { replicas: 1 }, { replicas: 1, isDatabase: true }, postgres],
     verdict: 'failed',
-    scenarioCount: 9,
+    scenarioCount: 8,
   },
 };

@@ -16,6 +16,8 @@ export interface WorkloadFacts {
   readonly isStatefulSet?: boolean;
   /** It gets an outage and a marker too, and is drained after the others. */
   readonly isDatabase?: boolean;
+  /** Its outage crashes a caller, so the trial neither rolls it out nor drains it. */
+  readonly isSpared?: boolean;
 }
 
 /**
@@ -24,13 +26,13 @@ export interface WorkloadFacts {
  */
 export function floorMsOf(workloads: readonly WorkloadFacts[]): number {
   const databases = workloads.filter(({ isDatabase }) => isDatabase);
-  const others = workloads.filter(({ isDatabase }) => !isDatabase);
+  const moved = workloads.filter(({ isSpared }) => !isSpared);
   const steps = [
     Math.max(...workloads.map(startMsOf)),
     calmMs,
-    ...workloads.map(rolloutMsOf),
-    drainMsOf(others),
-    drainMsOf(databases),
+    ...moved.map(rolloutMsOf),
+    drainMsOf(moved.filter(({ isDatabase }) => !isDatabase)),
+    drainMsOf(moved.filter(({ isDatabase }) => isDatabase)),
     ...databases.map((each) => replacementMsOf(each)),
     ...databases.map((each) => preStopMsOf(each) + awayMs + startMsOf(each)),
   ];

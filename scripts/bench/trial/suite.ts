@@ -36,7 +36,8 @@ function timeTrial(cliPath: string, home: string, cwd: string, app: BenchApp): n
   const ms = performance.now() - startMs;
 
   const { verdict, problem, scenarios } = JSON.parse(stdout) as TrialReport;
-  if (verdict !== app.verdict || problem !== null || scenarios.length !== app.scenarioCount)
+  const tried = scenarios.filter((each) => each.verdict !== 'not-tried');
+  if (verdict !== app.verdict || problem !== null || tried.length !== app.scenarioCount)
     throw new Error(`the trial has ended unexpectedly: ${stdout}`);
   console.log(
     `trial, ms: ${Math.round(ms)};`,
