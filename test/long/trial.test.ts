@@ -16,7 +16,7 @@ let program: Program;
 beforeAll(async () => {
   program = await buildProgram();
   await addRuntime(program, 'postgres');
-});
+}, 600_000);
 
 it.for(Object.keys(weakApps) as (keyof typeof weakApps)[])('fails an app with %s', (name, { signal }) =>
   expectToFail({ program, signal }, name),

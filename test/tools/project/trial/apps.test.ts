@@ -8,7 +8,7 @@ const timeout = 300_000;
 let program: Program;
 beforeAll(async () => {
   program = await buildProgram();
-});
+}, timeout);
 
 it.concurrent('passes a sound app', { timeout }, async ({ signal }) => {
   const { report, progress } = await expectToPass({ program, signal }, soundApps.plain);
