@@ -4,6 +4,8 @@ import { shortText, withoutColours } from '../base/index.ts';
 export interface LogFacts {
   /** The line that says best why the program ended. Undefined if the log is empty. */
   readonly line?: string;
+  /** The class of the Node.js object whose `error` event had no listener, if that has ended the program. */
+  readonly emitter?: string;
   /** The port on which the program says that it listens. */
   readonly port?: number;
   /** The last thing that the program said. Unlike `line`, it is never an error after which the program went on. */
@@ -36,6 +38,8 @@ const afterword =
  * containerd://1f…`, or `failed to open log file "/var/log/pods/…"`. Unlike a program's line, it has no line break.
  */
 const kubeletError = /^(?:unable to retrieve container logs for |failed to [\w ]+ "\/var\/log\/pods\/).*$/i;
+/** Node.js, after the stack of an error that nobody listened for: `Emitted 'error' event on BoundPool instance at:` */
+const unhandledEvent = /^Emitted 'error' event on (\w+) instance at:/;
 const tailLengthMax = 4_096;
 /** Longer lines are cut after this many characters. */
 const lengthMax = 300;
@@ -46,7 +50,12 @@ export function logFacts(logEnd: string): LogFacts {
   const lines = withoutColours(logEnd)
     .split('\n')
     .filter((line) => line.trim() !== '');
+  // The error's properties follow. Those of a database's client fill hundreds of lines, and may look like anything.
+  const eventAt = lines.findLastIndex((each) => !/^\s|^}$|^Node\.js v\d|^npm /.test(each));
+  const emitter = unhandledEvent.exec(lines[eventAt] ?? '')?.[1];
+  const isHeading = (each: string): boolean => /^[\w.]*error\b.*: /i.test(each);
   const line = (
+    (emitter === undefined ? undefined : lines.slice(0, eventAt).findLast(isHeading)) ??
     pythonException(lines) ??
     lines.findLast((candidate) => error.test(candidate) && !isNoise(candidate)) ??
     lines.findLast((candidate) => !isNoise(candidate)) ??
@@ -63,6 +72,7 @@ export function logFacts(logEnd: string): LogFacts {
       .join('\n')
       .slice(-tailLengthMax),
     ...(line === undefined ? {} : { line: shortText(line, lengthMax) }),
+    ...(emitter === undefined ? {} : { emitter }),
     ...(port === undefined ? {} : { port: Number(port) }),
   };
 }

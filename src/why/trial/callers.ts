@@ -30,7 +30,10 @@ export function explainCrash(pod: PodRecord, workload: Workload, evidence: Trial
     more: sourceLine ? message('{0} {1}', ended, message('Its stack leads to {0}.', sourceLine)) : ended,
     ...quoteLog(pod, workload, evidence),
     blamed: { object: workload.ref, field: container.path },
-    remedy: exitCode < signalledCodeMin ? remedy('catch-error') : undefined,
+    remedy:
+      exitCode < signalledCodeMin
+        ? remedy('catch-error', logFacts(evidence.failedLogs.get(pod.uid)?.text ?? '').emitter)
+        : undefined,
   };
 }
 

@@ -238,8 +238,15 @@ const remedies = {
 
   'raise-quota': (): Advice => ({ advice: message('Raise the quota, so that one more pod fits.') }),
 
-  'catch-error': (): Advice => ({
-    advice: message('Catch that error in the program, and let it connect again later.'),
+  'catch-error': (emitter?: string): Advice => ({
+    advice:
+      emitter === undefined
+        ? message('Catch that error in the program, and let it connect again later.')
+        : message(
+            'No try or catch gets that error, because it is an event of {0}. Add a listener with {1}, and let the program connect again later.',
+            emitter,
+            ".on('error', …)",
+          ),
   }),
 
   reconnect: (): Advice => ({ advice: message('Let the program open a new connection after one has failed.') }),
