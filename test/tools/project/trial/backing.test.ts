@@ -52,6 +52,7 @@ const patient = 'while true; do redis-cli -h db ping; sleep 1; done';
 const crashing = 'while redis-cli -h db ping; do sleep 1; done; exit 1';
 const readsFile = { readinessProbe: { exec: { command: ['cat', '/tmp/ok'] }, periodSeconds: 1 } };
 const keptStore = store({ volume: onClaim });
+const noOutage = expect.stringContaining('has no scenario outage/db');
 
 const tryAll = (objects: readonly object[], scenario?: 'data' | 'outage', kind = 'Deployment') =>
   tryObjects(objects, {
@@ -154,8 +155,16 @@ describe('an outage', () => {
     expect((await tryAll([claim, files, service('db'), api], 'outage')).verdicts).toEqual([
       'Outage of db: failed crashed of api',
     ]);
-    expect((await tryAll([claim, files, service('db')], 'outage')).verdicts).toEqual([]);
+    expect((await tryAll([claim, files, service('db')], 'outage')).verdicts).toEqual([noOutage]);
   });
+});
+
+it('takes no app for a backing service because of a cache beside it', async () => {
+  const containers = [
+    { name: 'main', image: 'nginx' },
+    { name: 'cache', image: 'redis:7' },
+  ];
+  expect((await tryAll([workload('db', { pod: { containers } })], 'outage')).verdicts).toEqual([noOutage]);
 });
 
 it('reports a caller that crashes once', async () => {

@@ -46,6 +46,8 @@ export async function findBackingServices(client: Client, records: readonly PodR
     const isDatabase = (database ?? (placeholder && databaseOf(placeholder.container))) !== undefined;
     const hasClaim = pod.spec.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim !== undefined);
     const callers = callersIn(flows.items, records, workload);
+    // A cache beside an app does not excuse that app's gaps.
+    if (database?.role === 'cache' && database.container !== pod.spec.containers[0]?.name && !hasClaim) continue;
     const program = database ? undefined : placeholder?.program;
     if (isDatabase || (hasClaim && callers.length > 0))
       found.set(workload, { workload, database, isDatabase, callers, placeholder: program });

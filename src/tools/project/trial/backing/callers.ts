@@ -105,12 +105,13 @@ export class Callers {
     );
     this.waitedMs = recoveryMs + Math.max(...probesMs);
     const endMs = context.awakeMs + this.waitedMs;
-    let troubles: readonly Trouble[] = [];
+    let troubles: readonly Trouble[] = this.workloads.map((workload) => ({ workload, pods: [] }));
     const isOver = (): boolean => {
       const record = context.read();
       if (this.watched.some((each) => eventsOf(record, each).some(isRestart))) troubles = [];
       else if (record.durationMs < backMs + steadyMs) return false;
-      else troubles = this.workloads.flatMap((workload) => this.findTrouble(record, workload, backMs) ?? []);
+      // One that has recovered is not looked at again: a later timeout may be the computer's.
+      else troubles = troubles.flatMap(({ workload }) => this.findTrouble(record, workload, backMs) ?? []);
       return troubles.length === 0 || context.awakeMs >= endMs;
     };
     await context.waitUntil(isOver, message('The callers of {0} have not come to rest.', service.name));
