@@ -12,7 +12,7 @@ export async function captureTrial(page: Page, workspace: string, language: 'en'
     writeFileSync(path.join(workspace, name), text);
   }
   const panel = await startTrial(page, t('Run a Trial'));
-  await page.locator('.tab.active').click(); // a page would keep the keys
+  await page.locator('.statusbar').click({ position: { x: 900, y: 10 } }); // a page would keep the keys
   await page.keyboard.press('ControlOrMeta+B');
   await page.setViewportSize({ width: 1100, height: 520 });
   await panel.getByRole('button', { name: t('Run the Whole Trial') }).waitFor(trialWait);

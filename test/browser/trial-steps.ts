@@ -82,7 +82,7 @@ export async function trialSteps(page: Page, step: Step, place: string): Promise
       .first()
       .waitFor();
     for (const theme of ['Light Modern', 'Light High Contrast', 'Dark High Contrast', 'Dark Modern']) {
-      await page.locator('.tab.active').first().click(); // a page would keep the keys
+      await page.locator('.statusbar').click({ position: { x: 900, y: 10 } }); // a page would keep the keys
       await setTheme(page, theme);
       await panel.locator(`body[data-vscode-theme-name$="${theme}"]`).waitFor();
       await picture(`${place}-failed-${theme.toLowerCase().replaceAll(' ', '-')}`);

@@ -1,5 +1,5 @@
 import type { ComponentChild } from 'preact';
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { FindingView, FixView, TrialPanelMessage } from '../../src/editor/protocol/index.ts';
 import { say, translate } from '../shared/translate.ts';
 
@@ -58,6 +58,12 @@ export function Finding({ view, scenario, finding, isBusy, post }: FindingProps)
 
 function Edit({ fix: { title, hunks, sideEffects } }: { readonly fix: FixView }): ComponentChild {
   const [isOpen, setOpen] = useState(innerWidth >= widePixelsMin);
+  useEffect(() => {
+    const wide = matchMedia(`(min-width: ${widePixelsMin}px)`);
+    const follow = (): void => setOpen(wide.matches);
+    wide.addEventListener('change', follow);
+    return () => wide.removeEventListener('change', follow);
+  }, []);
   return (
     <div class="edit">
       <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>

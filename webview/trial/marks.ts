@@ -65,16 +65,18 @@ function markLosses({ routed, listening }: PodLife, losses: readonly Loss[]): re
       : [{ spans, text: withDuration(text, spans), isExpected: own.every((each) => each.isExpected) }];
 
   const explained = new Set(within(gaps));
-  const byResult = new Map<RequestRecord['result'], Loss[]>();
-  for (const loss of losses) if (!explained.has(loss)) addTo(byResult, loss.request.result, loss);
+  const alike = new Map<string, Loss[]>();
+  for (const loss of losses) if (!explained.has(loss)) addTo(alike, `${loss.request.result} ${loss.isExpected}`, loss);
   return [
     ...mark(early, message('Gets requests, but does not listen yet'), within(early)),
     ...mark(late, message('Still gets requests, but no longer listens'), within(late)),
-    ...[...byResult].flatMap(([result, own]) => mark(joinSpans(own, failurePauseMsMax), describeResult(result), own)),
+    ...[...alike.values()].flatMap((own) =>
+      mark(joinSpans(own, failurePauseMsMax), describeResult(own[0] as Loss), own),
+    ),
   ];
 }
 
-function describeResult(result: RequestRecord['result']): Message {
+function describeResult({ request: { result } }: Loss): Message {
   if (typeof result === 'number') return message('Its requests end with status {0}', result);
   if (result === 'cut') return message('Cuts off requests that are under way');
   return result === 'timeout' ? message('Does not answer in time') : message('Refuses requests');
@@ -90,7 +92,7 @@ function markAbsences({ lives, losses, durationMs }: Facts): ReadonlyMap<PodLife
     if (own[0] !== first || routed.length === 0) continue;
 
     for (const gap of uncovered({ startMs: 0, endMs: durationMs }, routed)) {
-      const during = losses.filter((loss) => overlaps(loss, gap));
+      const during = losses.filter((loss) => loss.startMs < gap.endMs && loss.endMs > gap.startMs);
       const awaited =
         own.find((life) => life.routed.some(({ startMs }) => startMs === gap.endMs)) ??
         own.findLast(({ phases }) => phases.some((phase) => overlaps(phase, gap))) ??
@@ -131,7 +133,10 @@ function markWeakness({ pod, phases }: PodLife, weakness: Weakness): readonly Ma
     case 'probe-restart':
       return mark(moments('probe-restart'), message('A probe restarts it'));
     case 'no-recovery':
-      return mark(last, message('Does not recover'));
+      return mark(
+        last.map(({ endMs }) => ({ startMs: endMs, endMs })),
+        message('Does not recover'),
+      );
   }
 }
 

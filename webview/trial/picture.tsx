@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { textWidth } from '../shared/text-width.ts';
 import { say, translate } from '../shared/translate.ts';
 import type { Mark } from './marks.ts';
-import { joinSpans, type Span } from './spans.ts';
+import { joinSpans, type Span, uncovered } from './spans.ts';
 import { describeLosses, type PodRow, type TargetRow, type TimeLine } from './time-line.ts';
 import { sayPhase, summaryOf } from './words.ts';
 
@@ -157,7 +157,7 @@ function Pod({ row: { pod, phases, answeredMs, marks }, scale, showsNodes }: Pod
       </div>
       <div class="track pod">
         <div class="life">
-          {phases.map(({ phase, ...span }) => (
+          {splitAtGaps(phases, marks).map(({ phase, ...span }) => (
             <div key={span.startMs} class={`phase ${phase}`} style={placeOf(span, scale, 1)} title={sayPhase(phase)}>
               <span>{sayPhase(phase)}</span>
             </div>
@@ -175,6 +175,15 @@ function Pod({ row: { pod, phases, answeredMs, marks }, scale, showsNodes }: Pod
       </div>
     </>
   );
+}
+
+/** Each part gets its own word, so that a gap shows what the pod was meanwhile. */
+function splitAtGaps(phases: PodRow['phases'], marks: readonly Mark[]): PodRow['phases'] {
+  const gaps = marks.flatMap(({ spans }) => spans);
+  return phases.flatMap(({ phase, ...span }) => {
+    const outside = uncovered(span, gaps);
+    return [...outside, ...uncovered(span, outside)].map((part) => ({ ...part, phase }));
+  });
 }
 
 /** Hangs below the mark's first span, and moves left where the track ends. */

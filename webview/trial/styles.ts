@@ -90,13 +90,13 @@ const picture = `
 .signs.answered { stroke: var(--good); }
 .signs.lost { stroke-width: 1.75; }
 .pod-name { display: flex; grid-column: 1; height: 20px; padding-right: 8px; overflow: hidden; line-height: 20px; white-space: nowrap; }
-.shrinks { min-width: 2.5em; overflow: hidden; text-overflow: ellipsis; }
-.shrinks:empty { display: none; }
+.shrinks { overflow: hidden; text-overflow: ellipsis; }
 .node { flex: none; max-width: 45%; margin-left: auto; padding-left: 6px; overflow: hidden; color: var(--grey); font-size: 11px; text-overflow: ellipsis; }
 .life { position: relative; height: 20px; }
 .life .signs { position: absolute; height: 4px; margin: 0; overflow: hidden; }
-.phase { position: absolute; inset-block: 0; display: flex; flex-wrap: wrap; justify-content: center; overflow: hidden; border: 1px solid var(--grey); background: var(--vscode-editor-background); font-size: 11px; line-height: 20px; white-space: nowrap; }
+.phase { position: absolute; inset-block: 0; display: flex; flex-wrap: wrap; justify-content: center; overflow: hidden; border: 1px solid var(--grey); background: var(--vscode-editor-background); font-size: 11px; white-space: nowrap; }
 .phase::before { content: ''; height: 20px; }
+.phase span { z-index: 1; height: 14px; margin-top: 3px; padding: 0 2px; background: inherit; line-height: 14px; }
 .phase.waiting { border-style: dotted; }
 .phase.starting, .phase.unready { border-style: dashed; }
 .phase.listening { border: 1px dashed var(--good); }

@@ -133,7 +133,7 @@ function verdictOf(
     case 'running': {
       const running = scenarios.find(({ state }) => state === 'running');
       const position = `${scenarios.length - count('waiting')}/${scenarios.length} · `;
-      const detail = running === undefined ? (step ?? '') : `${repeatedOne ? '' : position}${sayScenario(running)}`;
+      const detail = step ?? (running === undefined ? '' : `${repeatedOne ? '' : position}${sayScenario(running)}`);
       return { look: 'running', title: translate('Trying {0}…', project), detail };
     }
     case 'stopping':

@@ -91,14 +91,15 @@ export class TrialRunner implements Disposable {
       },
     });
     // The answers may be the reason.
-    if (result === undefined || result.scenarios.length === 0) this.answers.clear();
+    if (result?.problem !== undefined && result.tooMany === undefined) this.answers.clear();
     return result ?? nothingTried;
   }
 
   private async ask(question: RunQuestion, signal: AbortSignal): Promise<unknown> {
     const key = JSON.stringify(question);
     const answer = this.answers.get(key) ?? (await askRunQuestion(question, signal));
-    this.answers.set(key, answer);
+    if (answer === undefined) this.answers.clear();
+    else this.answers.set(key, answer);
     return answer;
   }
 }

@@ -42,6 +42,13 @@ it('marks each gap on the row of its pod, and none where nothing was lost', () =
   `);
 });
 
+it('blames only the caller that does not recover, and not the service that was away', () => {
+  expect(marksOf(scenes.noRecovery).filter((mark) => mark.includes('fails'))).toEqual([
+    'shop-a 24000-29952 fails: Its requests end with status 503 (6 s)',
+    'shop-a 30000-30000 fails: Does not recover',
+  ]);
+});
+
 it('tells the losses that fail from those that are expected, or that no finding counts', () => {
   const { recreate, outage, crash } = scenes;
   const sortsOf = (scene: ScenarioView) =>

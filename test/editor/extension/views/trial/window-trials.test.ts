@@ -182,8 +182,12 @@ it('keeps the old result of a repeat that is stopped, and asks no question twice
   expect(page().status).toBe('stopping');
   await window.end({ verdict: 'cancelled' });
   expect(window.thread.sent.map(({ type }) => type)).toEqual(['trial', 'answer', 'trial', 'answer', 'cancel']);
-  expect(answer).toHaveBeenCalledOnce();
   expect(page()).toMatchObject({ status: 'cancelled', scenarios: [{ state: 'failed', staleness: 'repeat' }] });
+
+  await window.click({ type: 'runAll' });
+  window.thread.say({ type: 'question', question });
+  await settle();
+  expect(answer).toHaveBeenCalledOnce();
 });
 
 it('runs one trial at a time, and ends its thread after the lab when the panel is closed', async () => {
