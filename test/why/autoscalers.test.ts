@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { switchLoad } from '../../src/editor/extension/views/objects/service-load.ts';
+import { startLoad, stopLoad } from '../../src/editor/extension/views/objects/service-load.ts';
 import { type Fix, type Reason, viewedResources, withChanges } from '../../src/why/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
 
@@ -100,8 +100,8 @@ it('an autoscaler with a metric that nobody serves', async () => {
 it('an autoscaler at its maximum, for as long as the load runs', async () => {
   await clinic.apply(app('shop', '{requests: {cpu: 100m}, limits: {cpu: 100m}}'));
   const service = await clinic.client.resource(resourceRefs.Service).get({ namespace: 'default', name: 'shop' });
-  const press = async () => (await clinic.lab.passUntil(switchLoad(clinic.client, service))).did;
-  expect(await press()).toBe('started');
+  const tools = { client: clinic.client, clock: clinic.lab.world.clock };
+  await clinic.lab.passUntil(startLoad(tools, service, { url: 'http://shop', perSecond: 100 }, () => undefined));
   expect(tell(await clinic.reason('autoscaler-maximum')).replace(/\d+%\//, '…%/')).toMatchInlineSnapshot(`
     "warning HorizontalPodAutoscaler shop (at its maximum)
     More pods are needed, but the autoscaler’s maximum is 1.
@@ -109,7 +109,7 @@ it('an autoscaler at its maximum, for as long as the load runs', async () => {
     (Allow 2 pods) HorizontalPodAutoscaler shop: spec.maxReplicas = 2
     (Open manifest) manifest of HorizontalPodAutoscaler at spec.maxReplicas"
   `);
-  expect(await press()).toBe('stopped');
+  expect(await clinic.lab.passUntil(stopLoad(clinic.client, service))).toBe(true);
   await clinic.lab.advance(35_000);
   expect(clinic.keeper.current).toEqual([]);
 });

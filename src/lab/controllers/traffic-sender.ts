@@ -49,8 +49,8 @@ interface UnderWay {
 }
 
 const tickMs = 100;
-/** Ten seconds, longer than a resolver and the ingress controller wait. A stall of the lab counts as one tick. */
-const timeoutTicks = 100;
+/** 15 seconds, longer than resolvers, proxies and most apps wait. A stall of the lab counts as one tick. */
+const timeoutTicks = 150;
 const defaultUnderWayMax = 64;
 /** Above the ephemeral ports, so that a pod's own programs don't have them. */
 const sourcePortFirst = 61_000;

@@ -3,7 +3,8 @@ import type { LabSession } from '../../../../src/editor/extension/cluster/connec
 import { createLessonReach } from '../../../../src/editor/extension/course/scene/lesson-reach.ts';
 import { type SendOptions, sendManifest } from '../../../../src/tools/project/apply/send/send-manifest.ts';
 import type { createScene } from '../../../../src/editor/extension/course/project/project-scene.ts';
-import { isServing, TrialRun } from '../../../../src/editor/extension/course/project/trial-run.ts';
+import { isServing } from '../../../../src/tools/project/trial/disruptions/index.ts';
+import { TrialRun } from '../../../../src/editor/extension/course/project/trial-run.ts';
 import { type Lesson, type LessonStep, noProgress, startLessonSession } from '../../../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';

@@ -142,9 +142,10 @@ it('a target that hangs gets no more than the limit, and does not hold up anothe
 it('traffic ends with the pod that sends it', async () => {
   const { metadata } = await createPod('sender', busybox('sleep 9999'));
   await lab.advance(5000);
-  const { ended } = await start('http://web', { pod: 'sender' });
+  const { ended, stop } = await start('http://web', { pod: 'sender' });
   await lab.passUntil(lab.client.resource(resourceRefs.Pod).delete(metadata));
   await lab.passUntil(ended);
+  await expect(lab.passUntil(stop())).rejects.toThrow('has stopped sending');
   expect(await listGenerators()).toEqual([]);
 });
 

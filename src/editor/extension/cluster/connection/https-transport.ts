@@ -135,7 +135,7 @@ export function transportOver(client: HttpClient): HttpsTransport {
     },
     watch(request, sink, accept = json) {
       const seconds = request.query?.timeoutSeconds;
-      const silentMsMax = seconds === undefined ? 0 : seconds * 1000 + requestTimeoutMs;
+      const silentMsMax = seconds ? seconds * 1000 + requestTimeoutMs : 0;
       return readEvents(sink, (text) => follow(requestPath(request, true), accept, silentMsMax, text));
     },
     stream: (path, sink) => follow(path, '*/*', 0, sink),

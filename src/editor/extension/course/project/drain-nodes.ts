@@ -1,11 +1,7 @@
 import { message } from '../../../../base/index.ts';
-import { type Pod, resourceRefs, StatusError } from '../../../../kubernetes/api/index.ts';
-import { unlessGone } from '../../../../kubernetes/client/index.ts';
-import { setCordon } from '../../../../tools/project/trial/disruptions/index.ts';
-import { isServing, TrialFailure, type TrialRun } from './trial-run.ts';
-
-/** A budget that refuses so often in a row, while all pods are ready, will never allow an eviction. */
-const refusalsMax = 25;
+import { type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { drainNode, isServing, setCordon } from '../../../../tools/project/trial/disruptions/index.ts';
+import { TrialFailure, type TrialRun } from './trial-run.ts';
 
 /**
  * Evicts the pods of some apps from each node in turn, like `kubectl drain --pod-selector`. It does not wait for
@@ -20,26 +16,26 @@ export async function drainNodes(run: TrialRun, apps: readonly string[]): Promis
     );
   await waitForMinReplicas(run, apps);
   let evicted = 0;
-  const listPods = async (): Promise<readonly Pod[]> =>
-    (await Promise.all(apps.map((app) => run.listPods(app)))).flat().filter((pod) => !pod.metadata.deletionTimestamp);
-  const used = new Set((await listPods()).map(({ spec }) => spec.nodeName));
+  const pods = (await Promise.all(apps.map((app) => run.listPods(app)))).flat();
+  const used = new Set(pods.filter(isActive).map(({ spec }) => spec.nodeName));
   const unprotected = new Set<string>();
   for (const node of [...used].flatMap((name) => name ?? []).sort()) {
     run.report(message('Draining {0} …', node));
     const isOpen = items.some(({ metadata, spec }) => metadata.name === node && !spec.unschedulable);
     if (isOpen) await setCordon(run.client, node, true);
-    let refusals = 0;
-    await run.waitOut(async () => {
-      const pods = await listPods();
-      const left = pods.filter(({ spec }) => spec.nodeName === node);
-      if (left.length === 0) return undefined;
-      for (const pod of left) if (await evict(run, pod)) evicted++;
-      for (const app of apps) if (!(await run.listPods(app)).some(isServing)) unprotected.add(app);
-      const stuck = message('The drain of {0} is blocked. Look at ALLOWED DISRUPTIONS in: kubectl get pdb', node);
-      refusals = pods.every(isServing) ? refusals + 1 : 0;
-      if (refusals > refusalsMax) throw new TrialFailure(stuck, { suspects: ['PodDisruptionBudget'] });
-      return stuck;
+    const stuck = message('The drain of {0} is blocked. Look at ALLOWED DISRUPTIONS in: kubectl get pdb', node);
+    const drain = await drainNode(run.client, node, {
+      isChosen: ({ metadata }) => metadata.namespace === run.namespace && apps.includes(metadata.labels?.['app'] ?? ''),
+      isAtRest: async () => (await Promise.all(apps.map((app) => isComplete(run, app)))).every(Boolean),
+      waitUntil: (holds) =>
+        run.waitOut(async () => {
+          const isOver = await holds();
+          for (const app of apps) if (!(await run.listPods(app)).some(isServing)) unprotected.add(app);
+          return isOver ? undefined : stuck;
+        }),
     });
+    if (drain.blocked.length > 0) throw new TrialFailure(stuck, { suspects: ['PodDisruptionBudget'] });
+    evicted += drain.evicted.length;
     if (isOpen) await setCordon(run.client, node, false);
   }
   await run.settle(...apps);
@@ -61,14 +57,10 @@ async function waitForMinReplicas(run: TrialRun, apps: readonly string[]): Promi
     });
 }
 
-/** Resolves with false if a budget refuses. */
-async function evict({ client, namespace }: TrialRun, { metadata: { name } }: Pod): Promise<boolean> {
-  const eviction = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name } };
-  try {
-    await unlessGone(client.resource(resourceRefs.Pod).createSubresource({ namespace, name }, 'eviction', eviction));
-    return true;
-  } catch (error) {
-    if (error instanceof StatusError && error.code === 429) return false;
-    throw error;
-  }
+/** True if a part has all its pods, and they are ready. The replacement of an evicted pod may not exist yet. */
+async function isComplete(run: TrialRun, app: string): Promise<boolean> {
+  const pods = (await run.listPods(app)).filter(isActive);
+  return pods.every(isServing) && pods.length >= (await run.countWantedPods(app));
 }
+
+const isActive = ({ metadata }: Pod): boolean => metadata.deletionTimestamp === undefined;

@@ -7,7 +7,8 @@ import { byLesson, type TrialReport } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand } from '../scene/lesson-scene.ts';
 import { chooseCause, isStuck, readReasons, type Suspects } from './trial-cause.ts';
-import { trialLabel } from '../../../../tools/project/trial/disruptions/index.ts';
+import { isServing, trialLabel, wantedPodsOf } from '../../../../tools/project/trial/disruptions/index.ts';
+import { sendRequests } from '../../../../tools/project/trial/traffic/index.ts';
 import { createPodRunner } from '../../cluster/connection/run-command.ts';
 
 export interface TrialOptions {
@@ -17,8 +18,7 @@ export interface TrialOptions {
   onReport(report: TrialReport): void;
 }
 
-const healthCheck = 'wget -q -T 5 -O /dev/null http://127.0.0.1:8080/healthz; echo $?';
-const commandNotFound = '127';
+const healthUrl = 'http://127.0.0.1:8080/healthz';
 const pollMs = 200;
 const diagnosisMsMax = 15_000;
 /** A wait asks *Why?* once in so many polls. */
@@ -122,8 +122,8 @@ export class TrialRun {
   async settle(...apps: readonly string[]): Promise<void> {
     for (const app of apps) {
       const absent = message('No pod has the label app={0}. Apply its Deployment.', app);
-      if (!(await this.isApplied(app))) throw new TrialFailure(absent);
-      let pods: readonly Pod[] = [];
+      let pods = await this.listPods(app);
+      if (pods.length === 0 && (await this.countWantedPods(app)) === 0) throw new TrialFailure(absent);
       let calmPolls = 0; // a rollout looks complete for a moment between its rounds
       const findProblem = async (): Promise<Message | undefined> => {
         pods = await this.listPods(app);
@@ -136,15 +136,14 @@ export class TrialRun {
     }
   }
 
-  /** True if a part has pods, or a workload that will create them. */
-  private async isApplied(app: string): Promise<boolean> {
-    if ((await this.listPods(app)).length > 0) return true;
+  /** How many pods the workloads of a part ask for. */
+  async countWantedPods(app: string): Promise<number> {
     const { client, namespace } = this;
     const deployments = await client.resource(resourceRefs.Deployment).list({ namespace });
     const sets = await client.resource(resourceRefs.StatefulSet).list({ namespace });
-    return [...deployments.items, ...sets.items].some(
-      ({ spec }) => spec.replicas !== 0 && spec.template.metadata?.labels?.['app'] === app,
-    );
+    return [...deployments.items, ...sets.items]
+      .filter(({ spec }) => spec.template.metadata?.labels?.['app'] === app)
+      .reduce((sum, workload) => sum + wantedPodsOf(workload), 0);
   }
 
   /**
@@ -155,8 +154,9 @@ export class TrialRun {
     const { activity } = this;
     await this.waitOut(async () => {
       for (const pod of (await this.listPods('api')).filter(isServing)) {
-        const exitCode = await this.exec(pod, healthCheck).catch(() => ''); // its container may be restarting
-        if (['0', commandNotFound].includes(exitCode.trim())) continue;
+        const check = { namespace: this.namespace, pod: pod.metadata.name, urls: [healthUrl] };
+        const [request] = await sendRequests(this.client, check).catch(() => []); // the pod may have just gone
+        if (request?.result === 200) continue;
         this.report(message('Waiting until the pod {0} is ready …', pod.metadata.name));
         return message('The API in {0} has not started. Look at: kubectl logs {0}', pod.metadata.name);
       }
@@ -165,7 +165,7 @@ export class TrialRun {
     this.report(activity);
   }
 
-  /** Starts a pod that sends requests on command. By itself it is idle, so no load outlasts the extension. */
+  /** Starts a pod from which the lab sends requests. By itself it is idle, so no load outlasts the extension. */
   async startVisitor(namespace: string = this.namespace): Promise<Pod> {
     const pods = this.client.resource(resourceRefs.Pod);
     const visitor = await pods.create({
@@ -190,9 +190,6 @@ export class TrialRun {
     return runInPod(metadata.namespace ?? '', metadata.name, command, spec.containers[0]?.name);
   }
 }
-
-/** True if a pod is ready and not terminating. */
-export const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
 
 /** Broken pods of an older revision stay until those of a fix are ready, so one pod that may still start is enough. */
 function cannotStart(app: string, pods: readonly Pod[], reasons: readonly Reason[]): boolean {

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { ObjectRef, Service } from '../../../../kubernetes/api/index.ts';
+import type { ObjectRef } from '../../../../kubernetes/api/index.ts';
 import { outsideAddresses, type Reason } from '../../../../why/index.ts';
 import { describeObject } from '../../../../tools/kubectl/index.ts';
 import { type ClusterSession, nameIn } from '../../cluster/connection/session.ts';
@@ -18,7 +18,6 @@ import type { LogTabTools } from './log-tabs.ts';
 import { pickContainer } from './pick-pod.ts';
 import { openNodeShell, openShell } from './pod-shell.ts';
 import type { Forwards } from './port-forward-menu.ts';
-import { switchLoad } from './service-load.ts';
 
 /** The actions for one object, from the tree, the graph or a command. */
 export interface ObjectActions {
@@ -128,12 +127,7 @@ export function createObjectActions(
         }),
       );
     },
-    async load(session, ref) {
-      const { did, pod } = await switchLoad(session.client, (await session.get(ref)) as Service);
-      if (did === 'noPort') tell(t('{0} has no TCP port.', ref.name));
-      else if (did === 'stopped') tell(t('The load on {0} has stopped.', ref.name));
-      else tell(t('The pod {0} sends requests to {1}. Run the same command to stop it.', pod, ref.name));
-    },
+    load: async (session, ref) => (await import('./switch-load.ts')).switchLoad(tools.chosen, session, ref),
     remove(session, ref) {
       const action = { message: t('Delete {0}?', `${ref.kind} ${ref.name}`), ...placeOf(ref), yes: t('Delete') };
       return afterAsking(session, action, async ({ client, resourceOf }) => {

@@ -1,5 +1,5 @@
 // The traffic of trials and of *Start or Stop Load*. The lab sends it, as a TrafficGenerator describes.
-import { createDeferred, MessageError, message } from '../../../../base/index.ts';
+import { createDeferred, type Message, MessageError, message } from '../../../../base/index.ts';
 import {
   resourceRefs,
   type SentRequest,
@@ -31,7 +31,7 @@ export interface TrafficOptions extends RequestOptions, Pick<TrafficGenerator['s
 export interface Traffic {
   /** Resolves when it has ended, also with its pod. Rejects if the lab was lost, and with it some requests. */
   readonly ended: Promise<void>;
-  /** Sends no more, and settles like `ended` once `onRequest` has got the requests under way. */
+  /** Sends no more, and resolves once `onRequest` has got the requests under way. Rejects if it had ended before. */
   stop(): Promise<void>;
 }
 
@@ -43,6 +43,7 @@ export async function startTraffic(client: Client, options: TrafficOptions): Pro
 
   const started = createDeferred<void>();
   const ending = createDeferred<void>();
+  const stoppedEarly = new MessageError(message('The lab has stopped sending requests.'));
   const watch = generators.watch(
     { fieldSelector: `metadata.name=${name}`, timeoutSeconds: 0 },
     {
@@ -53,18 +54,19 @@ export async function startTraffic(client: Client, options: TrafficOptions): Pro
           if (type === 'DELETED') ending.resolve();
         }
       },
-      onClose: (error) => ending.reject(error ?? new MessageError(message('The lab has stopped sending requests.'))),
+      onClose: (error) => ending.reject(error ?? stoppedEarly),
     },
   );
   const ended = ending.promise.finally(() => watch.dispose());
   await Promise.race([started.promise, ended]);
-  return {
-    ended,
-    stop() {
-      unlessGone(generators.delete({ name })).catch(ending.reject);
-      return ended;
-    },
+
+  let stopping: Promise<void> | undefined;
+  const stop = async (): Promise<void> => {
+    const wasSending = await unlessGone(generators.delete({ name })).catch(ending.reject);
+    await ended;
+    if (!wasSending) throw stoppedEarly;
   };
+  return { ended, stop: () => (stopping ??= stop()) };
 }
 
 /** Sends one request to each URL, all at once. Resolves with them in the same order. */
@@ -72,6 +74,19 @@ export async function sendRequests(client: Client, { urls, ...spec }: RequestOpt
   const generators = client.resource(resourceRefs.TrafficGenerator);
   const { status } = await generators.create({ metadata: {}, spec: { ...spec, targets: targetsOf(urls) } });
   return status?.requests ?? [];
+}
+
+/** What has become of a request, in a few words without a full stop. */
+export function describeResult({ result, isDenied }: SentRequest): Message {
+  if (isDenied) return message('timed out, because a NetworkPolicy drops it');
+  if (result === 404) return message('HTTP 404, there is nothing at this path');
+  if (typeof result === 'number') return message('HTTP {0}', result);
+  return {
+    'unknown-host': message('unknown host'),
+    refused: message('connection refused'),
+    cut: message('connection closed without a whole response'),
+    timeout: message('timed out'),
+  }[result];
 }
 
 const targetsOf = (urls: RequestOptions['urls']): readonly TrafficTarget[] =>

@@ -2,16 +2,24 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { chooseCause } from '../../../../../src/editor/extension/course/project/trial-cause.ts';
 import type { Reason } from '../../../../../src/why/index.ts';
-import { TrialRun } from '../../../../../src/editor/extension/course/project/trial-run.ts';
 import { runTrial } from '../../../../../src/editor/extension/course/project/trials.ts';
 import type { TrialReport } from '../../../../../src/editor/lessons/index.ts';
 import { type Container, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
+import { TrafficSender } from '../../../../../src/lab/controllers/traffic-sender.ts';
 import { startNodeLab } from '../../../../lab/cluster/node-config/harness.ts';
 import { simulatedSession } from '../../simulated-session.ts';
 
 const namespace = 'default';
 const allApps = ['web', 'db', 'api'];
 afterEach(() => void vi.restoreAllMocks());
+
+/** Answers each request that the lab sends. `answer` gets the name of the sending pod. */
+function fakeResponses(answer: (sender: string) => { result: number; body: string }): void {
+  type Sender = { spec: { pod: string }; request(): Promise<unknown> };
+  vi.spyOn(TrafficSender.prototype as unknown as Sender, 'request').mockImplementation(async function (this: Sender) {
+    return answer(this.spec.pod);
+  });
+}
 
 /** Node.js can't run on the simulated clock, so the API's responses are faked. */
 async function tryApp(apps: readonly string[], startMs: number, status: number): Promise<TrialReport> {
@@ -25,10 +33,9 @@ async function tryApp(apps: readonly string[], startMs: number, status: number):
     await lab.passUntil(lab.client.resource(resourceRefs.Pod).create(pod));
   }
   const startedAtMs = clock.elapsedMs() + startMs;
-  vi.spyOn(TrialRun.prototype, 'exec').mockImplementation(async ({ metadata: { name } }) => {
-    const hasStarted = clock.elapsedMs() >= startedAtMs;
-    if (name === 'api') return hasStarted ? '0\n' : '1\n';
-    return `${JSON.stringify({ pod: 'api', title: 'Hi', author: name })}\n${hasStarted ? status : 503}`;
+  fakeResponses((sender) => {
+    const result = clock.elapsedMs() < startedAtMs ? 503 : sender === 'api' ? 200 : status;
+    return { result, body: JSON.stringify({ pod: 'api', title: 'Hi', author: sender }) };
   });
   const session = simulatedSession(lab);
   const options = { session, namespace, signal: new AbortController().signal, onReport: () => undefined };
@@ -71,7 +78,7 @@ async function tryPage(container: Partial<Container>, selected = 'web', status =
   }
   const spec = { selector: { app: selected }, ports: [{ port: 80 }] };
   await lab.passUntil(client.resource(resourceRefs.Service).create({ metadata: { namespace, name: 'web' }, spec }));
-  vi.spyOn(TrialRun.prototype, 'exec').mockResolvedValue(`{"pod":"web"}\n${status}`);
+  fakeResponses(() => ({ result: status, body: '{"pod":"web"}' }));
   const startMs = world.clock.elapsedMs();
   const options = {
     session: simulatedSession(lab),
