@@ -46,5 +46,5 @@ const server = http.createServer(async (request, response) => {
 });
 server.listen(8080, () => console.log(`Version ${about.version} listens on port 8080`));
 
-// Requests still arrive until every node has removed this pod from its Service.
-process.on('SIGTERM', () => setTimeout(() => server.close(() => process.exit(0)), 2000));
+// Requests still arrive until every node has removed this pod from its Service. That can take some seconds.
+process.on('SIGTERM', () => setTimeout(() => server.close(() => process.exit(0)), 5000));
