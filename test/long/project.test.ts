@@ -1,5 +1,5 @@
 // @module-tag isolated
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -10,12 +10,13 @@ import { runDrydock } from '../../src/editor/extension/runtime/cluster-process.t
 import { copyProjectFiles, readReference } from '../../src/editor/extension/course/project/project-files.ts';
 import { createScene } from '../../src/editor/extension/course/project/project-scene.ts';
 import { setCordon, trialLabel } from '../../src/tools/project/trial/disruptions/index.ts';
+import type { TrialReport } from '../../src/tools/project/trial/command/report.ts';
 import { milestoneId } from '../../src/editor/lessons/index.ts';
 import { type KubernetesObject, resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createHome, kubeconfigOf } from '../editor/extension/cluster/other-cluster/home.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
-import { buildProgram } from '../support/program.ts';
+import { buildProgram, sharedCacheFolder } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
 
@@ -43,6 +44,21 @@ it('has manifests that Kubernetes’ own API server accepts with strict validati
     validate([...(await readReference(lessonsFolder, milestone)).values()].join('---\n'));
   const web = (await readReference(lessonsFolder, 8)).get('web.yaml') ?? '';
   expect(() => validate(web.replace('preStop', 'prestop'))).toThrow('unknown field');
+});
+
+it('ends with a guestbook that passes drydock trial', async () => {
+  const folder = temporaryFolder();
+  const files = path.join(folder, 'files');
+  await copyProjectFiles(sourceOf(8), folder);
+  for (const [name, manifest] of await readReference(lessonsFolder, 8)) writeFileSync(path.join(files, name), manifest);
+  const home = temporaryFolder();
+  const own = { HOME: home, USERPROFILE: home, XDG_CACHE_HOME: sharedCacheFolder, DRYDOCK_DOWNLOADS: 'off' };
+  const env = { ...process.env, ...own, DRYDOCK_LAB: undefined, DRYDOCK_KUBECONFIG: undefined };
+  const command = ['--', program.cliPath, 'trial', '--json'];
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: files, env, encoding: 'utf8' });
+  expect(status, stdout + stderr).toBe(0);
+  const { scenarios } = JSON.parse(stdout) as TrialReport;
+  expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`)).toEqual([]);
 });
 
 /** A new lab and an empty folder for the project. */

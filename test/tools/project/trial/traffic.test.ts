@@ -1,6 +1,10 @@
 // @module-tag cpu-bound
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type Container, type Pod, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { encodeText } from '../../../../src/base/index.ts';
+import { type Container, type Pod, resourceRefs, type TrafficGenerator } from '../../../../src/kubernetes/api/index.ts';
+import { createSender } from '../../../../src/lab/controllers/traffic-sender.ts';
+import { createNetwork } from '../../../../src/nodes/network/index.ts';
+import type { Clock } from '../../../../src/platform/index.ts';
 import {
   ingressHost,
   type RequestOptions,
@@ -92,6 +96,51 @@ it.each<[string, number, string | undefined]>([
 ])('a request for the Ingress %s ends with %s, and names the pod behind it', async (url, result, app) => {
   const request = await send({ url, via: ingressHost });
   expect([request.result, request.pod]).toEqual([result, app && uids.get(app)]);
+});
+
+it('a request for a gateway names the pod behind it', async () => {
+  const { client } = lab;
+  const labels = { 'lab.drydock.dev/gateway-api': 'on' };
+  await lab.passUntil(client.resource(resourceRefs.Namespace).patch({ name: 'kube-system' }, { metadata: { labels } }));
+  await lab.advance(5000);
+  const group = 'gateway.networking.k8s.io';
+  const create = (kind: string, resource: string, spec: object) => {
+    const body = { apiVersion: `${group}/v1`, kind, metadata: { name: 'front' }, spec };
+    return lab.passUntil(client.transport.request({ verb: 'create', group, version: 'v1', resource, namespace, body }));
+  };
+  await create('Gateway', 'gateways', {
+    gatewayClassName: 'nginx',
+    listeners: [{ name: 'a', protocol: 'HTTP', port: 8080 }],
+  });
+  const rules = [{ backendRefs: [{ name: 'web', port: 80 }] }];
+  await create('HTTPRoute', 'httproutes', { parentRefs: [{ name: 'front' }], hostnames: ['shop.test'], rules });
+  await lab.advance(20_000);
+  expect(await send({ url: 'http://shop.test', via: 'front-nginx:8080' })).toMatchObject({
+    result: 200,
+    pod: uids.get('web'),
+  });
+});
+
+it('a stall of the lab does not count towards the timeout', async () => {
+  const { clock, tls } = lab.world;
+  const network = createNetwork({ world: lab.world, clusterCidr: '10.244.0.0/16', serviceCidr: '10.96.0.0/12' });
+  const node = network.addNode({ name: 'node-1', internalIp: '172.18.0.2', podCidr: '10.244.0.0/24' });
+  node.host.listen(80, ({ writer }) =>
+    clock.schedule(61_000, () => void writer.write(encodeText('HTTP/1.1 204\r\n\r\n'))),
+  );
+  const stallEndMs = clock.elapsedMs() + 60_000;
+  const schedule: Clock['schedule'] = (ms, run) => clock.schedule(Math.max(ms, stallEndMs - clock.elapsedMs()), run);
+  const machineClock = Object.assign(Object.create(clock) as Clock, { schedule });
+  const generator = { metadata: { name: 'a' }, spec: { namespace, targets: [{ url: 'http://172.18.0.2' }] } };
+  const sender = await createSender(generator as unknown as TrafficGenerator, {
+    network,
+    clock,
+    machineClock,
+    tls,
+    client: () => lab.client,
+  });
+  expect(await lab.passUntil(sender.sendOnce())).toMatchObject([{ result: 204, durationMs: 61_000 }]);
+  network.dispose();
 });
 
 it('a request that a NetworkPolicy drops says so at once, also behind an Ingress', async () => {
