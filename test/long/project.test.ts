@@ -58,7 +58,9 @@ it('ends with a guestbook that passes drydock trial', async () => {
   const { status, stdout, stderr } = spawnSync(process.execPath, command, { cwd: files, env, encoding: 'utf8' });
   expect(status, stdout + stderr).toBe(0);
   const { scenarios } = JSON.parse(stdout) as TrialReport;
-  expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`)).toEqual([]);
+  expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`)).toEqual(
+    expect.arrayContaining(['rollout/api passed', 'rollout/web passed', 'outage/db passed', 'drain passed']),
+  );
 });
 
 /** A new lab and an empty folder for the project. */

@@ -1,7 +1,7 @@
 import { type Message, message, shortText } from '../../../../base/index.ts';
 import type { Pod } from '../../../../kubernetes/api/index.ts';
 import {
-  describeResult,
+  describeRequest,
   ingressHost,
   type RequestOptions,
   type SentRequest,
@@ -107,7 +107,7 @@ function replyOf(request: SentRequest): Reply {
   const { error, ...fields } = parseStrings(body);
   if (result === 200 && 'pod' in fields) return { ...fields, body, problem: undefined };
   if (error) return { body, problem: message('HTTP {0}, {1}', result, shortText(error, errorLengthMax)) };
-  return { body, problem: describeResult(request) };
+  return { body, problem: describeRequest(request) };
 }
 
 /** The string fields of a JSON object. An error page has none. */

@@ -3,7 +3,7 @@ import { type Message, MessageError, message } from '../../../../base/index.ts';
 import { isPodReady, type Pod, resourceRefs, type Service } from '../../../../kubernetes/api/index.ts';
 import { type Client, unlessGone } from '../../../../kubernetes/client/index.ts';
 import { type Clock, pollUntil } from '../../../../platform/index.ts';
-import { describeResult, startTraffic, type Traffic } from '../../../../tools/project/trial/traffic/index.ts';
+import { describeRequest, startTraffic, type Traffic } from '../../../../tools/project/trial/traffic/index.ts';
 
 /** What a load sends. */
 export interface Load {
@@ -69,7 +69,7 @@ export async function startLoad(
       const isSuccess = typeof request.result === 'number' && request.result < 400;
       tally = isSuccess
         ? { ...tally, succeeded: tally.succeeded + 1 }
-        : { ...tally, failed: tally.failed + 1, failure: describeResult(request) };
+        : { ...tally, failed: tally.failed + 1, failure: describeRequest(request) };
       onTally(tally);
     },
   });

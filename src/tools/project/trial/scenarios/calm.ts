@@ -9,7 +9,8 @@ import {
 } from '../../../../kubernetes/api/index.ts';
 import { containerStatusesOf } from '../../run/wait/workload-state.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
-import { describeResult, type Target } from './choose-targets.ts';
+import { describeResult } from '../traffic/index.ts';
+import type { Target } from './choose-targets.ts';
 import type { Trouble } from './scenario.ts';
 import { deleteQuickly, ScenarioRun } from './scenario-run.ts';
 import { type TrialApp, workloadResources } from './trial-app.ts';

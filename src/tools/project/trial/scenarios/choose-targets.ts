@@ -1,8 +1,7 @@
 import { type Message, message, MessageError } from '../../../../base/index.ts';
-import type { RequestRecord } from '../../../../formats/messages/index.ts';
 import { type KubernetesObject, resourceRefs, type Service } from '../../../../kubernetes/api/index.ts';
 import { ignoring } from '../../../../kubernetes/client/index.ts';
-import { type SentRequest, sendRequests } from '../traffic/index.ts';
+import { describeResult, type SentRequest, sendRequests } from '../traffic/index.ts';
 import { type Address, addressOfUrl, findAddresses, type Surroundings, workloadsBehind } from './find-addresses.ts';
 import { openPortsAt } from './pod-history.ts';
 import type { TrialApp } from './trial-app.ts';
@@ -122,12 +121,4 @@ function describeObstacle({ url, via }: Address, { result, isDenied, pod }: Sent
   if (typeof result !== 'number') return message('{0} gives no HTTP response ({1}).', url, describeResult(result));
   const isOfProxy = via !== undefined && pod === undefined;
   return isOfProxy ? message('{0} reaches no pod: the proxy answers with {1}.', url, result) : undefined;
-}
-
-/** What has become of a request, in a few words. */
-export function describeResult(result: RequestRecord['result']): Message | number {
-  if (typeof result === 'number') return result;
-  if (result === 'unknown-host') return message('the name does not resolve');
-  if (result === 'refused') return message('the connection is refused');
-  return result === 'cut' ? message('the connection is cut') : message('it times out');
 }

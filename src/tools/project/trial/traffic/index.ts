@@ -77,16 +77,19 @@ export async function sendRequests(client: Client, { urls, ...spec }: RequestOpt
 }
 
 /** What has become of a request, in a few words without a full stop. */
-export function describeResult({ result, isDenied }: SentRequest): Message {
+export function describeRequest({ result, isDenied }: SentRequest): Message {
   if (isDenied) return message('timed out, because a NetworkPolicy drops it');
   if (result === 404) return message('HTTP 404, there is nothing at this path');
-  if (typeof result === 'number') return message('HTTP {0}', result);
-  return {
-    'unknown-host': message('unknown host'),
-    refused: message('connection refused'),
-    cut: message('connection closed without a whole response'),
-    timeout: message('timed out'),
-  }[result];
+  const words = describeResult(result);
+  return typeof words === 'number' ? message('HTTP {0}', words) : words;
+}
+
+/** A status as it is, or a failure in a few words. */
+export function describeResult(result: SentRequest['result']): Message | number {
+  if (typeof result === 'number') return result;
+  if (result === 'unknown-host') return message('the name does not resolve');
+  if (result === 'refused') return message('the connection is refused');
+  return result === 'cut' ? message('the connection is cut') : message('it times out');
 }
 
 const targetsOf = (urls: RequestOptions['urls']): readonly TrafficTarget[] =>
