@@ -59,7 +59,12 @@ it('ends with a guestbook that passes drydock trial', async () => {
   expect(status, stdout + stderr).toBe(0);
   const { scenarios } = JSON.parse(stdout) as TrialReport;
   expect(scenarios.map(({ id, verdict }) => `${id} ${verdict}`)).toEqual(
-    expect.arrayContaining(['rollout/api passed', 'rollout/web passed', 'outage/db passed', 'drain passed']),
+    expect.arrayContaining([
+      'rollout/default/deployment/api passed',
+      'rollout/default/deployment/web passed',
+      'data/default/deployment/db passed',
+      'drain passed',
+    ]),
   );
 });
 
