@@ -45,7 +45,6 @@ export * from './message.ts';
 export * from './server-text.ts';
 export { lazyLoad } from './lazy-load.ts';
 export * from './line-diff.ts';
-export { mergeEdit } from './merge-edit.ts';
 export * from './loose-json.ts';
 export * from './map-concurrently.ts';
 export * from './owners-check.ts';

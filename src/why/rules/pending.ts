@@ -37,10 +37,10 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
     const holder = placement.id === 'pending-port' ? portHolder(pod, nodes, view) : undefined;
     return { ...about, ...placement, ...(holder && { next: holder }), fixes: [...fixes, ...open] };
   }
-  const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, nodes, view) : undefined;
   // It does not help to tolerate or to open a node that has no room either, or that the pod does not select.
   const matches = requiredNodeAffinity(pod);
   const selected = nodes.filter((node) => matches?.(node) !== false);
+  const tooMuch = said.includes('Insufficient ') ? resourceReason(pod, selected, view) : undefined;
   const taint =
     tooMuch === undefined && said.includes('untolerated taint') ? taintToTolerate(pod, selected) : undefined;
   if (taint !== undefined) {
@@ -71,7 +71,10 @@ export const pendingRule: Rule<'Pod'> = stateRule('Pod', (pod, view) => {
       fixes: changeField(message('Uncordon {0}', ref.name), ref, ['spec', 'unschedulable'], undefined),
     };
   }
-  if (said.includes('node affinity/selector') || (selected.length === 0 && nodes.length > 0)) {
+  if (
+    (tooMuch === undefined && said.includes('node affinity/selector')) ||
+    (selected.length === 0 && nodes.length > 0)
+  ) {
     const unmatched = selectorReason(pod, nodes, source);
     const more = explainUnknownNode(selectedNodeNames(pod.spec), view);
     return { ...about, ...(more && { more }), ...unmatched, fixes: [...unmatched.fixes, ...open] };

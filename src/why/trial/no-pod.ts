@@ -30,7 +30,7 @@ export function explainLackOfPods(workload: Workload, evidence: TrialEvidence): 
   const pinned = explainPinning(workload, view);
   if (pinned !== undefined) return pinned;
   if (count === 1) return explainOneReplica(workload, view, true);
-  const sentence = message('All {0} pods were evicted before a new one was ready.', count);
+  const sentence = message('All pods were evicted before a new one was ready.');
   const [budget] = workload.budgets;
   if (budget === undefined)
     return {
@@ -117,7 +117,7 @@ function explainRollout(workload: Workload, count: number, view: HealthView): Tr
   const sentence =
     count === 1
       ? message('The only pod stopped before a new one was ready.')
-      : message('All {0} pods stopped before a new one was ready.', count);
+      : message('All pods stopped before a new one was ready.');
   // An old and a new pod can't share the data.
   const instead = isDatabase ? undefined : remedy('share-data');
   if (type === 'Recreate')

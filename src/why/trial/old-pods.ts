@@ -15,6 +15,7 @@ import { containerIn, type Workload, type WorkloadContainer } from './workload.t
 
 /** The usual pause. It covers the time in which nodes and proxies learn that a pod is leaving. */
 const pauseSeconds = 5;
+const clockSlackMs = 100;
 const graceField = 'terminationGracePeriodSeconds';
 /** In a hook's command line. Example: `sleep 2 && nginx -s quit` */
 const sleepCommand = /(?<=\bsleep )\d+(?:\.\d+)?(?=s?(?:$|[\s;&]))/;
@@ -44,8 +45,7 @@ export function explainEarlyStops(
   const grace = workload.pod.terminationGracePeriodSeconds ?? defaultGraceSeconds;
   const hook = { object: workload.ref, field: [...container.path, 'lifecycle', 'preStop'] };
 
-  if (container.spec.lifecycle?.preStop && hookMs >= grace * 1000 - 100)
-    return { ...explainLongHook(workload, container, seconds), sentence };
+  if (wasHookCutOff(pod, container.spec, grace)) return { ...explainLongHook(workload, container, seconds), sentence };
   const isKilled = eventAfter(pod, 'killed') !== undefined;
   if (late.length === 0 && isKilled)
     return {
@@ -94,7 +94,7 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
   const kill = eventAfter(pod, 'killed');
   if (kill === undefined) return undefined;
   const container = containerIn(workload, kill.container);
-  const { name, command, args, lifecycle } = container.spec;
+  const { name, command, args } = container.spec;
   const grace = workload.pod.terminationGracePeriodSeconds ?? defaultGraceSeconds;
   const report = [...(view.list('AccessReport') ?? [])].find(({ spec }) =>
     workload.pods.some(({ metadata }) => metadata.uid === spec.pod.uid),
@@ -103,8 +103,7 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
   const words = [...(command ?? image?.imageEntrypoint ?? []), ...(args ?? (command ? [] : (image?.imageCmd ?? [])))];
   const starter = starterIn(words);
   const blamed = { object: workload.ref, field: [...container.path, command || !args ? 'command' : 'args'] };
-  const killedHook = lifecycle?.preStop !== undefined && hookMsOf(pod, name) >= grace * 1000 - 100;
-  if (killedHook && !kill.isSignalIgnored)
+  if (wasHookCutOff(pod, container.spec, grace) && !kill.isSignalIgnored)
     return {
       ...explainLongHook(workload, container, 0),
       sentence: message('The preStop hook uses up the time that the program has to shut down.'),
@@ -240,6 +239,13 @@ function sleepSecondsOf({ lifecycle }: Container): number | undefined {
   const { sleep, exec } = lifecycle?.preStop ?? {};
   const written = sleepCommand.exec(exec?.command?.join(' ') ?? '')?.[0];
   return sleep?.seconds ?? (written === undefined ? undefined : Number(written));
+}
+
+/** True if a preStop hook has run until the end of the grace period. A busy computer can stretch a shorter sleep so far. */
+function wasHookCutOff(pod: PodRecord, container: Container, graceSeconds: number): boolean {
+  if (container.lifecycle?.preStop === undefined || (sleepSecondsOf(container) ?? Infinity) < graceSeconds)
+    return false;
+  return hookMsOf(pod, container.name) >= graceSeconds * 1000 - clockSlackMs;
 }
 
 /** The time from a pod's deletion to a container's signal. */

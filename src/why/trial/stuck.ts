@@ -1,5 +1,5 @@
 // Rollouts and drains that can't end. The pods that block them are still there, so the usual rules see them too.
-import { type Message, message } from '../../base/index.ts';
+import { message } from '../../base/index.ts';
 import { isSameObject } from '../../formats/messages/index.ts';
 import { type Pod, resolveIntOrPercent } from '../../kubernetes/api/index.ts';
 import { withBlamedField } from '../blamed-field.ts';
@@ -69,7 +69,7 @@ function explainBudgets(workload: Workload, { view, targets }: TrialEvidence): T
     more:
       pods === 1
         ? message('With {0} and {1}, the only pod must stay ready.', setting, 'replicas: 1')
-        : message('With {0}, all {1} pods must stay ready.', setting, pods),
+        : message('With {0}, each of the {1} pods must stay ready.', setting, pods),
     blamed: { object: reason.object, field: ['spec', field] },
     remedy: needsReplica ? secondReplica(workload, view, true) : remedy('set-budget', allowOne(budget, pods)),
   };
@@ -94,20 +94,21 @@ function fromReason(reason: Reason, { ref }: Workload, view: HealthView): TrialC
     view,
   );
   const blamed = quota ? { object: quota, field: ['spec', 'hard'] } : blamedFieldOf(opened);
-  const name = blamed?.field.findLast((key) => typeof key === 'string');
-  const field = blamed && typeof name === 'string' && message('See {0}.', shortFieldName(blamed.field));
+  const field = blamed?.field.length
+    ? message('See {0}.', quota ? 'spec.hard' : shortFieldName(blamed.field))
+    : undefined;
   return {
     id,
-    sentence: object.kind === 'Pod' ? message('A new pod could not start: {0}', sentence) : sentence,
-    more: joined(more, field || undefined),
+    sentence:
+      object.kind === 'Pod'
+        ? message('A new pod could not start: {0}', sentence)
+        : message('The API server refused a new pod.'),
+    more: more && field ? message('{0} {1}', more, field) : (more ?? field),
     ...(proof && more === undefined && { proof }),
     blamed: blamed ?? { object: ref, field: [] },
     quoted: object.kind === 'Pod' ? object : undefined,
   };
 }
-
-const joined = (first: Message | undefined, second: Message | undefined): Message | undefined =>
-  first && second ? message('{0} {1}', first, second) : (first ?? second);
 
 /** A Deployment that stops no old pod before a new one is ready. With one replica, it must not. */
 function explainWaitingRollout(obstacle: TrialCause, workload: Workload): TrialCause | undefined {

@@ -10,7 +10,7 @@ const cases = Object.entries(remedyCases).flatMap(([remedy, row]) => row.map((ea
 describe('a scenario passes once its advice is followed', () => {
   it.each(everyNth(6, cases))('$remedy: $name', { timeout: 120_000 }, async (row) => {
     const project = createProject({ 'app.yaml': row.manifest });
-    const { findings, summary } = await project.run(row.scenario, row.workload);
+    const { findings, summary, hasRequests } = await project.run(row.scenario, row.workload);
     const told = findings.map((finding) => project.tell(finding)).join('\n\n');
     expect(
       findings.map(({ cause }) => [cause?.id, cause?.remedy, cause?.place !== undefined, cause?.fix !== undefined]),
@@ -22,6 +22,7 @@ describe('a scenario passes once its advice is followed', () => {
     if (fix !== undefined) project.applyFix(fix);
     else project.write('app.yaml', row.followed ?? '');
     const again = await project.run(row.scenario, row.workload);
+    expect(again.hasRequests).toBe(hasRequests);
     expect(again.verdict, [again.summary, ...again.findings.map((each) => project.tell(each))].join('\n')).toBe(
       'passed',
     );

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { inEnglish, mergeEdit, say, type Translate, unifiedDiff } from '../../../src/base/index.ts';
+import { inEnglish, say, type Translate, unifiedDiff } from '../../../src/base/index.ts';
 import type { Finding, FindingFix, ProjectSource, ScenarioKey } from '../../../src/formats/messages/index.ts';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { renderSource } from '../../../src/tools/project/index.ts';
@@ -46,7 +46,7 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
       name,
       namespace: 'default',
     };
-    const { result, verdicts } = await tryObjects(given, {
+    const { result, verdicts, notes } = await tryObjects(given, {
       request: { scenario: kind === 'drain' ? { kind } : { kind, workload } },
       arrange: (lab) => lab.advance(20_000),
       explainer(lab, sources, created): Explain {
@@ -69,16 +69,33 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
       },
     });
     const [scenario] = result.scenarios;
-    return { verdict: scenario?.verdict, findings: scenario?.findings ?? [], summary: verdicts.join('\n') };
+    const lost = scenario?.record.requests.filter(({ isLost }) => isLost).length;
+    return {
+      verdict: scenario?.verdict,
+      lost,
+      hasRequests: Boolean(scenario?.record.requests.length),
+      findings: scenario?.findings ?? [],
+      summary: [...verdicts, ...notes].join('\n'),
+    };
   }
 
-  /** Makes a fix as the editor does, also in a file that has changed since. */
   function applyFix({ edits }: FindingFix): void {
-    for (const { file, before = '', after } of edits) {
-      const merged = mergeEdit(before, after, readFileSync(file, 'utf8'));
-      expect(merged).toBeDefined();
-      write(file, merged ?? '');
+    for (const { file, before, after } of edits) {
+      expect(readFileSync(file, 'utf8')).toBe(before);
+      write(file, after);
     }
+  }
+
+  /** Repeats a scenario with the first fix of each try, as *Fix and Try Again* does. Resolves with what they have said. */
+  async function fixUntilPassed(...scenario: Parameters<typeof run>): Promise<string> {
+    const told: string[] = [];
+    for (let tried = await run(...scenario); tried.verdict !== 'passed'; tried = await run(...scenario)) {
+      const [finding] = tried.findings;
+      if (finding?.cause?.fix === undefined || told.length === 3) throw new Error([tried.summary, ...told].join('\n'));
+      told.push(tell(finding));
+      applyFix(finding.cause.fix);
+    }
+    return told.join('\n');
   }
 
   /** All of a finding but its measurement, which has the scenario's figures. */
@@ -97,7 +114,7 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
       ]),
     ].join('\n');
   }
-  return { write, run, applyFix, tell };
+  return { write, run, applyFix, fixUntilPassed, tell };
 }
 
 const hasPods = ({ apiVersion }: KubernetesObject): boolean => apiVersion === 'apps/v1';

@@ -92,7 +92,10 @@ export function watchServicePods(
         enqueueOf(pod, Number(hasAddress(pod)) - Number(hasAddress(old)));
       },
       onDelete(pod) {
-        if (isServing(pod)) lingering?.add(pod);
+        // Without a grace period, the deletion is the first that is heard of a pod's end.
+        const { deletionTimestamp: _, ...metadata } = pod.metadata;
+        const last = pod.spec.terminationGracePeriodSeconds === 0 ? { ...pod, metadata } : pod;
+        if (isServing(last)) lingering?.add(last);
         if (hasAddress(pod)) enqueueOf(pod, -1);
       },
     }),

@@ -1,4 +1,4 @@
-import { type Message, message } from '../../../../base/index.ts';
+import { type Message, message, valueAtField } from '../../../../base/index.ts';
 import type { SourcePlace } from '../../../../formats/index.ts';
 import type {
   Finding,
@@ -93,16 +93,20 @@ async function describeCause(
 ): Promise<FindingCause | undefined> {
   if (reason === undefined) return undefined;
   const { id, sentence, more, proof, next } = reason;
-  const advice = [more, next].reduce(joinSentences, undefined) ?? sentence;
   const blamed = manifestFieldOf(reason);
+  // The files may have changed since the run.
+  const found = blamed && (await findField(project, blamed).catch(() => undefined));
+  const unset = found?.isDefault
+    ? message('{0} is not set, so its default counts.', blamed?.field.at(-1) ?? '')
+    : undefined;
+  const advice = [unset, more, next].reduce(joinSentences, undefined) ?? sentence;
   const { makeFix } = await import('./make-fix.ts');
   return {
     id,
     sentence: proof ? message('{0}\n{1}', sentence, describeProof(proof)) : sentence,
     advice,
     remedy: remedy?.id,
-    // The files may have changed since the run.
-    place: blamed && (await findPlace(project, blamed).catch(() => undefined)),
+    place: found?.place,
     lesson: lessonOf(reason),
     fix: remedy?.edit && (await makeFix(project, remedy.edit).catch(() => undefined)),
   };
@@ -111,8 +115,14 @@ async function describeCause(
 const joinSentences = (first: Message | undefined, second: Message | undefined): Message | undefined =>
   first && second ? message('{0} {1}', first, second) : (first ?? second);
 
+interface WrittenField {
+  readonly place: SourcePlace;
+  /** The source lacks it, and Kubernetes has filled it in. */
+  readonly isDefault: boolean;
+}
+
 /** The origin of a field. For an absent one, that of the nearest field around it. */
-async function findPlace(project: TriedProject, { object, field }: ManifestField): Promise<SourcePlace | undefined> {
+async function findField(project: TriedProject, { object, field }: ManifestField): Promise<WrittenField | undefined> {
   const found = await project.trace(object);
   if (found === undefined) return undefined;
   const { traced, written } = found;
@@ -121,11 +131,13 @@ async function findPlace(project: TriedProject, { object, field }: ManifestField
   const existing = existingPart(traced.object, path);
   // In a chart, a block that exists may have all its values in another file.
   const exact = originOfLiveField({ objects: [traced], notes: [] }, { live, path: field });
-  if (exact !== undefined && existing.length === path.length) return exact.places[0];
+  if (exact !== undefined && existing.length === path.length) return { place: exact.places[0], isDefault: false };
 
+  const isDefault = existing.length < path.length && valueAtField(live, field) !== undefined;
   for (let length = existing.length; length >= 0; length--) {
     const origin = traced.originOf(existing.slice(0, length));
-    if (origin !== undefined) return { file: origin.file, line: origin.line, column: origin.column };
+    if (origin !== undefined)
+      return { place: { file: origin.file, line: origin.line, column: origin.column }, isDefault };
   }
   return undefined;
 }

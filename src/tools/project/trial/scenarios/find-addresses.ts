@@ -134,8 +134,9 @@ function addressesOfService(service: Service, around: Surroundings): readonly Ad
   const workloads = workloadsBehind(service, around);
   const pod = workloads[0] && around.pods.get(workloads[0]);
   const isForOnePod = internalTrafficPolicy === 'Local' || singlePodLabels.some((label) => label in selector);
+  const isForPeers = publishNotReadyAddresses && (clusterIP === 'None' || workloads[0]?.kind === 'StatefulSet');
   // Such Services promise no steady answers.
-  if (pod === undefined || publishNotReadyAddresses || isForOnePod) return [];
+  if (pod === undefined || isForPeers || isForOnePod) return [];
 
   const isHeadless = clusterIP === 'None';
   const hasBalancer = ofKind<Service>(around, 'Service').some(
