@@ -158,7 +158,11 @@ it('quotes a crash without its Secret, and leads to the line of the user’s cod
   const { findings } = await project.run('outage');
   expect(idsOf(findings)).toEqual(['crash']);
   expect(JSON.stringify(findings)).not.toContain('hunter22');
-  expect(findings.map((each) => project.tell(each)).join('\n')).toMatchInlineSnapshot(`""`);
+  expect(findings.map((each) => project.tell(each)).join('\n')).toMatchInlineSnapshot(`
+    "crash (debugging/crashes): The program exited when it could not reach store.
+    Its log says: Error: lost redis://app:***@store
+    app.yaml at “- name: shop”: The container shop ended with exit code 1. Its stack leads to src/db.js:12. Catch that error in the program, and let it connect again later."
+  `);
 });
 
 itIfLong('blames the container that has stopped, and not its proxy', async () => {
