@@ -1,13 +1,15 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import { bytesBelow, createSavedProject } from '../tools/project/images/many-saves.ts';
-import { rest, startLab } from './lab.ts';
+import { type LongLab, rest, startLab } from './lab.ts';
 
 const saves = 200;
-/** Fills the histories of rollbacks, and most of those of Events, watches and scheduling decisions. */
+/** Fills the histories of rollbacks, and lets V8 compile most of the code. */
 const warmUpSaves = 100;
 const paddingBytes = 200_000;
 const restSeconds = 30;
+const namespace = '/api/v1/namespaces/default';
 const app = 'FROM node:24\nCOPY --from=check /version /\nCMD ["node", "/version"]';
 
 it(`keeps memory and disk level over ${saves} saves`, async () => {
@@ -20,6 +22,8 @@ it(`keeps memory and disk level over ${saves} saves`, async () => {
       if (version % 10 === 5) await save(version, { paddingBytes, hasMistake: true });
       await save(version, { paddingBytes });
     }
+    await lab.client.text('DELETE', `${namespace}/events`); // they are limited to 2 MiB of JSON, which takes 180 saves
+    await replaceWatchHistory(lab);
     const memory = await rest(lab, `after ${last} saves`, restSeconds);
     const [docker, etcd] = [mebibytes('data', 'docker'), mebibytes('data', 'etcd')];
     const timeline = mebibytes('data', 'etcd', 'past');
@@ -39,8 +43,29 @@ it(`keeps memory and disk level over ${saves} saves`, async () => {
   expect.soft(after.disk.other - warm.disk.other, 'MiB in other folders').toBeLessThan(2);
   // Two logs of 4 MiB, and two snapshots. The timeline keeps the replaced ones, up to a limit of its own.
   expect.soft(after.disk.store, 'MiB of the store').toBeLessThan(16);
-  expect.soft(after.disk.timeline - warm.disk.timeline, 'MiB of the timeline').toBeLessThan(25);
-  // Compiled code, Events, watch histories and the timeline's moments still add up to 10 MiB. Each has a limit.
-  expect.soft(after.heap - warm.heap, 'MiB of heap').toBeLessThan(15);
+  expect.soft(after.disk.timeline - warm.disk.timeline, 'MiB of the timeline').toBeLessThan(4);
+  // Compiled code adds 2 MiB. Moments, scheduling decisions and the Events' correlators add 2, and are not full yet.
+  expect.soft(after.heap - warm.heap, 'MiB of heap').toBeLessThan(5);
   expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.2);
 });
+
+/**
+ * The history for watches swings between 4 and 8 MiB, which would hide a leak or look like one. This writes a Secret
+ * until a compaction has dropped its first version. The history then has only that Secret, and always the same size.
+ */
+async function replaceWatchHistory({ client }: LongLab): Promise<void> {
+  const secrets = `${namespace}/secrets`;
+  const secretOf = (count: number) => ({
+    metadata: { name: 'filler' },
+    stringData: { text: String(count).padEnd(50_000, 'x') },
+  });
+  const { metadata } = (await client.send('POST', secrets, secretOf(0))) as KubernetesObject;
+  const query = `fieldSelector=metadata.name=none&resourceVersionMatch=Exact&resourceVersion=${metadata.resourceVersion}`;
+  const isCompacted = () =>
+    client.text('GET', `${secrets}?${query}`).then(
+      () => false,
+      (error: Error) => error.message.includes(': 410 ') || Promise.reject(error),
+    );
+  for (let count = 1; !(await isCompacted()); count++) await client.text('PUT', `${secrets}/filler`, secretOf(count));
+  await client.text('DELETE', `${secrets}/filler`);
+}

@@ -50,6 +50,17 @@ describe('moments', () => {
     expect((await moments()).map(show)).toEqual(['Start 0 ready', 'Change password 0 ready']);
   });
 
+  it('are at most 2,000, and the latest stay', async () => {
+    const { send, moments } = await bootSimulatedLab({ nodes: 1 });
+    for (let index = 0; index <= 2_000; index++) {
+      const body = { metadata: { name: `map-${index}` } };
+      await send({ verb: 'create', ...deployments, group: '', resource: 'configmaps', body });
+    }
+    const kept = await moments();
+    expect(kept.length).toBeLessThan(2_000);
+    expect(kept.slice(-1).map(show)).toEqual(['Change map-2000 0 ready']);
+  });
+
   it('are known after a restart, as far as the past goes back', async () => {
     const world = createSimulatedWorld(1);
     const first = await bootSimulatedLab({ nodes: 3, momentsDisk: world.disk }, { world });
