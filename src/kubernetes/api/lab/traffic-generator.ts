@@ -60,7 +60,7 @@ export interface SentRequest {
 }
 
 /** The highest rate for one target. */
-const requestsPerSecondMax: number = 200;
+export const requestsPerSecondMax: number = 200;
 const targetsMax = 100;
 
 /** The host and port to which a target's client connects. Undefined unless the target is valid. */
