@@ -126,9 +126,10 @@ export function createManager(name: ManagerName, packages: Packages | undefined)
 
 async function runManager(name: ManagerName, process: Process, packages: Packages | undefined): Promise<number> {
   const { words, options } = parseArguments(process.args.slice(1), name);
+  const major = majorOf(process.variable('NODE_VERSION') ?? '');
+  const version = ownValue(otherVersions, name) ?? npmVersions.find(([from]) => major >= from)?.[1] ?? '';
   if (options.has('version')) {
-    const major = majorOf(process.variable('NODE_VERSION') ?? '');
-    await process.print(`${ownValue(otherVersions, name) ?? npmVersions.find(([from]) => major >= from)?.[1]}\n`);
+    await process.print(`${version}\n`);
     return 0;
   }
   const { workingFolder, system } = process;
@@ -144,6 +145,8 @@ async function runManager(name: ManagerName, process: Process, packages: Package
           ? ['exec', ...words]
           : await translate(call, options, (one) => commandOf(one) !== undefined);
     await checkFlags(call, ownValue(aliases, word) ?? word);
+    const hasBuild = name === 'npm' && Number.parseInt(version, 10) < 7;
+    if (hasBuild && word === 'build' && rest.length === 0) return await buildNothing(call);
     const command = commandOf(word);
     if (command === undefined) return await process.complain(`Unknown command: "${word}"\n\n${usage}`);
     return await command({ ...call, words: rest });
@@ -156,6 +159,13 @@ async function runManager(name: ManagerName, process: Process, packages: Package
 
 function commandOf(word: string) {
   return ownValue(commands, ownValue(aliases, word) ?? word);
+}
+
+/** `npm build` without a folder, which npm 7 has removed. It does not run the script of that name. */
+async function buildNothing(call: NpmCall): Promise<number> {
+  if (!fieldsOf(readJson(call, 'package.json')?.scripts).build) return 0;
+  const warning = 'npm WARN build `npm build` called with no arguments. Did you mean to `npm run-script build`?';
+  return call.process.complain(warning, 0);
 }
 
 /** Like npm, accepts options that it does not know. */

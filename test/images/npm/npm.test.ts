@@ -77,6 +77,16 @@ describe('npm in a container', () => {
     );
   });
 
+  // Recorded from npm 6.14.18 and 10.8.2.
+  it('accepts a bare npm build only up to npm 6, where it runs no script', async () => {
+    const manifest = { scripts: { build: 'echo built' } };
+    expect(await run(withoutNpm, manifest, 'npm build', { image: 'node:14' })).toBe(
+      'npm WARN build `npm build` called with no arguments. Did you mean to `npm run-script build`?\n[0]',
+    );
+    expect(await run(withoutNpm, {}, 'npm build && rm * && npm build', { image: 'node:14' })).toBe('[0]');
+    expect(await run(withoutNpm, manifest, 'npm build')).toMatch(/^Unknown command: "build"\n.*\[1\]$/s);
+  });
+
   it.each([
     ['A=1 node a.js', 0, 'up\nbye\n'],
     [
