@@ -110,6 +110,8 @@ export type RunOutcome =
       readonly object: AppliedObject;
       readonly cause: Message;
       readonly place?: SourcePlace | undefined;
+      /** A workload that a limit of the lab keeps from starting. It is `object`, or one that `object` may need. */
+      readonly limited?: AppliedObject | undefined;
     }
   | { readonly type: 'cancelled' };
 

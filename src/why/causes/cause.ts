@@ -55,6 +55,8 @@ export type CauseClass =
   | 'stop-wait'
   /** That a container is a placeholder. Unlike other notes, every view shows it in place of a healthy state. */
   | 'placeholder'
+  /** That the lab lacks what a real cluster may have. The user has made no mistake. */
+  | 'lab-limit'
   /** That a machine belongs to no cluster yet. */
   | 'not-joined';
 

@@ -169,6 +169,13 @@ function resultOfOutcome(outcome: Exclude<RunOutcome, { readonly type: 'ready' }
     return { ...empty, verdict: outcome.isUntried ? 'untried' : 'failed', problem: { reason: outcome.reason, place } };
 
   const reason = joinLines(message('{0} has not become ready.', titleOfRef(outcome.object)), outcome.cause);
+  if (outcome.limited !== undefined) {
+    const limit = message(
+      'A limit of the lab keeps {0} from starting. That is no weakness of the app.',
+      titleOfRef(outcome.limited),
+    );
+    return { ...empty, verdict: 'untried', problem: { reason, place }, notes: [limit] };
+  }
   const note = message(
     'The trial had a lab of its own, without the objects and images of yours, and that lab is gone. To look into the app, start it with Run.',
   );

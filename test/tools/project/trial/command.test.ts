@@ -1,3 +1,4 @@
+// @module-tag also-long
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -6,6 +7,7 @@ import { encodeStoredAnswers, runAnswersFile } from '../../../../src/formats/mes
 import { trialCommand } from '../../../../src/tools/project/trial/index.ts';
 import { recallAnswers } from '../../../../src/tools/project/trial/recall-answers.ts';
 import { comparablePath } from '../../../../src/tools/project/paths.ts';
+import { itIfLong } from '../../../support/gate-sample.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { chart, configMap, deployment, documents, image, startRunLab } from '../run/run-fixture.ts';
 
@@ -150,6 +152,37 @@ it('does not blame an app that fails to start beside a placeholder', async () =>
     2,
     'The app may need what the lab has only as a placeholder: mongo.',
   ]);
+});
+
+const volumeClaim = (spec: string): string => `apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: { name: data }
+spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } }, ${spec} }
+`;
+const cloudDisk = `apiVersion: v1
+kind: PersistentVolume
+metadata: { name: trial-disk }
+spec: { accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, gcePersistentDisk: { pdName: disk } }
+`;
+
+it('does not blame an app while a limit of the lab keeps a part of it from starting', async () => {
+  const project = createProject('trial-gap', { 'k8s/web.yaml': deployment('web', 'nginx', 'command: [perl]') });
+  const { errors, exitCode } = await trial(project, 'k8s -n trial-gap');
+  expect([exitCode, errors]).toEqual([2, expect.stringContaining('A limit of the lab keeps Deployment web from')]);
+});
+
+itIfLong('does not blame an app for a disk of a cloud', async () => {
+  const mounting = deployment('db', 'nginx', 'volumeMounts: [{ name: data, mountPath: /data }]').replace(
+    '      containers:',
+    '      volumes: [{ name: data, persistentVolumeClaim: { claimName: data } }]\n$&',
+  );
+  const project = createProject('trial-disk', {
+    'k8s/all.yaml': documents(cloudDisk, volumeClaim('storageClassName: "", volumeName: trial-disk'), mounting),
+  });
+  const { errors, exitCode } = await trial(project, 'k8s -n trial-disk');
+  expect(errors).toContain('This cluster has no storage of the kind gcePersistentDisk.');
+  expect(errors).toContain('A limit of the lab keeps Deployment db from starting. That is no weakness of the app.');
+  expect(exitCode).toBe(2);
 });
 
 it('shows the output of a failed build', async () => {

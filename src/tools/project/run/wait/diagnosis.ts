@@ -2,7 +2,14 @@ import { formatDuration } from '../../../../formats/index.ts';
 import { type Message, message } from '../../../../base/index.ts';
 import { isSameObject } from '../../../../formats/messages/index.ts';
 import { type Job, jobCondition, type ObjectRef, refKey, resourceRefs } from '../../../../kubernetes/api/index.ts';
-import { blamedFieldOf, blamesNoField, type Reason, stateOf, withExplainingNotes } from '../../../../why/index.ts';
+import {
+  blamedFieldOf,
+  blamesNoField,
+  causeOf,
+  type Reason,
+  stateOf,
+  withExplainingNotes,
+} from '../../../../why/index.ts';
 import type { Kubectl } from '../../../kubectl/index.ts';
 import {
   createSnapshot,
@@ -40,6 +47,8 @@ export class Diagnosis {
   private readonly told = new Set<string>();
   /** By workload: its last reason. */
   private readonly lastReasons = new Map<string, Reason>();
+  /** A workload whose last reason is a limit of the lab. */
+  private limited: ObjectRef | undefined;
   private troubles = '';
   private pauseMs = pauseMsMin;
   private lookedAtMs: number;
@@ -76,6 +85,9 @@ export class Diagnosis {
     this.firstSeenMs = new Map(reasons.map(keyOfReason).map((key) => [key, this.firstSeenMs.get(key) ?? nowMs]));
     this.lookedAtMs = lab.clock.elapsedMs();
 
+    const blames = open.map((state) => blameOf(state, reasons));
+    this.limited = blames.find(({ reason }) => reason && causeOf(reason).class === 'lab-limit')?.state.ref;
+
     const ofOthers = [...this.progressMs].flatMap(([key, atMs]) =>
       open.some(({ ref }) => refKey(ref) === key) ? [] : atMs,
     );
@@ -93,7 +105,6 @@ export class Diagnosis {
     });
     if (certain !== undefined) await this.endWith(certain);
 
-    const blames = open.map((state) => blameOf(state, reasons));
     const likely = blames.find(({ reason }) => reason !== undefined) ?? blames[0];
     if (passedMs !== undefined && likely !== undefined)
       await this.endWith(likely, message('The wait has ended after {0}.', formatDuration(passedMs)));
@@ -111,7 +122,8 @@ export class Diagnosis {
     // Without its origin, the reason is still true.
     const origin = await finding?.catch(() => undefined);
     const place = origin?.places[0] ?? (item && (await placeOfItem(item, blamed?.field)));
-    throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place });
+    const limited = this.limited && appliedObjectOf(this.limited);
+    throw new RunEnd({ type: 'not-ready', object: appliedObjectOf(ref), cause, place, limited });
   }
 
   /** Ends the run at a field of a workload. */
