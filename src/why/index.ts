@@ -45,6 +45,7 @@ export {
   ingressHostsOf,
   ingressRulesOf,
   neededIngressClass,
+  matchesIngressPath,
   matchIngressRule,
 } from './ingress-rule.ts';
 export type { RequestHop, RequestPath } from './paths/hop.ts';
@@ -64,7 +65,7 @@ export { waitsForImage } from './rules/image.ts';
 export { describeSeconds, describeWeakness, lengthMsOf, outageGapMsMax } from './trial/measurement.ts';
 export { titleOfScenario } from './trial/titles.ts';
 export { databaseOf, serverOf, stopsAsOriginal } from './mistakes/known-images.ts';
-export { crashOf, type FailedLog } from './trial/evidence.ts';
+export { crashOf, eventAfter, type FailedLog, holdsAt } from './trial/evidence.ts';
 export type { ExplainedWeakness } from './trial/explain-weakness.ts';
 export type { AddedObject, RemedyEdit } from './trial/remedies.ts';
 

@@ -73,7 +73,7 @@ export function matchIngressRule(host: string, path: string, view: HealthView): 
   const hostHasPatterns = rules.some(isPattern);
   const rankOf = (rule: IngressRule): number =>
     rule.pathType === 'Exact' && !isPattern(rule) ? Number.MAX_SAFE_INTEGER : rule.path.length;
-  return rules.sort((a, b) => rankOf(b) - rankOf(a)).find((rule) => matches(rule, path, hostHasPatterns));
+  return rules.sort((a, b) => rankOf(b) - rankOf(a)).find((rule) => matchesIngressPath(rule, path, hostHasPatterns));
 }
 
 /** All paths of an Ingress, and its default backend. */
@@ -98,7 +98,8 @@ export const usesPatterns = (ingress: Ingress): boolean =>
 
 const isPattern = ({ ingress, path }: IngressRule): boolean => path !== '' && usesPatterns(ingress);
 
-function matches(rule: IngressRule, path: string, hostHasPatterns: boolean): boolean {
+/** True if a rule takes a request for this path. One pattern among a host's rules changes how all are read. */
+export function matchesIngressPath(rule: IngressRule, path: string, hostHasPatterns: boolean): boolean {
   if (isPattern(rule)) {
     try {
       return compileRegex(`(?i:^${rule.path})`, { sizeMax: patternSizeMax }).test(path);

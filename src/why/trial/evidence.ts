@@ -1,4 +1,11 @@
-import type { AppliedObject, PodEvent, PodRecord, ScenarioRecord, TrialTarget } from '../../formats/messages/index.ts';
+import type {
+  AppliedObject,
+  PodEvent,
+  PodEventType,
+  PodRecord,
+  ScenarioRecord,
+  TrialTarget,
+} from '../../formats/messages/index.ts';
 import type { KubernetesObject } from '../../kubernetes/api/index.ts';
 import type { HealthView } from '../viewed-objects.ts';
 
@@ -31,4 +38,13 @@ export function crashOf({ events }: PodRecord): PodEvent | undefined {
   const ready = events.findIndex(({ type }) => type === 'ready');
   const deleting = events.findIndex(({ type }) => type === 'deleting');
   return events.slice(ready + 1, deleting < 0 ? undefined : deleting).find(({ type }) => type === 'exited');
+}
+
+/** The first event of a type at or after a time. */
+export const eventAfter = ({ events }: PodRecord, type: PodEventType, fromMs = 0): PodEvent | undefined =>
+  events.find((event) => event.type === type && event.atMs >= fromMs);
+
+/** True if `on` has happened until a time, and no `off` since. */
+export function holdsAt({ events }: PodRecord, on: PodEventType, off: readonly PodEventType[], atMs: number): boolean {
+  return events.findLast((event) => event.atMs <= atMs && (event.type === on || off.includes(event.type)))?.type === on;
 }

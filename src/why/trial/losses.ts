@@ -8,6 +8,7 @@ import {
   type RequestRecord,
   type ScenarioRecord,
 } from '../../formats/messages/index.ts';
+import { eventAfter, holdsAt } from './evidence.ts';
 
 /** Why a pod could not answer. */
 export type GapType =
@@ -53,15 +54,6 @@ export function findGaps(record: ScenarioRecord, workload: AppliedObject, reques
   const routed = pods.filter((pod) => holdsAt(pod, 'routed', ['unrouted'], request.atMs));
   const found = routed.map((pod) => gapsOfPod(record, pod, request)).find(({ length }) => length > 0);
   return found ?? lackOfPods(record, workload, request);
-}
-
-/** The first event of a type at or after a time. */
-export const eventAfter = ({ events }: PodRecord, type: PodEventType, fromMs = 0): PodEvent | undefined =>
-  events.find((event) => event.type === type && event.atMs >= fromMs);
-
-/** True if `on` has happened until a time, and no `off` since. */
-export function holdsAt({ events }: PodRecord, on: PodEventType, off: readonly PodEventType[], atMs: number): boolean {
-  return events.findLast((event) => event.atMs <= atMs && (event.type === on || off.includes(event.type)))?.type === on;
 }
 
 function gapsOfPod(record: ScenarioRecord, pod: PodRecord, request: RequestRecord): readonly Loss[] {

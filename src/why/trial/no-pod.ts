@@ -10,8 +10,7 @@ import {
 } from '../../kubernetes/api/index.ts';
 import type { ManifestField } from '../reason.ts';
 import { type HealthView, refOf } from '../viewed-objects.ts';
-import { disturbedIn, type TrialEvidence } from './evidence.ts';
-import { holdsAt } from './losses.ts';
+import { disturbedIn, holdsAt, type TrialEvidence } from './evidence.ts';
 import { type AddedObject, type BudgetChange, type Remedy, remedy } from './remedies.ts';
 import type { TrialCause } from './trial-cause.ts';
 import { strategyOf, type Workload } from './workload.ts';

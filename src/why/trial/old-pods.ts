@@ -5,8 +5,8 @@ import { type Container, defaultGraceSeconds } from '../../kubernetes/api/index.
 import { isShell, usesShell } from '../mistakes/known-images.ts';
 import { baseName } from '../mistakes/mounted-files.ts';
 import type { FieldChange } from '../reason.ts';
-import type { TrialEvidence } from './evidence.ts';
-import { eventAfter, type Loss } from './losses.ts';
+import { eventAfter, type TrialEvidence } from './evidence.ts';
+import type { Loss } from './losses.ts';
 import { describeSeconds } from './measurement.ts';
 import { explainPublishing } from './new-pods.ts';
 import { type Remedy, remedy } from './remedies.ts';

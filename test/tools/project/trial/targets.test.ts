@@ -89,16 +89,38 @@ it('goes through the ingress controller, with TLS where a host has it', async ()
   expect(notes).toEqual(['http://other.example.com/ reaches no pod: the proxy answers with N. It is left out.']);
 });
 
+it('asks for the plain start of a regular expression only if that matches it', async () => {
+  const backend = { service: { name: 'shop', port: { number: 80 } } };
+  const paths = ['/api(/|$)(.*)', '/items/[0-9]+'].map((path) => ({
+    path,
+    pathType: 'ImplementationSpecific',
+    backend,
+  }));
+  const annotations = { 'nginx.ingress.kubernetes.io/use-regex': 'true' };
+  const objects = [
+    ...app('shop'),
+    ingress('rest', { rules: [rule('shop.localhost', '/')] }),
+    {
+      ...ingress('shop', { rules: [{ host: 'shop.localhost', http: { paths } }] }),
+      metadata: { namespace: 'default', name: 'shop', annotations },
+    },
+  ];
+  const { urls } = await tryObjects(objects, { request });
+  expect(urls).toEqual(['http://shop.localhost/', 'http://shop.localhost/api', 'http://shop.default/']);
+});
+
 it('goes through the gateway of an HTTPRoute', async () => {
   const version = 'gateway.networking.k8s.io/v1';
   const listeners = [{ name: 'http', port: 8000, protocol: 'HTTP' }];
   const rules = [
     { matches: [{ path: { type: 'PathPrefix', value: '/cart' } }], backendRefs: [{ name: 'shop', port: 80 }] },
   ];
-  const { urls, verdicts } = await tryObjects(
+  const pattern = { ...rules[0], matches: [{ path: { type: 'RegularExpression', value: '^/items/[0-9]+' } }] };
+  const { urls, verdicts, notes } = await tryObjects(
     [
       ...app('shop'),
       object(version, 'Gateway', 'edge', { spec: { gatewayClassName: 'nginx', listeners } }),
+      object(version, 'HTTPRoute', 'items', { spec: { parentRefs: [{ name: 'edge' }], rules: [pattern] } }),
       object(version, 'HTTPRoute', 'shop', {
         spec: { parentRefs: [{ name: 'edge' }], hostnames: ['shop.example.com'], rules },
       }),
@@ -112,6 +134,7 @@ it('goes through the gateway of an HTTPRoute', async () => {
     },
   );
   expect(urls).toEqual(['http://shop.example.com:8000/cart', 'http://shop.default/']);
+  expect(notes).toEqual([]);
   expect(verdicts).toEqual(['Rollout of shop: passed', 'Drain of the nodes: passed']);
 });
 

@@ -1,6 +1,5 @@
 import type { AppAddress } from '../../../../formats/messages/index.ts';
 import {
-  type Gateway,
   gatewayResources,
   type HttpRoute,
   type Ingress,
@@ -14,6 +13,7 @@ import type { RunPlan } from '../plan/plan-run.ts';
 import type { RunItem } from '../plan/run-items.ts';
 import { appliedObjectOf, type Run } from '../run.ts';
 import { AppWatch } from './app-watch.ts';
+import { parentsOf } from './route-parents.ts';
 
 /** A new Ingress, route or load balancer gets its address a moment after its pods are ready. */
 const addressMsMax = 10_000;
@@ -67,20 +67,19 @@ function placesOf({ ref }: RunItem, watch: AppWatch): readonly string[] | undefi
   return live !== undefined && isServed ? outsideAddresses(live, ref.kind) : undefined;
 }
 
-/** The lab serves each Gateway with a Service of its own. */
-function placesOfRoute({ metadata, spec }: HttpRoute, watch: AppWatch): readonly string[] | undefined {
+function placesOfRoute(route: HttpRoute, watch: AppWatch): readonly string[] | undefined {
+  const { spec } = route;
   const path = spec?.rules?.[0]?.matches?.[0]?.path;
   const start = path?.type === 'RegularExpression' ? '' : (path?.value ?? '');
   const places: string[] = [];
-  for (const { name, namespace = metadata.namespace, sectionName, port } of spec?.parentRefs ?? []) {
-    const gateway: Gateway | undefined = named(watch.list(gatewayResources.gateways, namespace), name);
-    const service = watch
-      .list(resourceRefs.Service, namespace)
-      .find((each) => each.metadata.ownerReferences?.some(({ uid }) => uid === gateway?.metadata.uid));
+  const parents = parentsOf(route, (namespace) => ({
+    gateways: watch.list(gatewayResources.gateways, namespace),
+    services: watch.list(resourceRefs.Service, namespace),
+  }));
+  for (const { service, listeners } of parents) {
     if (!service?.status?.loadBalancer?.ingress?.length) return undefined;
 
-    for (const listener of gateway?.spec?.listeners ?? []) {
-      if ((sectionName ?? listener.name) !== listener.name || (port ?? listener.port) !== listener.port) continue;
+    for (const listener of listeners) {
       const ports = (service.spec.ports ?? []).filter((each) => each.port === listener.port);
       const [, open] =
         outsideAddresses({ ...service, spec: { ...service.spec, ports } } as Service, 'Service')[0]?.split(

@@ -10,7 +10,8 @@ import {
   type ServicePort,
   selectorOfMap,
 } from '../../../../kubernetes/api/index.ts';
-import { ingressRulesOf, mayServePages, portNumberIn } from '../../../../why/index.ts';
+import { ingressRulesOf, matchesIngressPath, mayServePages, portNumberIn } from '../../../../why/index.ts';
+import { parentsOf } from '../../run/wait/route-parents.ts';
 import { ingressHost } from '../traffic/index.ts';
 import { lastingContainersOf } from './trial-app.ts';
 
@@ -20,6 +21,8 @@ export interface Address extends TrialTarget {
   readonly via?: string | undefined;
   /** Such a Service may exist only to give the pods of a StatefulSet their names. */
   readonly isHeadless?: boolean;
+  /** The URL is only the plain start of its rule's pattern. A request for it would go elsewhere. */
+  readonly isPartial?: boolean;
   /** The path of a probe, should the URL's own get no response. */
   readonly otherPath?: string | undefined;
 }
@@ -40,19 +43,22 @@ const anyLabel = 'trial';
 
 /** The paths of the Ingresses and HTTPRoutes, and the ports of the Services, as far as they lead to the project's pods. */
 export function findAddresses(around: Surroundings): readonly Address[] {
-  const all = [
+  const all = listAddresses(around).filter(({ isPartial }) => !isPartial);
+  return all.filter(({ url }, at) => all.findIndex((other) => other.url === url) === at);
+}
+
+const listAddresses = (around: Surroundings): readonly Address[] =>
+  [
     ...ofKind<Ingress>(around, 'Ingress').flatMap((ingress) => addressesOfIngress(ingress, around)),
     ...ofKind<HttpRoute>(around, 'HTTPRoute').flatMap((route) => addressesOfRoute(route, around)),
     ...ofKind<Service>(around, 'Service').flatMap((service) => addressesOfService(service, around)),
   ].filter(({ workloads }) => workloads.length > 0);
-  return all.filter(({ url }, at) => all.findIndex((other) => other.url === url) === at);
-}
 
 /** Finds the way to a URL of the user. It may name an Ingress's host, a node port, or a Service without its namespace. */
 export function addressOfUrl(given: string, around: Surroundings): Address {
   const url = new URL(given);
   const { hostname, pathname, port, protocol } = url;
-  const routes = findAddresses(around)
+  const routes = listAddresses(around)
     .filter(({ via, url: own }) => via !== undefined && new URL(own).hostname === hostname)
     .sort((one, other) => other.url.length - one.url.length);
   const route = routes.find((each) => pathname.startsWith(new URL(each.url).pathname)) ?? routes[0];
@@ -83,30 +89,30 @@ export function workloadsBehind(service: Service | undefined, { pods }: Surround
 
 function addressesOfIngress(ingress: Ingress, around: Surroundings): readonly Address[] {
   const tlsHosts = (ingress.spec?.tls ?? []).flatMap(({ hosts = [] }) => hosts);
-  return ingressRulesOf(ingress).map(({ host, path, backend }) => {
+  return ingressRulesOf(ingress).map((rule) => {
+    const { host, path, backend } = rule;
     // The controller itself would answer HTTP, with a redirect.
     const hasTls = tlsHosts.some((each) => each === host || each === host.replace(/^[^.]*/, '*'));
     const service = findService(around, ingress.metadata.namespace, backend.service?.name);
     // Of a regular expression, only its plain start is a path.
     const start = /^\/[\w/~-]*(?:\.\w[\w/~-]*)*/.exec(path)?.[0] ?? '/';
     const url = `${hasTls ? 'https' : 'http'}://${host.replace('*', anyLabel) || 'localhost'}${start}`;
-    return { url, via: ingressHost, object: appliedNameOf(ingress), workloads: workloadsBehind(service, around) };
+    const isPartial = !matchesIngressPath(rule, start, false);
+    return {
+      url,
+      via: ingressHost,
+      object: appliedNameOf(ingress),
+      workloads: workloadsBehind(service, around),
+      isPartial,
+    };
   });
 }
 
 function addressesOfRoute(route: HttpRoute, around: Surroundings): readonly Address[] {
   const { namespace } = route.metadata;
-  const { parentRefs = [], hostnames = [], rules = [] } = route.spec ?? {};
-  const entrances = parentRefs.flatMap(({ name, namespace: place = namespace, sectionName, port }) => {
-    const gateway = ofKind<Gateway>(around, 'Gateway').find(
-      ({ metadata }) => metadata.name === name && metadata.namespace === place,
-    );
-    const service = around.services.find(({ metadata }) =>
-      metadata.ownerReferences?.some(({ uid }) => uid === gateway?.metadata.uid),
-    );
-    const listener = gateway?.spec?.listeners?.find(
-      (each) => (sectionName ?? each.name) === each.name && (port ?? each.port) === each.port,
-    );
+  const { hostnames = [], rules = [] } = route.spec ?? {};
+  const parents = parentsOf(route, () => ({ gateways: ofKind<Gateway>(around, 'Gateway'), services: around.services }));
+  const entrances = parents.flatMap(({ service, listeners: [listener] }) => {
     if (service === undefined || listener === undefined) return [];
     const host = (hostnames[0] ?? listener.hostname ?? 'localhost').replace('*', anyLabel);
     const origin = `${listener.protocol === 'HTTPS' ? 'https' : 'http'}://${host}:${listener.port}`;
@@ -119,6 +125,7 @@ function addressesOfRoute(route: HttpRoute, around: Surroundings): readonly Addr
       const workloads = [...new Set(services.flatMap((service) => workloadsBehind(service, around)))];
       return matches
         .filter(({ method = 'GET', headers, queryParams }) => method === 'GET' && !headers && !queryParams)
+        .filter(({ path }) => path?.type !== 'RegularExpression') // the lab serves none
         .map(({ path }) => ({
           url: new URL(path?.value ?? '/', origin).href,
           via,

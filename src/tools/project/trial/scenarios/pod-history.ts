@@ -1,20 +1,18 @@
 /** Reads the record of a pod. Pure. */
 import type { PodEventType, PodRecord } from '../../../../formats/messages/index.ts';
+import { eventAfter, holdsAt } from '../../../../why/index.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
 /** When one of these events came first. Infinity if none has. */
-export const timeOf = ({ events }: PodRecord, ...types: readonly PodEventType[]): number =>
-  events.find(({ type }) => types.includes(type))?.atMs ?? never;
+export const timeOf = (pod: PodRecord, ...types: readonly PodEventType[]): number =>
+  Math.min(...types.map((type) => eventAfter(pod, type)?.atMs ?? never));
 
 /** True if one of these events is in the record. */
 export const hasHad = (pod: PodRecord, ...types: readonly PodEventType[]): boolean => timeOf(pod, ...types) < never;
 
-const holdsAt = ({ events }: PodRecord, begin: PodEventType, end: PodEventType, timeMs: number): boolean =>
-  events.findLast(({ type, atMs }) => atMs <= timeMs && (type === begin || type === end))?.type === begin;
-
 /** By default at the end of the record. */
-export const isRoutedAt = (pod: PodRecord, timeMs = never): boolean => holdsAt(pod, 'routed', 'unrouted', timeMs);
+export const isRoutedAt = (pod: PodRecord, timeMs = never): boolean => holdsAt(pod, 'routed', ['unrouted'], timeMs);
 
 /** The open ports to which a Service leads, by default at the end of the record. */
 export function openPortsAt({ events }: PodRecord, timeMs = never): readonly number[] {
@@ -34,4 +32,4 @@ export function isListeningAt(pod: PodRecord, timeMs: number): boolean {
 
 /** True if a pod is ready, listens, and has not been asked to stop. */
 export const isAvailableAt = (pod: PodRecord, timeMs: number): boolean =>
-  timeOf(pod, 'deleting') > timeMs && holdsAt(pod, 'ready', 'unready', timeMs) && isListeningAt(pod, timeMs);
+  timeOf(pod, 'deleting') > timeMs && holdsAt(pod, 'ready', ['unready'], timeMs) && isListeningAt(pod, timeMs);
