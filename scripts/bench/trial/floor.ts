@@ -1,5 +1,5 @@
 import { trialEndpointDelayMs } from '../../../src/base/index.ts';
-import { awayMs } from '../../../src/tools/project/trial/backing/outage.ts';
+import { awayMs } from '../../../src/tools/project/trial/backing/callers.ts';
 import { calmMs } from '../../../src/tools/project/trial/scenarios/calm.ts';
 
 /** What a workload's manifest and program declare. */

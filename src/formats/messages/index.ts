@@ -14,4 +14,4 @@ export * from './project-source.ts';
 export type * from './run.ts';
 export * from './run-answers.ts';
 export type * from './trial.ts';
-export type * from './trial-record.ts';
+export * from './trial-record.ts';

@@ -1,6 +1,6 @@
 // What a trial measures. All times are milliseconds since the start of their scenario.
 import type { Message } from '../../base/index.ts';
-import type { AppliedObject } from './applied-sources.ts';
+import { type AppliedObject, isSameObject } from './applied-sources.ts';
 
 /** Names a scenario. It stays the same from one trial of a project to the next. */
 export type ScenarioKey =
@@ -8,6 +8,10 @@ export type ScenarioKey =
   | { readonly kind: 'rollout' | 'outage' | 'data'; readonly workload: AppliedObject }
   /** Each node of the project's pods in turn. */
   | { readonly kind: 'drain' };
+
+/** True if two keys name one scenario. */
+export const isSameScenario = (a: ScenarioKey, b: ScenarioKey): boolean =>
+  a.kind === b.kind && (a.kind === 'drain' || b.kind === 'drain' || isSameObject(a.workload, b.workload));
 
 /** Where a trial sends requests. */
 export interface TrialTarget {

@@ -41,6 +41,8 @@ export interface TrialResult {
   /** Set if that problem is the number of workloads. */
   readonly tooMany?: TooManyWorkloads | undefined;
   readonly targets: readonly TrialTarget[];
+  /** All of the project's, also those that were not chosen. Absent if it has not started. */
+  readonly workloads?: readonly AppliedObject[] | undefined;
   readonly scenarios: readonly ScenarioResult[];
   /** What is simulated, what was not tried, and at the end the Pod Security level. */
   readonly notes: readonly Message[];

@@ -10,6 +10,11 @@ import {
 /** A trial disturbs one workload after the other, so each one makes it longer. */
 export const workloadsMax: number = 20;
 
+/** What a trial is to disturb, and where it sends requests. What is absent is not limited. */
+export interface TrialScope extends Pick<TrialRequest, 'urls' | 'scenario'> {
+  readonly workloads?: readonly AppliedObject[] | undefined;
+}
+
 /** Has the names among which the user can choose. */
 export class TooManyWorkloadsError extends MessageError {
   readonly tooMany: TooManyWorkloads;
@@ -45,7 +50,7 @@ export function checkRequest({ urls = [], scenarioName }: TrialRequest): void {
  * Resolves the names of a request among the project's objects. Throws a MessageError for an unknown name, and if the
  * trial would disturb too many workloads.
  */
-export function narrowRequest(request: TrialRequest, objects: readonly AppliedObject[]): TrialRequest {
+export function narrowRequest(request: TrialRequest, objects: readonly AppliedObject[]): TrialScope {
   const all = objects
     .filter(({ kind }) => shortKinds.has(kind))
     .filter((each, at, list) => list.findIndex((other) => isSameObject(other, each)) === at);
@@ -53,7 +58,7 @@ export function narrowRequest(request: TrialRequest, objects: readonly AppliedOb
   const scenario = request.scenarioName === undefined ? request.scenario : findScenario(all, request.scenarioName);
 
   const count = new Set(named ?? all).size;
-  if (count > workloadsMax && scenario === undefined)
+  if (count > workloadsMax && (scenario === undefined || scenario.kind === 'drain'))
     throw new TooManyWorkloadsError(
       all.map((each) => nameOfWorkload(each, all)),
       message(
@@ -64,7 +69,7 @@ export function narrowRequest(request: TrialRequest, objects: readonly AppliedOb
         listNames(all),
       ),
     );
-  return { ...request, scenario, workloads: named?.map((each) => nameOfWorkload(each, [])) };
+  return { urls: request.urls, scenario, workloads: named };
 }
 
 /** The name for `--scenario`. It is short if that is clear among `workloads`, and without them it is the whole one. */

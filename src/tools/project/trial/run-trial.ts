@@ -21,7 +21,7 @@ import { checkKinds } from './check-kinds.ts';
 import { createExplainer } from './findings/explainer.ts';
 import { doubtPass, excuseStart, findStandIns, type StandIns } from './lab/stand-ins.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
-import { checkRequest, narrowRequest, TooManyWorkloadsError } from './narrow-request.ts';
+import { checkRequest, narrowRequest, TooManyWorkloadsError, type TrialScope } from './narrow-request.ts';
 import { recallAnswers } from './recall-answers.ts';
 import { runScenarios } from './scenarios/run-scenarios.ts';
 
@@ -87,7 +87,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
   const { onEvent, signal } = options;
   const disposables = new DisposableStore();
   const runHost = disposables.add(createRunHost(lab.machine));
-  let request = given;
+  let request: TrialScope = {};
   let tooMany: TrialResult['tooMany'];
   let objects: readonly WrittenObject[] = [];
   let standIns: StandIns = { all: [], unknown: [] };
@@ -128,7 +128,7 @@ async function tryInLab(host: TrialHost, lab: TrialLab, given: TrialRequest, opt
 async function disturb(
   runHost: RunHost,
   written: readonly WrittenObject[],
-  request: TrialRequest,
+  request: TrialScope,
   { onEvent, signal }: Options,
 ): Promise<TrialResult> {
   const { client, clock, kubectl } = openSession(await runHost.connect(), () => undefined);

@@ -41,16 +41,19 @@ function store({ kind = 'Deployment', spec, volume, mount, container }: Store = 
 }
 
 /** One pod that runs a script with redis-cli. */
-function caller(script: string, container: object = {}): object {
+function caller(script: string, container: object = {}, name = 'api'): object {
   const command = ['sh', '-c', `trap exit TERM; until redis-cli -h db ping; do sleep 1; done; ${script}`];
   const main = { image: 'redis:7', command, readinessProbe: undefined, lifecycle: undefined, ...container };
-  return workload('api', { spec: { replicas: 1 }, container: main });
+  return workload(name, { spec: { replicas: 1 }, container: main });
 }
 
 const ping = ['redis-cli', '-h', 'db', 'ping'];
 const patient = 'while true; do redis-cli -h db ping; sleep 1; done';
 const crashing = 'while redis-cli -h db ping; do sleep 1; done; exit 1';
+const givingUp = 'touch /tmp/ok; while redis-cli -h db ping; do sleep 1; done; rm /tmp/ok; sleep 9999';
 const readsFile = { readinessProbe: { exec: { command: ['cat', '/tmp/ok'] }, periodSeconds: 1 } };
+const hasKey = { exec: { command: ['sh', '-c', 'redis-cli -h db get schema | grep 1'] }, periodSeconds: 1 };
+const creating = caller(`redis-cli -h db set schema 1; ${patient}`, { readinessProbe: hasKey });
 const keptStore = store({ volume: onClaim });
 const noOutage = expect.stringContaining('has no scenario outage/db');
 
@@ -95,11 +98,7 @@ describe('an outage', () => {
       ),
       'passed',
     ],
-    [
-      'gives up',
-      caller('touch /tmp/ok; while redis-cli -h db ping; do sleep 1; done; rm /tmp/ok; sleep 9999', readsFile),
-      'failed no-recovery of api',
-    ],
+    ['gives up', caller(givingUp, readsFile), 'failed no-recovery of api'],
     [
       'has a late liveness probe with defaults',
       caller(patient, liveness({ initialDelaySeconds: 50 })),
@@ -109,6 +108,14 @@ describe('an outage', () => {
     ['never calls', workload('api'), 'not-tried'],
   ])('with a program that %s', async (_, api, verdict) => {
     expect((await tryAll([...keptStore, api], 'outage')).verdicts).toEqual([`Outage of db: ${verdict}`]);
+  });
+
+  it('waits for the other callers when a patient probe has restarted one', async () => {
+    const livenessProbe = { ...readsFile.readinessProbe, failureThreshold: 30 };
+    const restarted = caller(givingUp, { ...readsFile, livenessProbe }, 'worker');
+    const { verdicts, notes } = await tryAll([...keptStore, restarted, caller(givingUp, readsFile)], 'outage');
+    expect(verdicts).toEqual(['Outage of db: failed no-recovery of api']);
+    expect(notes).toContain('A probe restarted worker, but only after more than N s.');
   });
 
   it('lasts in spite of an autoscaler and a budget, and leaves the workload and its claim as they were', async () => {
@@ -180,7 +187,6 @@ it('reports a caller that crashes once', async () => {
 });
 
 it('does not blame an app whose data are gone', async () => {
-  const hasKey = { exec: { command: ['sh', '-c', 'redis-cli -h db get schema | grep 1'] }, periodSeconds: 1 };
   const migrate = { name: 'main', image: 'redis:7', command: ['sh', '-c', 'sleep 5; redis-cli -h db set schema 1'] };
   const template = { spec: { restartPolicy: 'OnFailure', containers: [migrate] } };
   const job = object('batch/v1', 'Job', 'migrate', { spec: { template } });
@@ -193,7 +199,6 @@ it('does not blame an app whose data are gone', async () => {
       "The app no longer works, since db has lost its data. Fix that first: the remaining scenarios were not tried.",
     ]
   `);
-  const creating = caller(`redis-cli -h db set schema 1; ${patient}`, { readinessProbe: hasKey });
   expect((await tryAll([...store(), creating])).verdicts).toMatchInlineSnapshot(`
     [
       "Rollout of api: passed",
@@ -203,6 +208,29 @@ it('does not blame an app whose data are gone', async () => {
       "Drain of the nodes: passed",
     ]
   `);
+});
+
+describe('a scenario alone', () => {
+  it('does not blame an app for the data that an outage has lost', async () => {
+    expect((await tryAll([...store(), creating], 'outage')).verdicts).toEqual(['Outage of db: not-tried']);
+  });
+
+  it.each([
+    ['it would lose its data again', [...store(), creating]],
+    ['its callers would fail as in its outage', [...keptStore, caller(crashing)]],
+  ])('spares a database as the whole trial does, because %s', async (reason, objects) => {
+    const told = new Set<string>();
+    const { verdicts, notes } = await tryObjects(objects, {
+      request: { scenario: { kind: 'drain' } },
+      arrange: (lab) => lab.advance(15_000),
+      onEvent(event) {
+        if (event.type === 'progress') told.add(event.record.key.kind);
+        if (event.type === 'scenario') told.add(event.result.record.key.kind);
+      },
+    });
+    expect([verdicts, ...told]).toEqual([['Drain of the nodes: passed'], 'drain']);
+    expect(notes).toContain(`db was not moved, because ${reason}.`);
+  });
 });
 
 it('tries neither the data nor the outage of a placeholder', async () => {
@@ -241,6 +269,9 @@ it("names the pods' level of Pod Security, and what keeps them from the next", a
   const strict = store({ kind: 'StatefulSet', spec, mount: {}, container: { securityContext } });
   const template = { spec: { hostPID: true, containers: [{ name: 'main', image: 'busybox' }] } };
   const cronJob = object('batch/v1', 'CronJob', 'backup', { spec: { jobTemplate: { spec: { template } } } });
+  const custom = object('example.com/v1', 'Runner', 'ci', { spec: { template: { spec: { containers: [{}] } } } });
+  expect(await judge(...strict, custom)).toBe(await judge(...strict));
+  expect(await judge(workload('web', { container: { name: '' } }))).toMatch(/^Pod Security: the level is unknown/);
   expect([
     await judge(...strict),
     await judge(...strict, workload('web')),

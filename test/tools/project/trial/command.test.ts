@@ -98,6 +98,7 @@ it('refuses too many workloads and unknown names before a build', async () => {
   expect(errors).toBe(`Starting a temporary lab
 error: A trial disturbs at most 20 workloads, and this one has 21. Choose some with drydock trial --workload NAME,NAME: ${names.join(', ')}, w20
 `);
+  expect((await trial(project, 'k8s extra --scenario drain', { interruptAt: 'Building' })).errors).toBe(errors);
   expect((await trial(project, 'k8s extra --workload deploy/w1,sts/w2')).errors).toContain('has no workload sts/w2');
 });
 

@@ -111,7 +111,7 @@ it('leaves bare pods, and workloads that were not chosen', async () => {
   );
 
   const { verdicts } = await tryObjects([...app('shop'), ...app('web', { container: slow, spec: { replicas: 1 } })], {
-    request: { workloads: ['Deployment/shop'] },
+    request: { workloads: [{ kind: 'Deployment', namespace: 'default', name: 'shop' }] },
   });
   expect(verdicts).toEqual(['Rollout of shop: passed', ...passed]);
 });

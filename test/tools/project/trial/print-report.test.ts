@@ -48,6 +48,7 @@ const rollout = scenarioOf({ kind: 'rollout', workload: cart }, 'failed', true, 
 const result: TrialResult = {
   verdict: 'failed',
   targets: [{ url: 'http://cart.default/', workloads: [cart] }],
+  workloads: [cart, long],
   scenarios: [
     rollout,
     scenarioOf({ kind: 'drain' }, 'failed', true, false),
@@ -90,7 +91,6 @@ it('prints a table, each advice once, and the notes', async () => {
              b: 1
           +  probe: {}
         It changes prod too.
-        Lesson: probes/readiness
       To try only this again, add: --scenario rollout/cart
 
     Drain of the nodes
@@ -112,6 +112,13 @@ it('prints a table, each advice once, and the notes', async () => {
 it('keeps a sentence on one line in a log', async () => {
   expect(await printed((machine) => printReport(machine, result), false)).toContain(
     '    New pods got requests before they listened, because nothing told the Service to wait for them.\n',
+  );
+});
+
+it('names a scenario in full if a workload that was not chosen has the same name', async () => {
+  const workloads = [cart, { ...cart, namespace: 'staging' }];
+  expect(await printed((machine) => printReport(machine, { ...result, workloads }), false)).toContain(
+    '--scenario rollout/default/deployment/cart\n',
   );
 });
 

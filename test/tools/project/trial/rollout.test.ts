@@ -1,6 +1,7 @@
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { judgeKills } from '../../../../src/tools/project/trial/scenarios/judge-kills.ts';
 import { after, app, budget, object, service, tryObjects, workload } from './scenario-fixture.ts';
 
 const shop = { kind: 'Deployment', namespace: 'default', name: 'shop' };
@@ -130,6 +131,30 @@ it('drops a loss that does not recur', async () => {
   expect(notes).toEqual([
     'The rollout of shop lost N of N requests in N s. That did not recur in a repetition, so it does not count.',
   ]);
+});
+
+it('keeps a certain weakness if the app does not come to rest again, and repeats no doubt beside it', async () => {
+  let isBroken = false;
+  const { result, verdicts, notes } = await tryObjects([...app('shop'), workload('worker', { container: sleeper })], {
+    request: { scenario: { kind: 'rollout', workload: { ...shop, name: 'worker' } } },
+    onEvent(event, { client }) {
+      if (event.type !== 'progress' || event.record.durationMs < 500 || isBroken) return;
+      isBroken = true;
+      void client.resource(resourceRefs.Service).patch(shop, { spec: { ports: [{ port: 80, targetPort: 81 }] } });
+    },
+  });
+  expect([result.verdict, ...verdicts]).toEqual(['failed', 'Rollout of worker: failed killed of worker']);
+  expect(notes.at(-1)).toMatch(/shop .* A busy computer could have caused that/);
+});
+
+it('tells the grace period of a pod that a busy computer has killed late', () => {
+  const events = [
+    { type: 'deleting', atMs: 1000 },
+    { type: 'signalled', atMs: 1000, container: 'main' },
+    { type: 'killed', atMs: 43_000, container: 'main' },
+  ] as const;
+  const { weaknesses } = judgeKills(shop, [{ uid: 'a', name: 'shop-a', workload: shop, events }], [], 30_000);
+  expect(weaknesses).toMatchObject([{ type: 'killed', afterMs: 30_000 }]);
 });
 
 it('blames nobody for how a placeholder or a stand-in stops', async () => {

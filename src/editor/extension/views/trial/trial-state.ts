@@ -1,7 +1,7 @@
 /** What a window knows of its trial. Each function returns a new state, and keeps the scenarios that have not changed. */
 import type { Message } from '../../../../base/index.ts';
 import {
-  isSameObject,
+  isSameScenario,
   type ScenarioKey,
   type ScenarioRecord,
   type ScenarioResult,
@@ -120,6 +120,3 @@ function changeScenario(
   const scenarios = state.scenarios.map((each) => (isSameScenario(each.key, key) ? change(each) : each));
   return { ...state, step: undefined, scenarios };
 }
-
-const isSameScenario = (a: ScenarioKey, b: ScenarioKey): boolean =>
-  a.kind === b.kind && (a.kind === 'drain' || b.kind === 'drain' || isSameObject(a.workload, b.workload));

@@ -119,8 +119,8 @@ function progressOf(
   oldPods: readonly Pod[],
   canCreatePods: boolean,
 ): Pick<WorkloadState, 'phase' | 'held'> {
-  const [spec, status] = [fieldsOf(live, 'spec'), fieldsOf(live, 'status')];
-  const wanted = numberOf(spec['replicas'] ?? status['desiredNumberScheduled']) ?? 0;
+  const status = fieldsOf(live, 'status');
+  const wanted = wantedPodsOf(live);
   const total = numberOf(status['replicas'] ?? status['currentNumberScheduled']) ?? 0;
   const updated = numberOf(status['updatedReplicas'] ?? status['updatedNumberScheduled']) ?? 0;
   const by = holdOf(live);
@@ -134,6 +134,12 @@ function progressOf(
   const isHeld = (oldPods.length > 0 || (!canCreatePods && wanted > 0)) && (by !== 'partition' || isCurrent);
   if (isHeld) return { phase: 'ready', held: { by, oldPods } };
   return { phase: isCurrent && pods.length >= wanted ? 'ready' : 'waiting' };
+}
+
+/** How many pods a workload asks for. A bare pod is one, and a DaemonSet has none until its controller has counted. */
+export function wantedPodsOf(workload: KubernetesObject): number {
+  const { replicas, containers } = fieldsOf(workload, 'spec');
+  return containers ? 1 : (numberOf(replicas ?? fieldsOf(workload, 'status')['desiredNumberScheduled']) ?? 0);
 }
 
 /** Undefined if a new template replaces all pods. */

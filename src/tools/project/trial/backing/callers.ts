@@ -9,9 +9,13 @@ import {
 } from '../../../../formats/messages/index.ts';
 import { type Container, isPodReady, type Pod, type Probe, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { describeSeconds, placeholdersOf, stopsAsOriginal } from '../../../../why/index.ts';
-import type { ScenarioContext, ScenarioOutcome, Trouble } from '../scenarios/scenario.ts';
+import type { ScenarioOutcome, ScenarioRun } from '../scenarios/scenario.ts';
+import { lastingContainersOf } from '../scenarios/trial-app.ts';
+import type { Trouble } from '../scenarios/trouble-finder.ts';
 import { isTask } from './backing-services.ts';
 
+/** How long a backing service stays away. */
+export const awayMs: number = 20_000;
 /** Once a backing service is ready again, its callers get so long to recover, plus the time of their readiness probes. */
 const recoveryMs = 60_000;
 /** A workload has recovered when it has lost no request for so long. */
@@ -32,15 +36,13 @@ interface Watched {
 /** Judges the workloads that run the user's programs, while a backing service is away and after it. */
 export class Callers {
   readonly workloads: readonly AppliedObject[];
-  private readonly context: ScenarioContext;
-  private readonly awayMs: number;
+  private readonly context: ScenarioRun;
   private readonly beginMs: number;
   private readonly watched: readonly Watched[];
   private waitedMs = 0;
 
-  constructor(context: ScenarioContext, exempt: readonly AppliedObject[], awayMs: number) {
+  constructor(context: ScenarioRun, exempt: readonly AppliedObject[]) {
     this.context = context;
-    this.awayMs = awayMs;
     this.beginMs = context.clock.nowMs();
     const all = new Set(context.read().pods.map(({ workload }) => workload));
     this.watched = [...all]
@@ -79,14 +81,14 @@ export class Callers {
     const isOver = (): boolean => pending.every(isRestarted) || context.awakeMs >= endMs;
     await context.waitUntil(isOver, message('A liveness probe has not come to a result.'));
     const text = message(
-      '{0} stayed away a little longer, because a liveness probe was failing for which {1} can be enough.',
+      '{0} stayed away for more than {1}, to see whether a failing liveness probe restarts its container.',
       service,
-      describeSeconds(this.awayMs),
+      describeSeconds(awayMs),
     );
     return [text];
   }
 
-  /** Resolves with the workloads that have not recovered in their time. One that was restarted is not waited for. */
+  /** Resolves with the workloads that have not recovered. Pods that were restarted are not waited for, and a crash ends the wait. */
   async awaitRecovery(service: AppliedObject): Promise<readonly Trouble[]> {
     const { context } = this;
     const isServed = (): boolean => {
@@ -108,11 +110,12 @@ export class Callers {
     let troubles: readonly Trouble[] = this.workloads.map((workload) => ({ workload, pods: [] }));
     const isOver = (): boolean => {
       const record = context.read();
-      if (this.watched.some((each) => eventsOf(record, each).some(isRestart))) troubles = [];
+      // The outage has failed then, and those behind the crashed pod can't recover during its back-off.
+      if (this.watched.some((each) => eventsOf(record, each).some(isCrash))) troubles = [];
       else if (record.durationMs < backMs + steadyMs) return false;
       // One that has recovered is not looked at again: a later timeout may be the computer's.
       else troubles = troubles.flatMap(({ workload }) => this.findTrouble(record, workload, backMs) ?? []);
-      return troubles.length === 0 || context.awakeMs >= endMs;
+      return troubles.every((trouble) => this.isRestarting(record, trouble)) || context.awakeMs >= endMs;
     };
     await context.waitUntil(isOver, message('The callers of {0} have not come to rest.', service.name));
     return troubles;
@@ -138,19 +141,20 @@ export class Callers {
       const impatient = restarted.filter((each) => this.isImpatient(each));
       if (crashed.length > 0) {
         // A script may end with 0 from time to time, whatever the service does.
-        const isCertain = having(({ type, exitCode }) => type === 'exited' && exitCode !== 0).length > 0;
+        const isCertain = having(isCrash).length > 0;
         outcome[isCertain ? 'weaknesses' : 'doubts'].push({ type: 'crashed', workload, pods: uidsOf(crashed) });
       } else if (impatient.length > 0) {
         const isCertain = impatient.some((each) => answeredFailure.test(failures.get(each) ?? ''));
         outcome[isCertain ? 'weaknesses' : 'doubts'].push({ type: 'probe-restart', workload, pods: uidsOf(impatient) });
       } else if (restarted.length > 0) {
-        const away = describeSeconds(this.awayMs);
+        const away = describeSeconds(awayMs);
         outcome.notes.push(message('A probe restarted {0}, but only after more than {1}.', workload.name, away));
       }
     }
 
     const nearest = stragglers.filter(({ workload }) => direct.some((each) => isSameObject(each, workload)));
-    for (const { workload, pods } of nearest.length > 0 ? nearest : stragglers) {
+    const blamed = (nearest.length > 0 ? nearest : stragglers).filter((each) => !this.isRestarting(record, each));
+    for (const { workload, pods } of blamed) {
       outcome.weaknesses.push({ type: 'no-recovery', workload, pods });
       outcome.notes.push(
         message('The trial waited {0} for {1} to recover.', describeSeconds(this.waitedMs), workload.name),
@@ -175,9 +179,17 @@ export class Callers {
     return isFailing ? { workload, pods: pods.map(({ metadata }) => metadata.uid) } : undefined;
   }
 
+  /** True if restarts explain all of a trouble. */
+  private isRestarting(record: ScenarioRecord, { workload, pods }: Trouble): boolean {
+    const restarted = uidsOf(
+      this.watched.filter((each) => each.workload === workload && eventsOf(record, each).some(isRestart)),
+    );
+    return restarted.length > 0 && pods.every((uid) => restarted.includes(uid));
+  }
+
   /** True if its liveness probe can give up within the outage. */
   private isImpatient({ container: { livenessProbe: probe } }: Watched): boolean {
-    return probe !== undefined && ((probe.failureThreshold ?? 3) - 1) * roundMsOf(probe) <= this.awayMs;
+    return probe !== undefined && ((probe.failureThreshold ?? 3) - 1) * roundMsOf(probe) <= awayMs;
   }
 
   /** What the liveness probes have reported in this scenario, for those that have failed. */
@@ -200,9 +212,8 @@ export class Callers {
 
 /** The containers that keep running, without placeholders and the lab's own versions of other people's apps. */
 function ownContainersOf(pod: Pod): readonly Container[] {
-  const { containers, initContainers = [] } = pod.spec;
   const placeholders = placeholdersOf(pod).map(({ container }) => container);
-  return [...containers, ...initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always')].filter(
+  return lastingContainersOf(pod).filter(
     (container) =>
       !placeholders.includes(container) && (hasBuildSuffix(container.image ?? '') || stopsAsOriginal(container)),
   );
@@ -215,6 +226,7 @@ function eventsOf({ pods }: ScenarioRecord, { pod, container }: Watched): readon
   return events.slice(0, end < 0 ? undefined : end).filter((event) => event.container === container.name);
 }
 
+const isCrash = ({ type, exitCode }: PodEvent): boolean => type === 'exited' && exitCode !== 0;
 const isRestart = ({ type }: PodEvent): boolean => type === 'exited' || type === 'probe-restart';
 
 /** From one try of a probe to the next. */

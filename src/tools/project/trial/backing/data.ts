@@ -3,7 +3,7 @@ import type { AppliedObject } from '../../../../formats/messages/index.ts';
 import { type Pod, podCondition, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { joinProcess, type Kubectl, RemoteExitError } from '../../../kubectl/index.ts';
 import { isServing, setCordon } from '../disruptions/index.ts';
-import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
+import type { Scenario, ScenarioOutcome, ScenarioRun } from '../scenarios/scenario.ts';
 import type { BackingService } from './backing-services.ts';
 import { findObstacle, notTried, restartAfterwards } from './outage.ts';
 
@@ -29,7 +29,7 @@ export const execWith =
     );
   };
 
-async function run(context: ScenarioContext, service: BackingService, exec: Exec): Promise<ScenarioOutcome> {
+async function run(context: ScenarioRun, service: BackingService, exec: Exec): Promise<ScenarioOutcome> {
   const { workload, database } = service;
   const { name } = workload;
   const obstacle = findObstacle(service);
@@ -60,9 +60,9 @@ async function run(context: ScenarioContext, service: BackingService, exec: Exec
 }
 
 /** Resolves with the pod's successor, once that is ready. It gets another node if it can, since a hostPath stays behind. */
-async function replace(context: ScenarioContext, workload: AppliedObject, pod: Pod): Promise<Pod> {
+async function replace(context: ScenarioRun, workload: AppliedObject, pod: Pod): Promise<Pod> {
   const { client } = context;
-  const { name, uid } = pod.metadata;
+  const { name } = pod.metadata;
   const { nodeName = '' } = pod.spec;
   const earlier = context.podsOf(workload).map(({ metadata }) => metadata.uid);
   const findSuccessor = (): Pod | undefined =>
@@ -85,11 +85,8 @@ async function replace(context: ScenarioContext, workload: AppliedObject, pod: P
   let successor = pod;
   await context.waitUntil(() => {
     successor = findSuccessor() ?? pod;
-    return (
-      successor !== pod &&
-      isServing(successor) &&
-      context.podsOf(workload).every(({ metadata }) => metadata.uid !== uid)
-    );
+    // While the old pod is routed, a caller that is restarted may fail to create its tables.
+    return successor !== pod && isServing(successor) && !context.app.hasOldPods(workload);
   }, awaited);
   return successor;
 }

@@ -4,13 +4,11 @@ import { type KubernetesObject, type ResourceRef, resourceRefs } from '../../../
 import type { Client } from '../../../../kubernetes/client/index.ts';
 import { describeSeconds } from '../../../../why/index.ts';
 import { isServing, trialLabel } from '../disruptions/index.ts';
-import type { Scenario, ScenarioContext, ScenarioOutcome } from '../scenarios/scenario.ts';
-import { deleteQuickly } from '../scenarios/scenario-run.ts';
+import type { Scenario, ScenarioOutcome, ScenarioRun } from '../scenarios/scenario.ts';
+import { deleteQuickly } from '../scenarios/traffic-run.ts';
 import { type BackingService, findCallers } from './backing-services.ts';
-import { Callers } from './callers.ts';
+import { awayMs, Callers } from './callers.ts';
 
-/** How long a backing service stays away. */
-export const awayMs: number = 20_000;
 /** A caller may connect only now and then, or only in an init container. */
 const connectMsMax = 15_000;
 
@@ -39,13 +37,13 @@ export function findObstacle({ workload, placeholder }: BackingService): Scenari
 export const notTried = (reason: Message): ScenarioOutcome => ({ weaknesses: [], notes: [reason], isUntried: true });
 
 /** Gives these workloads new pods once the scenario is explained. A program may create its tables when it starts. */
-export function restartAfterwards(context: ScenarioContext, workloads: readonly AppliedObject[]): void {
+export function restartAfterwards(context: ScenarioRun, workloads: readonly AppliedObject[]): void {
   const pods = workloads.flatMap((workload) => (workload.kind === 'Pod' ? [] : context.podsOf(workload)));
   context.onCleanUp(() => Promise.all(pods.map((pod) => deleteQuickly(context.client, pod))));
 }
 
 async function run(
-  context: ScenarioContext,
+  context: ScenarioRun,
   service: BackingService,
   { services, hasLostData }: OutageSurroundings,
 ): Promise<ScenarioOutcome> {
@@ -54,7 +52,7 @@ async function run(
   const obstacle = findObstacle(service);
   if (obstacle !== undefined) return obstacle;
   const exempt = [workload, ...services.flatMap((each) => (each.isDatabase ? each.workload : []))];
-  const callers = new Callers(context, exempt, awayMs);
+  const callers = new Callers(context, exempt);
   if (callers.workloads.length === 0)
     return notTried(message('No program of the project could show how it does without {0}.', name));
   await awaitConnections(context, service);
@@ -89,7 +87,7 @@ async function run(
 }
 
 /** An earlier scenario may have replaced pods. A caller that has not connected again would not notice the outage. */
-async function awaitConnections(context: ScenarioContext, { workload, callers }: BackingService): Promise<void> {
+async function awaitConnections(context: ScenarioRun, { workload, callers }: BackingService): Promise<void> {
   const endMs = context.awakeMs + connectMsMax;
   const [since] = context
     .podsOf(workload)

@@ -1,5 +1,10 @@
 import { type Message, message } from '../../../../base/index.ts';
-import { type AppliedObject, isSameObject, type ScenarioResult } from '../../../../formats/messages/index.ts';
+import {
+  type AppliedObject,
+  isSameObject,
+  type ScenarioKey,
+  type ScenarioResult,
+} from '../../../../formats/messages/index.ts';
 import type { Scenario } from '../scenarios/scenario.ts';
 import type { BackingService } from './backing-services.ts';
 import { dataScenario, type Exec } from './data.ts';
@@ -27,6 +32,13 @@ export function describeSparing(results: Results, workload: AppliedObject): Mess
   if (hasFailed(results, 'outage', workload))
     return message('{0} was not moved, because its callers would fail as in its outage.', workload.name);
   return undefined;
+}
+
+/** True if a scenario has to know how an earlier one ends. Without that, it would blame the app for a known weakness. */
+export function needsResult(key: ScenarioKey, earlier: ScenarioKey, results: Results): boolean {
+  if (earlier.kind !== 'data' && earlier.kind !== 'outage') return false;
+  const isMoved = key.kind === 'drain' || isSameObject(key.workload, earlier.workload);
+  return isMoved && describeSparing(results, earlier.workload) === undefined;
 }
 
 /** Why an app no longer comes to rest, if a database has lost its data. The app is not to blame for missing tables. */

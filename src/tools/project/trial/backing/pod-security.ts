@@ -1,4 +1,4 @@
-import { fieldsOf, type Message, message } from '../../../../base/index.ts';
+import { fieldsOf, type Message, message, messageOf } from '../../../../base/index.ts';
 import {
   type KubernetesObject,
   type PodTemplateSpec,
@@ -12,9 +12,19 @@ const levels = ['baseline', 'restricted'] as const;
 /** The server's warning: `would violate PodSecurity "baseline:latest": host namespaces (hostPID=true), privileged (…)`. */
 const warningPattern = /^would violate PodSecurity ".*?": (.*)$/s;
 const namesMax = 3;
+/** The `spec.template` of a custom resource may be a part of a pod, or no pod at all. */
+const workloadVersions = ['v1', 'apps/v1', 'batch/v1'];
 
 /** Says which Pod Security level the pods of these objects would pass. The API server judges a dry run of each template. */
-export async function describePodSecurity(client: Client, objects: readonly KubernetesObject[]): Promise<Message> {
+export function describePodSecurity(client: Client, objects: readonly KubernetesObject[]): Promise<Message> {
+  const builtIn = objects.filter(({ apiVersion = '' }) => workloadVersions.includes(apiVersion));
+  // It is only a note, so it never ends a trial.
+  return findLevel(client, builtIn).catch((error: unknown) =>
+    message('Pod Security: the level is unknown. {0}', messageOf(error)),
+  );
+}
+
+async function findLevel(client: Client, objects: readonly KubernetesObject[]): Promise<Message> {
   let passed = 'privileged';
   for (const level of levels) {
     const labels = { 'pod-security.kubernetes.io/warn': level };

@@ -53,7 +53,6 @@ export async function printReport(machine: Machine, result: TrialResult): Promis
   const { t } = page;
   const report = await reportOf(machine, result, t);
   const { scenarios, notes, problem } = report;
-  const workloads = scenarios.flatMap(({ workload }) => workload ?? []);
 
   if (scenarios.length > 0) {
     page.verbatim('');
@@ -70,7 +69,7 @@ export async function printReport(machine: Machine, result: TrialResult): Promis
     page.sentences(2, ...own);
     const key = result.scenarios[at]?.record.key;
     if (key !== undefined && findings.length > 0 && scenarios.length > 1)
-      page.sentences(2, t('To try only this again, add: {0}', `--scenario ${nameOfScenario(key, workloads)}`));
+      page.sentences(2, t('To try only this again, add: {0}', `--scenario ${nameOfScenario(key, result.workloads)}`));
   }
   if (scenarios.length > 0) page.verbatim('');
 
@@ -92,7 +91,7 @@ function addFinding(page: Page, { measurement, cause }: FindingReport, advised: 
   const { t } = page;
   page.sentences(2, measurement);
   if (cause === null) return;
-  const { sentence, advice, place, fix, lesson } = cause;
+  const { sentence, advice, place, fix } = cause;
   const where = place === null ? '' : `${place.file}:${place.line}: `;
   const key = JSON.stringify([advice, place, fix]);
   page.sentences(4, sentence, where + (advised.has(key) ? t('See the advice above.') : advice));
@@ -108,7 +107,6 @@ function addFinding(page: Page, { measurement, cause }: FindingReport, advised: 
     }
     page.sentences(4, ...fix.sideEffects);
   }
-  if (lesson !== null) page.sentences(4, t('Lesson: {0}', lesson));
 }
 
 function conclusionOf({ verdict, scenarios }: TrialReport, t: Translate): readonly string[] {

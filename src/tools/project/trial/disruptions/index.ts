@@ -1,3 +1,4 @@
+export { wantedPodsOf } from '../../run/wait/workload-state.ts';
 export { type Drain, drainNode } from './drain-node.ts';
 export { setCordon, trialLabel } from './cordon.ts';
-export { isRolledOut, isServing, wantedPodsOf } from './rollout-state.ts';
+export { isRolledOut, isServing } from './rollout-state.ts';

@@ -1,6 +1,6 @@
-import { fieldsOf, numberOf } from '../../../../base/index.ts';
 import { isPodReady, type KubernetesObject, type Pod } from '../../../../kubernetes/api/index.ts';
 import { readiness } from '../../../helm/index.ts';
+import { wantedPodsOf } from '../../run/wait/workload-state.ts';
 
 /** True if a pod is ready and not terminating. */
 export const isServing = (pod: Pod): boolean => isPodReady(pod) && pod.metadata.deletionTimestamp === undefined;
@@ -10,7 +10,3 @@ export const isRolledOut = (kind: string, workload: KubernetesObject, pods: read
   pods.length === wantedPodsOf(workload) &&
   pods.every(isServing) &&
   readiness({ ...workload, kind }, true).status === 'Current';
-
-/** How many pods a workload asks for. */
-export const wantedPodsOf = (workload: KubernetesObject): number =>
-  numberOf(fieldsOf(workload, 'spec')['replicas'] ?? fieldsOf(workload, 'status')['desiredNumberScheduled']) ?? 1;

@@ -2,6 +2,7 @@ import type { PodRecord, ScenarioRecord, Weakness } from '../../../../formats/me
 import { crashOf, type FailedLog } from '../../../../why/index.ts';
 import { type FindOptions, lookOnce } from '../../../../why/keeper/index.ts';
 import { showPath } from '../../../why/index.ts';
+import { containerStatusesOf } from '../../run/wait/workload-state.ts';
 import type { TriedProject } from './tried-project.ts';
 
 /** Node.js prints all properties of an error after its stack, and those of a database's client fill hundreds of lines. */
@@ -24,10 +25,12 @@ export async function readFailedLogs(
   const logs = new Map<string, FailedLog>();
   for (const recorded of failed.slice(0, podsMax)) {
     const pod = await lookOnce(cluster, (view) => view.get('Pod', recorded.workload.namespace, recorded.name));
+    if (pod?.metadata.uid !== recorded.uid) continue;
     const crashed = crashOf(recorded)?.container;
-    const statuses = [...(pod?.status?.containerStatuses ?? []), ...(pod?.status?.initContainerStatuses ?? [])];
-    const status = statuses.find(({ name, ready }) => (crashed ? name === crashed : !ready)) ?? statuses[0];
-    if (pod?.metadata.uid !== recorded.uid || status === undefined) continue;
+    const status =
+      containerStatusesOf(pod).find(({ name, ready }) => (crashed ? name === crashed : !ready)) ??
+      pod.status?.containerStatuses?.[0];
+    if (status === undefined) continue;
 
     const isRestarted = crashed !== undefined && status.state?.running !== undefined;
     const text = await cluster.readLog(pod, status.name, `${logQuery}&previous=${isRestarted}`).catch(() => '');

@@ -1,6 +1,5 @@
 // The calm before the first scenario, and the way back to it.
 import { type Message, message, MessageError } from '../../../../base/index.ts';
-import type { ScenarioRecord } from '../../../../formats/messages/index.ts';
 import {
   type HorizontalPodAutoscaler,
   type KubernetesObject,
@@ -11,10 +10,9 @@ import { containerStatusesOf } from '../../run/wait/workload-state.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
 import { describeResult } from '../traffic/index.ts';
 import type { Target } from './choose-targets.ts';
-import type { Trouble } from './scenario.ts';
-import { deleteQuickly, ScenarioRun } from './scenario-run.ts';
+import { deleteQuickly, TrafficRun } from './traffic-run.ts';
 import { type TrialApp, workloadResources } from './trial-app.ts';
-import { recoveryMsMax } from './trouble-finder.ts';
+import { recoveryMsMax, type Trouble } from './trouble-finder.ts';
 
 /** How long the undisturbed app must lose no request. */
 export const calmMs: number = 1500;
@@ -63,10 +61,11 @@ export async function measureCalm(
   durationMs: number,
 ): Promise<Message | undefined> {
   if (targets.length === 0) return undefined;
-  const { requests }: ScenarioRecord = await underTraffic(app, targets, async (run) => {
+  const { requests } = await underTraffic(app, targets, async (run) => {
     await run.clock.sleep(durationMs, run.signal);
     run.signal.throwIfAborted();
-    return run.finish();
+    await run.complete();
+    return run.read();
   });
   const lost = requests.filter(({ isLost }) => isLost);
   const [first] = lost;
@@ -118,9 +117,9 @@ export async function awaitWorkloads(app: TrialApp): Promise<void> {
 async function underTraffic<T>(
   app: TrialApp,
   targets: readonly Target[],
-  work: (run: ScenarioRun) => Promise<T>,
+  work: (run: TrafficRun) => Promise<T>,
 ): Promise<T> {
-  const run = new ScenarioRun(app, targets);
+  const run = new TrafficRun(app, targets);
   await run.start();
   try {
     return await work(run);

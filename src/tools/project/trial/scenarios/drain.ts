@@ -4,10 +4,9 @@ import { type Node, type Pod, requiredNodeAffinity, resourceRefs } from '../../.
 import { drainNode, isServing, setCordon, wantedPodsOf } from '../disruptions/index.ts';
 import { judgeLosses } from './judge-losses.ts';
 import { describeExpectedGap, describePlaceholder, judgeTroubles } from './rollout.ts';
-import type { ScenarioOutcome, Trouble } from './scenario.ts';
-import type { ScenarioRun } from './scenario-run.ts';
+import type { ScenarioOutcome, ScenarioRun } from './scenario.ts';
 import { isUnschedulable, type TrialApp } from './trial-app.ts';
-import { TroubleFinder } from './trouble-finder.ts';
+import { type Trouble, TroubleFinder } from './trouble-finder.ts';
 
 /** What the drains of one scenario have found so far. */
 interface Drains {

@@ -19,6 +19,7 @@ export function judgeKills(
   workload: AppliedObject,
   pods: readonly PodRecord[],
   standIns: readonly string[],
+  graceMs: number,
 ): Required<Pick<ScenarioOutcome, 'weaknesses' | 'doubts'>> {
   const kills = pods.flatMap((pod) =>
     pod.events
@@ -29,7 +30,8 @@ export function judgeKills(
   const [first] = kills;
   if (first === undefined) return { weaknesses: [], doubts: [] };
   const uids = [...new Set(kills.map(({ pod }) => pod.uid))];
-  const found: Weakness[] = [{ type: 'killed', workload, pods: uids, afterMs: first.afterMs }];
+  // A busy computer kills late.
+  const found: Weakness[] = [{ type: 'killed', workload, pods: uids, afterMs: Math.min(first.afterMs, graceMs) }];
   const isCertain = kills.some(({ pod, container }) => isLongKill(pod, container));
   return isCertain ? { weaknesses: found, doubts: [] } : { weaknesses: [], doubts: found };
 }

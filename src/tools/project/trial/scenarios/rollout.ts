@@ -1,6 +1,6 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
 import type { AppliedObject, ScenarioRecord, Weakness } from '../../../../formats/messages/index.ts';
-import type { KubernetesObject, ResourceRef } from '../../../../kubernetes/api/index.ts';
+import { defaultGraceSeconds, type KubernetesObject, type ResourceRef } from '../../../../kubernetes/api/index.ts';
 import { describeSeconds, lengthMsOf } from '../../../../why/index.ts';
 import { restartedAt } from '../../../kubectl/index.ts';
 import { holdOf } from '../../run/wait/workload-state.ts';
@@ -8,9 +8,9 @@ import { wantedPodsOf } from '../disruptions/index.ts';
 import { judgeKills } from './judge-kills.ts';
 import { judgeLosses } from './judge-losses.ts';
 import { hasHad } from './pod-history.ts';
-import type { ScenarioOutcome, Trouble } from './scenario.ts';
-import type { ScenarioRun } from './scenario-run.ts';
+import type { ScenarioOutcome, ScenarioRun } from './scenario.ts';
 import { type TrialApp, workloadResources } from './trial-app.ts';
+import type { Trouble } from './trouble-finder.ts';
 
 /** The kinds that roll out a new template. */
 export const rolloutKinds: readonly string[] = ['Deployment', 'StatefulSet', 'DaemonSet'];
@@ -44,9 +44,9 @@ export async function rollOut(
     return { ...ends, notes: [describePlaceholder(workload, placeholder)], isUntried: true };
 
   // A grace period of 0 asks for the kill.
-  const hasGrace = pods[0]?.spec.terminationGracePeriodSeconds !== 0;
-  const stopped = record.pods.filter((pod) => pod.workload === workload && hasGrace && !run.hurried.has(pod.uid));
-  const kills = judgeKills(workload, stopped, standIns);
+  const graceMs = (pods[0]?.spec.terminationGracePeriodSeconds ?? defaultGraceSeconds) * 1000;
+  const stopped = record.pods.filter((pod) => pod.workload === workload && graceMs > 0 && !run.hurried.has(pod.uid));
+  const kills = judgeKills(workload, stopped, standIns, graceMs);
   const losses = isGapExpected
     ? { weaknesses: [], doubts: [], notes: describeExpectedGap(record, [workload], 0) }
     : judgeLosses(record, run.targets, (each) => app.habitsOf(each).standIns.length > 0);

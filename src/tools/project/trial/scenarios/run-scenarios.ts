@@ -2,39 +2,39 @@ import { DisposableStore, type Message, message, MessageError, trialEndpointDela
 import {
   type AppliedObject,
   isSameObject,
+  isSameScenario,
   type ScenarioKey,
   type ScenarioResult,
   type TrialEvent,
-  type TrialRequest,
   type TrialResult,
   type TrialTarget,
 } from '../../../../formats/messages/index.ts';
 import type { KubernetesObject, Pod } from '../../../../kubernetes/api/index.ts';
+import { titleOfScenario } from '../../../../why/index.ts';
 import { describeError } from '../../run/run.ts';
 import { findBackingServices } from '../backing/backing-services.ts';
 import type { Exec } from '../backing/data.ts';
 import { notTried } from '../backing/outage.ts';
-import { describeDataLoss, describeSparing, planBacking } from '../backing/plan-backing.ts';
+import { describeDataLoss, describeSparing, needsResult, planBacking } from '../backing/plan-backing.ts';
 import { describePodSecurity } from '../backing/pod-security.ts';
 import { recordPods } from '../backing/record-pods.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
 import type { Explain } from '../findings/explainer.ts';
-import { nameOfScenario } from '../narrow-request.ts';
+import { nameOfScenario, type TrialScope } from '../narrow-request.ts';
 import { awaitWorkloads, establishCalm, holdAutoscalers, restoreCalm } from './calm.ts';
 import { chooseTargets, type Target } from './choose-targets.ts';
 import { drainNodes } from './drain.ts';
 import { appliedNameOf } from './find-addresses.ts';
 import { rollOut, rolloutKinds } from './rollout.ts';
-import type { ScenarioOutcome } from './scenario.ts';
-import type { ScenarioRun } from './scenario-run.ts';
-import { type Stage, type PlannedScenario, tryScenario } from './try-scenario.ts';
+import type { Scenario, ScenarioOutcome, ScenarioRun } from './scenario.ts';
+import { type Stage, tryScenario } from './try-scenario.ts';
 import { type LabAccess, TrialApp, workloadResources } from './trial-app.ts';
 
 /** What `runScenarios` works with. */
 export interface ScenarioOptions extends LabAccess {
   /** As a run has written them. It has also waited until they were ready, and until the Jobs had ended. */
   readonly objects: readonly KubernetesObject[];
-  readonly request: Pick<TrialRequest, 'urls' | 'workloads' | 'scenario'>;
+  readonly request: TrialScope;
   readonly explain: Explain;
   readonly exec: Exec;
   onEvent(event: TrialEvent): void;
@@ -44,13 +44,13 @@ export interface ScenarioOptions extends LabAccess {
 export async function runScenarios(options: ScenarioOptions): Promise<TrialResult> {
   const { client, objects, request, onEvent, signal } = options;
   const disposables = new DisposableStore();
+  const workloads = objects.filter(isWorkload).map(appliedNameOf);
   const scenarios: ScenarioResult[] = [];
   const notes: Message[] = [];
   let targets: readonly Target[] = [];
   let problem: TrialResult['problem'];
   try {
     onEvent({ type: 'step', title: message('Waiting until all pods answer') });
-    const workloads = objects.filter(isWorkload).map(appliedNameOf);
     const app = new TrialApp(options, workloads, disposables.add(await recordPods(client, workloads)));
     await app.look();
     notes.push(...(await holdAutoscalers(app, objects)));
@@ -60,15 +60,30 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
     notes.push(...choice.notes);
     await establishCalm(app, targets);
 
-    const chosen = workloads.filter((workload) => isChosen(workload, request));
-    const all = await planScenarios(app, chosen, options.exec, scenarios);
+    const chosen = workloads.filter(
+      (workload) => request.workloads?.some((each) => isSameObject(each, workload)) ?? true,
+    );
+    const known: ScenarioResult[] = [];
+    const all = await planScenarios(app, chosen, options.exec, known);
     const planned = pickScenarios(all, request.scenario, workloads);
     const stage: Stage = { ...options, app, targets };
     notes.push(...describeSilence(app, chosen, targets), await describePodSecurity(client, objects));
     onEvent({ type: 'planned', targets: targets.map(publish), scenarios: planned.map(({ key }) => key) });
-    for (const [at, scenario] of planned.entries()) {
-      if (at > 0) await restoreCalm(app, targets, describeDataLoss(scenarios));
-      const result = await tryScenario(stage, scenario);
+    const tryNext = async (where: Stage, scenario: Scenario): Promise<ScenarioResult> => {
+      if (known.length > 0) await restoreCalm(app, targets, describeDataLoss(known));
+      const result = await tryScenario(where, scenario);
+      known.push(result);
+      return result;
+    };
+
+    for (const scenario of request.scenario === undefined ? [] : all) {
+      if (planned.includes(scenario)) break;
+      if (!planned.some(({ key }) => needsResult(key, scenario.key, known))) continue;
+      onEvent({ type: 'step', title: message('First, as in a whole trial: {0}', titleOfScenario(scenario.key)) });
+      await tryNext({ ...stage, onEvent: () => undefined }, scenario);
+    }
+    for (const scenario of planned) {
+      const result = await tryNext(stage, scenario);
       scenarios.push(result);
       onEvent({ type: 'scenario', result });
     }
@@ -84,7 +99,7 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
   );
   const hasFailed = scenarios.some(({ verdict }) => verdict === 'failed');
   const verdict = signal.aborted ? 'cancelled' : hasFailed ? 'failed' : problem ? 'untried' : 'passed';
-  return { verdict, problem, targets: targets.map(publish), scenarios, notes: [delay, ...notes] };
+  return { verdict, problem, targets: targets.map(publish), workloads, scenarios, notes: [delay, ...notes] };
 }
 
 /** A database that loses its data may break the app for good, so what moves one comes after all else. */
@@ -93,13 +108,13 @@ async function planScenarios(
   chosen: readonly AppliedObject[],
   exec: Exec,
   results: readonly ScenarioResult[],
-): Promise<readonly PlannedScenario[]> {
+): Promise<readonly Scenario[]> {
   const services = await findBackingServices(app.lab.client, app.history);
   const scenarios = planBacking(services, exec, results);
   const backing = services.map(({ workload }) => workload);
   const withGap = backing.filter((workload) => wantedPodsOf(app.viewOf(workload).live) === 1);
 
-  const rolloutOf = (workload: AppliedObject): PlannedScenario => ({
+  const rolloutOf = (workload: AppliedObject): Scenario => ({
     key: { kind: 'rollout', workload },
     async run(run) {
       const sparing = describeSparing(results, workload);
@@ -123,11 +138,11 @@ async function planScenarios(
 
 /** Throws if the project lacks the wanted one. Only a running project shows which workloads are backing services. */
 function pickScenarios(
-  all: readonly PlannedScenario[],
+  all: readonly Scenario[],
   wanted: ScenarioKey | undefined,
   workloads: readonly AppliedObject[],
-): readonly PlannedScenario[] {
-  const picked = all.filter(({ key }) => isSameKey(key, wanted ?? key));
+): readonly Scenario[] {
+  const picked = all.filter(({ key }) => isSameScenario(key, wanted ?? key));
   if (wanted === undefined || picked.length > 0) return picked;
   const names = all.map(({ key }) => nameOfScenario(key, workloads)).join(', ');
   throw new MessageError(
@@ -140,15 +155,6 @@ const isWorkload = (object: KubernetesObject): boolean =>
   workloadResources.has(object.kind ?? '') &&
   ['v1', 'apps/v1'].includes(object.apiVersion ?? '') &&
   (object.kind !== 'Pod' || (object as Pod).spec.restartPolicy === 'Always');
-
-function isChosen({ kind, name, namespace }: AppliedObject, { workloads }: ScenarioOptions['request']): boolean {
-  const names = [name, `${kind}/${name}`, `${namespace}/${kind}/${name}`].map((each) => each.toLowerCase());
-  return workloads?.some((word) => names.includes(word.toLowerCase())) ?? true;
-}
-
-const isSameKey = (one: ScenarioKey, other: ScenarioKey): boolean =>
-  one.kind === other.kind &&
-  (one.kind === 'drain' || other.kind === 'drain' || isSameObject(one.workload, other.workload));
 
 const publish = ({ url, object, workloads }: Target): TrialTarget => ({ url, object, workloads });
 

@@ -1,53 +1,49 @@
 import type { Message } from '../../../../base/index.ts';
-import type {
-  AppliedObject,
-  ScenarioKey,
-  ScenarioRecord,
-  TrialTarget,
-  Weakness,
-} from '../../../../formats/messages/index.ts';
-import type { Pod } from '../../../../kubernetes/api/index.ts';
-import type { Client } from '../../../../kubernetes/client/index.ts';
-import type { Clock } from '../../../../platform/index.ts';
+import type { ScenarioKey, ScenarioRecord, Weakness } from '../../../../formats/messages/index.ts';
+import type { Target } from './choose-targets.ts';
+import { TrafficRun } from './traffic-run.ts';
+import type { TrialApp } from './trial-app.ts';
 
 /** One way to disturb an app. It begins with a calm app under traffic, and may be run several times. */
 export interface Scenario {
   readonly key: ScenarioKey;
   /** A rejection ends the trial as "could not be tried". Use a MessageError to say why. */
-  run(context: ScenarioContext): Promise<ScenarioOutcome>;
+  run(run: ScenarioRun): Promise<ScenarioOutcome>;
 }
 
-/** What one run of a scenario works with. Its waits reject when the trial is cancelled, and at their deadline. */
-export interface ScenarioContext {
-  readonly client: Client;
-  readonly clock: Clock;
-  readonly signal: AbortSignal;
-  readonly targets: readonly TrialTarget[];
-  /** For limits: it stands still while the computer sleeps or stalls. */
-  readonly awakeMs: number;
-  /** As a watch shows them: with those that are stopping, and without those that have ended. */
-  podsOf(workload: AppliedObject): readonly Pod[];
-  /** Adds what the trial does now to the record, and returns its time there. */
-  act(title: Message): number;
-  /** `awaited` says what has not happened, should the deadline pass. */
-  waitUntil(holds: () => boolean | Promise<boolean>, awaited: Message): Promise<void>;
-  /**
-   * Waits until no pod is stopping, all are ready and listen, and requests are answered. Resolves with nothing then, or
-   * else with the workloads that will not get there by themselves. It reads the lab afresh, so call it right after a write.
-   */
-  awaitCalm(): Promise<readonly Trouble[]>;
-  /** The record so far. */
-  read(): ScenarioRecord;
+/** What one run of a scenario works with. */
+export class ScenarioRun extends TrafficRun {
+  /** Set it when a service without a second replica begins to move. */
+  expectedSinceMs: number | undefined;
+  private readonly key: ScenarioKey;
+  private readonly undos: (() => Promise<unknown>)[] = [];
+  private finishing: Promise<ScenarioRecord> | undefined;
+
+  constructor(app: TrialApp, targets: readonly Target[], key: ScenarioKey) {
+    super(app, targets);
+    this.key = key;
+    this.expectedSinceMs = key.kind === 'outage' || key.kind === 'data' ? 0 : undefined;
+  }
+
+  override read(): ScenarioRecord {
+    return { key: this.key, ...super.read(), expectedSinceMs: this.expectedSinceMs };
+  }
+
   /** Ends the traffic, and resolves with the whole record. Judge by this one. */
-  finish(): Promise<ScenarioRecord>;
-  /** Registers what undoes a change. It runs after the weaknesses are explained. Broken pods are replaced anyway. */
-  onCleanUp(undo: () => Promise<unknown>): void;
-}
+  finish(): Promise<ScenarioRecord> {
+    this.finishing ??= this.complete().then(() => this.read());
+    return this.finishing;
+  }
 
-/** A workload that does not become calm, and the uids of its pods that show it. */
-export interface Trouble {
-  readonly workload: AppliedObject;
-  readonly pods: readonly string[];
+  /** Registers what undoes a change. It runs after the weaknesses are explained. Broken pods are replaced anyway. */
+  onCleanUp(undo: () => Promise<unknown>): void {
+    this.undos.push(undo);
+  }
+
+  /** Undoes the scenario's changes, the last one first. */
+  async cleanUp(): Promise<void> {
+    for (const undo of this.undos.splice(0).reverse()) await undo();
+  }
 }
 
 /** What one run of a scenario has measured. */

@@ -5,8 +5,13 @@ import { findCertainBlame } from '../../run/wait/certain-cause.ts';
 import type { WorkloadState } from '../../run/wait/workload-state.ts';
 import { isServing } from '../disruptions/index.ts';
 import { hasHad } from './pod-history.ts';
-import type { Trouble } from './scenario.ts';
 import { isUnschedulable, type TrialApp } from './trial-app.ts';
+
+/** A workload that does not become calm, and the uids of its pods that show it. */
+export interface Trouble {
+  readonly workload: AppliedObject;
+  readonly pods: readonly string[];
+}
 
 /** *Why?* is asked after so long without a moving pod, and then after each pause. */
 const quietMsMin = 3000;

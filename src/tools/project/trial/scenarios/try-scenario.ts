@@ -1,7 +1,6 @@
 import { type Disposable, type Message, message, MessageError } from '../../../../base/index.ts';
 import {
   isSameObject,
-  type ScenarioKey,
   type ScenarioRecord,
   type ScenarioResult,
   type TrialEvent,
@@ -11,15 +10,8 @@ import { describeWeakness } from '../../../../why/index.ts';
 import type { Explain } from '../findings/explainer.ts';
 import { measureCalm, restoreCalm } from './calm.ts';
 import type { Target } from './choose-targets.ts';
-import type { ScenarioOutcome } from './scenario.ts';
-import { ScenarioRun } from './scenario-run.ts';
+import { type Scenario, type ScenarioOutcome, ScenarioRun } from './scenario.ts';
 import type { TrialApp } from './trial-app.ts';
-
-/** A `Scenario` that may use all of its run. */
-export interface PlannedScenario {
-  readonly key: ScenarioKey;
-  run(run: ScenarioRun): Promise<ScenarioOutcome>;
-}
 
 /** The calm app, and who hears about it. */
 export interface Stage {
@@ -40,14 +32,16 @@ const progressMs = 1000;
 
 /**
  * Runs a scenario, and gives its verdict. What a busy computer could have caused counts only if it recurs in each
- * repetition, and a loss only if the undisturbed app then loses nothing in as long a time. Rejects if it does.
+ * repetition, and a loss only if the undisturbed app then loses nothing in as long a time. Rejects if it does. Beside a
+ * certain weakness, a doubt is only a note.
  */
-export async function tryScenario(stage: Stage, scenario: PlannedScenario): Promise<ScenarioResult> {
+export async function tryScenario(stage: Stage, scenario: Scenario): Promise<ScenarioResult> {
   const { app, targets } = stage;
   const first = await attempt(stage, scenario, true);
   const { weaknesses, doubts: all = [], isUntried } = first.outcome;
   let last = first;
-  let doubts = all;
+  const isCertain = weaknesses.length > 0;
+  let doubts = isCertain ? [] : all;
   for (let count = 0; count < repetitions && doubts.length > 0; count++) {
     stage.onEvent({ type: 'step', title: message('Repeating the scenario, to rule out a busy computer') });
     await restoreCalm(app, targets);
@@ -62,18 +56,20 @@ export async function tryScenario(stage: Stage, scenario: PlannedScenario): Prom
     if (loss !== undefined) throw new MessageError(loss);
   }
 
-  const dropped = all.filter((doubt) => !doubts.includes(doubt));
-  const hasFailed = weaknesses.length + doubts.length > 0;
+  const counted = [...weaknesses, ...doubts];
+  const counts = (weakness: Weakness): boolean => counted.some((other) => isAlike(weakness, other));
+  const describe = isCertain ? describeUnrepeated : describeDropped;
+  const hasFailed = counted.length > 0;
   const { record, outcome } = hasFailed ? first : last;
   return {
     record,
     verdict: hasFailed ? 'failed' : isUntried ? 'not-tried' : 'passed',
-    findings: first.findings.filter(({ weakness }) => !dropped.some((doubt) => isAlike(doubt, weakness))),
-    notes: [...outcome.notes, ...dropped.map((doubt) => describeDropped(record, doubt))],
+    findings: first.findings.filter(({ weakness }) => counts(weakness)),
+    notes: [...outcome.notes, ...all.filter((doubt) => !counts(doubt)).map((doubt) => describe(record, doubt))],
   };
 }
 
-async function attempt(stage: Stage, scenario: PlannedScenario, isExplained: boolean): Promise<Attempt> {
+async function attempt(stage: Stage, scenario: Scenario, isExplained: boolean): Promise<Attempt> {
   const { app, targets, onEvent } = stage;
   const run = new ScenarioRun(app, targets, scenario.key);
   const report = (): Disposable => {
@@ -103,3 +99,9 @@ const isAlike = (one: Weakness, other: Weakness): boolean =>
 
 const describeDropped = ({ key }: ScenarioRecord, doubt: Weakness): Message =>
   message('{0} That did not recur in a repetition, so it does not count.', describeWeakness(key, doubt));
+
+const describeUnrepeated = ({ key }: ScenarioRecord, doubt: Weakness): Message =>
+  message(
+    '{0} A busy computer could have caused that, so it does not count yet. Fix the rest, and try again.',
+    describeWeakness(key, doubt),
+  );

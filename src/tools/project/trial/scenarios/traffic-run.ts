@@ -4,7 +4,6 @@ import {
   isSameObject,
   type PodEventType,
   type RequestRecord,
-  type ScenarioKey,
   type ScenarioRecord,
 } from '../../../../formats/messages/index.ts';
 import { type Pod, resourceRefs } from '../../../../kubernetes/api/index.ts';
@@ -14,9 +13,8 @@ import { type SentRequest, startTraffic, type Traffic } from '../traffic/index.t
 import { senderNamespace, type Target } from './choose-targets.ts';
 import { isLongKill } from './judge-kills.ts';
 import { isRoutedAt, timeOf } from './pod-history.ts';
-import type { ScenarioContext, Trouble } from './scenario.ts';
 import { isStopping, type TrialApp } from './trial-app.ts';
-import { recoveryMsMax, TroubleFinder } from './trouble-finder.ts';
+import { recoveryMsMax, type Trouble, TroubleFinder } from './trouble-finder.ts';
 
 /** Requests a second. The total keeps a large project from starving its own pods. */
 const rateMax = 20;
@@ -28,8 +26,8 @@ const streakPerPod = 10;
 /** The requests of a pod that has lost its route get so much longer than twice the slowest answer. */
 const lastRequestsMs = 500;
 
-/** The traffic and the record of one run of a scenario, or of a calm phase. */
-export class ScenarioRun implements ScenarioContext {
+/** The app under traffic, in a scenario or a calm phase. Its waits reject when the trial is cancelled, and at their deadline. */
+export class TrafficRun {
   readonly app: TrialApp;
   readonly client: Client;
   readonly clock: Clock;
@@ -37,23 +35,17 @@ export class ScenarioRun implements ScenarioContext {
   readonly targets: readonly Target[];
   /** The uids of the pods whose grace period the trial has cut short. */
   readonly hurried: Set<string> = new Set();
-  private readonly key: ScenarioKey;
   private readonly startMs: number;
   private readonly requests: RequestRecord[] = [];
-  /** Set it when a service without a second replica begins to move. */
-  expectedSinceMs: number | undefined;
   private readonly actions: ScenarioRecord['actions'][number][] = [];
-  private readonly undos: (() => Promise<unknown>)[] = [];
   private traffic: Traffic | undefined;
-  private finishing: Promise<ScenarioRecord> | undefined;
 
-  constructor(app: TrialApp, targets: readonly Target[], key: ScenarioKey = { kind: 'drain' }) {
+  constructor(app: TrialApp, targets: readonly Target[]) {
     this.app = app;
     this.client = app.lab.client;
     this.clock = app.lab.clock;
     this.signal = app.lab.signal;
     this.targets = targets;
-    this.key = key;
     this.startMs = this.clock.nowMs() - 1; // the time 0 is for what was there before
   }
 
@@ -62,6 +54,7 @@ export class ScenarioRun implements ScenarioContext {
     return this.clock.nowMs() - this.startMs;
   }
 
+  /** For limits: it stands still while the computer sleeps or stalls. */
   get awakeMs(): number {
     return this.app.awakeMs;
   }
@@ -77,19 +70,22 @@ export class ScenarioRun implements ScenarioContext {
       perSecond: Math.max(rateMin, Math.min(rateMax, Math.floor(totalRateMax / targets.length))),
       onRequest: (request) => this.add(request),
     });
-    this.traffic.ended.catch(() => undefined); // `finish` reports it
+    this.traffic.ended.catch(() => undefined); // `complete` reports it
   }
 
+  /** As of the last look: with those that are stopping, and without those that have ended. */
   podsOf(workload: AppliedObject): readonly Pod[] {
     return this.app.podsOf(workload);
   }
 
+  /** Adds what the trial does now to the record, and returns its time there. */
   act(title: Message): number {
     const atMs = this.nowMs;
     this.actions.push({ atMs, title });
     return atMs;
   }
 
+  /** `awaited` says what has not happened, should the deadline pass. */
   waitUntil(holds: () => boolean | Promise<boolean>, awaited: Message): Promise<void> {
     return this.app.waitUntil(() => this.hurryPods().then(holds), awaited);
   }
@@ -99,44 +95,34 @@ export class ScenarioRun implements ScenarioContext {
     return this.settle(workloads, []);
   }
 
-  /** `onLook` is called after each look. */
+  /**
+   * Waits until no pod is stopping, all are ready and listen, and requests are answered. Resolves with nothing then, or
+   * else with the workloads that will not get there by themselves. `onLook` is called after each look.
+   */
   awaitCalm(onLook?: () => Promise<void>): Promise<readonly Trouble[]> {
     return this.settle(this.app.workloads, this.targets, onLook);
   }
 
-  read(): ScenarioRecord {
+  /** The record so far. */
+  read(): Omit<ScenarioRecord, 'key'> {
     return {
-      key: this.key,
       durationMs: this.nowMs,
       requests: this.requests.toSorted((one, other) => one.atMs - other.atMs),
       pods: this.app.recorder.read(this.startMs),
       actions: [...this.actions],
-      expectedSinceMs: this.key.kind === 'outage' || this.key.kind === 'data' ? 0 : this.expectedSinceMs,
     };
   }
 
-  finish(): Promise<ScenarioRecord> {
-    this.finishing ??= (async () => {
-      await this.traffic?.stop();
-      await this.app.recorder.sync();
-      return this.read();
-    })();
-    return this.finishing;
+  /** Ends the traffic, and resolves when the record is whole. */
+  async complete(): Promise<void> {
+    await this.traffic?.stop();
+    await this.app.recorder.sync();
   }
 
-  /** Ends the traffic, if `finish` has not. After a cancellation it does not wait for requests. Never rejects. */
+  /** Ends the traffic, if `complete` has not. After a cancellation it does not wait for requests. Never rejects. */
   async stop(): Promise<void> {
     const stopping = this.traffic?.stop().catch(() => undefined);
     if (!this.signal.aborted) await stopping;
-  }
-
-  onCleanUp(undo: () => Promise<unknown>): void {
-    this.undos.push(undo);
-  }
-
-  /** Undoes the scenario's changes, the last one first. */
-  async cleanUp(): Promise<void> {
-    for (const undo of this.undos.splice(0).reverse()) await undo();
   }
 
   private add({ target, atMs, durationMs, result, pod, isDenied }: SentRequest): void {
