@@ -94,8 +94,8 @@ export interface FindingCause {
 /** Edits that a new rendering has proved. The trial itself writes no file. */
 export interface FindingFix {
   readonly title: Message;
-  /** Whole texts. `before` is undefined for a new file. */
-  readonly edits: readonly { readonly file: string; readonly before: string | undefined; readonly after: string }[];
+  /** Whole texts. */
+  readonly edits: readonly { readonly file: string; readonly before: string; readonly after: string }[];
   /** The object that it changes or adds. */
   readonly object: AppliedObject;
   /** What else the edits change, such as other overlays. */

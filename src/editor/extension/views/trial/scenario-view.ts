@@ -36,7 +36,7 @@ const measurementsOf = (result: ScenarioResult | undefined): ScenarioView['befor
   result?.findings.map(({ measurement }) => measurement) ?? [];
 
 function viewOfFix({ title, edits, sideEffects }: FindingFix): FixView {
-  const hunks = edits.flatMap(({ file, before = '', after }) =>
+  const hunks = edits.flatMap(({ file, before, after }) =>
     Array.from(hunksOf(stepsBetweenTexts(before, after), 0), (hunk) => ({
       place: sayPlace({ file, line: hunk.after.start + 1 }),
       lines: hunk.steps,

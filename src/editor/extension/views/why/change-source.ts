@@ -112,17 +112,17 @@ function describeChanges({ before, after, changes }: ChangedObject): readonly st
 
 /** Makes the edits, shows and saves them. Rejects before the first one if a file has changed since the proof. */
 export async function editSource({ edits }: Pick<FindingFix, 'edits'>): Promise<void> {
-  const open = (file: string) => vscode.workspace.openTextDocument(fileUri(file)).then(undefined, () => undefined);
-  const opened = await Promise.all(edits.map(async (edit) => ({ ...edit, document: await open(edit.file) })));
   // VS Code gives all lines of a document the same end.
   const lines = (text: string): string => text.replaceAll('\r\n', '\n');
   const outdated = (file: string): Error => new Error(t('{0} has changed meanwhile. Try again.', shownPath(file)));
+  const open = (file: string) =>
+    vscode.workspace.openTextDocument(fileUri(file)).then(undefined, () => Promise.reject(outdated(file)));
+  const opened = await Promise.all(edits.map(async (edit) => ({ ...edit, document: await open(edit.file) })));
   for (const { file, before, document } of opened)
-    if ((document && lines(document.getText())) !== (before && lines(before))) throw outdated(file);
+    if (lines(document.getText()) !== lines(before)) throw outdated(file);
 
-  for (const { file, document: existing, ...texts } of opened) {
-    const document = existing ?? (await createDocument(fileUri(file)));
-    const before = lines(texts.before ?? '');
+  for (const { file, document, ...texts } of opened) {
+    const before = lines(texts.before);
     const after = lines(texts.after);
     const { start, end } = differingSpan(before, after);
     const placeAt = (offset: number) => {
@@ -133,14 +133,6 @@ export async function editSource({ edits }: Pick<FindingFix, 'edits'>): Promise<
     if (!(await editDocument(document, { range: { start: placeAt(start), end: placeAt(end) }, newText })))
       throw outdated(file);
   }
-}
-
-/** Creates an empty file. It never replaces one. */
-async function createDocument(uri: vscode.Uri): Promise<vscode.TextDocument> {
-  const edit = new vscode.WorkspaceEdit();
-  edit.createFile(uri);
-  if (!(await vscode.workspace.applyEdit(edit))) throw new Error(t('{0} could not be created.', shownPath(uri.fsPath)));
-  return vscode.workspace.openTextDocument(uri);
 }
 
 /**

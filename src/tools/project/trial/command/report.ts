@@ -75,7 +75,7 @@ export async function reportOf(machine: Machine, result: TrialResult, t: Transla
   const fixOf = async ({ title, edits, sideEffects }: FindingFix): Promise<FixReport> => ({
     title: text(title),
     edits: await Promise.all(
-      edits.map(async ({ file, before = '', after }) => ({
+      edits.map(async ({ file, before, after }) => ({
         file: await showPath(machine, file),
         diff: unifiedDiff(before, after),
       })),

@@ -49,9 +49,6 @@ const offsetIn = (text: string, { line, character }: Position): number =>
 
 class WorkspaceEdit {
   apply = (): unknown => undefined;
-  createFile({ fsPath }: Uri): void {
-    this.apply = () => files.open.set(fsPath, '');
-  }
   replace({ fsPath }: Uri, { start, end }: Range, newText: string): void {
     const text = files.open.get(fsPath) ?? '';
     this.apply = () =>

@@ -28,7 +28,7 @@ const fix: FindingFix = {
   title: message('Add a replica'),
   edits: [
     { file: app, before: 'a: 1\nreplicas: 1\n', after: 'a: 1\nreplicas: 2\n' },
-    { file: budget, before: undefined, after: 'b: 1\n' },
+    { file: budget, before: 'a: 1\n', after: 'a: 1\nb: 1\n' },
   ],
   object: shop,
   sideEffects: [],
@@ -48,7 +48,7 @@ const desktop = runtime();
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   panels.length = 0;
-  Object.assign(files, { open: new Map([[app, 'a: 1\nreplicas: 1\n']]), saved: new Map() });
+  Object.assign(files, { open: new Map(fix.edits.map(({ file, before }) => [file, before])), saved: new Map() });
   Object.assign(workspace, { isTrusted: true, textDocuments: [], workspaceFolders: [{ uri: Uri.file(root) }] });
 });
 afterEach(() => {
@@ -116,12 +116,12 @@ it('fixes the files, repeats one scenario, and passes only after a whole trial',
   await window.end({}, resultOf(rollout, fix), resultOf(drain, fix));
   expect(page().scenarios[0]?.findings[0]?.fix?.hunks).toEqual([
     { place: 'app.yaml:2', lines: ['-replicas: 1', '+replicas: 2'] },
-    { place: 'budget.yaml:1', lines: ['+b: 1'] },
+    { place: 'budget.yaml:2', lines: ['+b: 1'] },
   ]);
 
   const fixFirst = { type: 'fix', scenario: 0, finding: 0 } as const;
   await window.click(fixFirst, fixFirst);
-  expect(Object.fromEntries(files.saved)).toEqual({ [app]: 'a: 1\nreplicas: 2\n', [budget]: 'b: 1\n' });
+  expect(Object.fromEntries(files.saved)).toEqual({ [app]: 'a: 1\nreplicas: 2\n', [budget]: 'a: 1\nb: 1\n' });
   expect(window.requests().map(({ scenario }) => scenario)).toEqual([undefined, rollout]);
   await window.end({}, resultOf(rollout));
   expect(page()).toMatchObject({
@@ -142,11 +142,16 @@ it('fixes the files, repeats one scenario, and passes only after a whole trial',
   expect(page().status).toBe('passed');
 });
 
-it.each([app, budget])('edits nothing if %s is not as it was', async (file) => {
+it.each([
+  { file: app, text: 'mine\n' },
+  { file: budget, text: 'mine\n' },
+  { file: budget, text: undefined },
+])('edits nothing if $file is now $text', async ({ file, text }) => {
   const window = openWindow();
   await window.start();
   await window.end({}, resultOf(rollout, fix));
-  files.open.set(file, 'mine\n');
+  if (text === undefined) files.open.delete(file);
+  else files.open.set(file, text);
   await window.click({ type: 'fix', scenario: 0, finding: 0 });
   expect([files.saved.size, window.requests().length]).toEqual([0, 1]);
   expect(page()).toMatchObject({
