@@ -37,11 +37,10 @@ export function marksOfPods(facts: Facts): ReadonlyMap<PodLife, readonly Mark[]>
   const absences = markAbsences(facts);
   const marksOf = (life: PodLife): readonly Mark[] => {
     const routedHere = losses.filter(({ request }) => request.pod === life.pod.uid);
-    return [
-      ...markLosses(life, routedHere),
-      ...(absences.get(life) ?? []),
-      ...weaknesses.flatMap((weakness) => markWeakness(life, weakness)),
-    ];
+    const ofLosses = [...markLosses(life, routedHere), ...(absences.get(life) ?? [])];
+    const ofWeaknesses = weaknesses.flatMap((weakness) => markWeakness(life, weakness));
+    // Each crash has a trail of expected losses, whose words would bury it.
+    return [...ofLosses.filter(({ isExpected }) => !isExpected || ofWeaknesses.length === 0), ...ofWeaknesses];
   };
   const startOf = ({ spans }: Mark): number => spans[0]?.startMs ?? 0;
   return new Map(lives.map((life) => [life, marksOf(life).toSorted((a, b) => startOf(a) - startOf(b))]));

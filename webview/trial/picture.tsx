@@ -22,6 +22,8 @@ interface Scale {
 }
 
 const spanPixelsMin = 4;
+/** A scenario disturbs at once. Left of its time 0, the pods' bars have room to say what they were before. */
+const leadPixels = 44;
 const actionLanePixels = 16;
 const tickPixelsMin = 56;
 const tickSeconds = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
@@ -45,7 +47,8 @@ export function Picture({ line, endMs, showsNodes }: PictureProps): ComponentChi
     setWidth(track.clientWidth);
     return () => observer.disconnect();
   }, []);
-  const scale: Scale = { width, endMs, at: (ms) => Math.round((Math.min(ms, endMs) / endMs) * width) };
+  const at = (ms: number): number => leadPixels + Math.round((Math.min(ms, endMs) / endMs) * (width - leadPixels));
+  const scale: Scale = { width, endMs, at };
   const lanes = line.targets.flatMap(({ losses }) => losses);
   const bands = (isExpected: boolean) =>
     joinSpans(lanes.filter((lane) => lane.isExpected === isExpected).flatMap(({ spans }) => spans)).map((span) => (
@@ -199,7 +202,8 @@ function MarkWords({ mark, scale }: { readonly mark: Mark; readonly scale: Scale
 }
 
 function Axis({ scale }: { readonly scale: Scale }): ComponentChild {
-  const step = tickSeconds.find((seconds) => (seconds * 1000 * scale.width) / scale.endMs >= tickPixelsMin) ?? 3600;
+  const step =
+    tickSeconds.find((seconds) => (seconds * 1000 * (scale.width - leadPixels)) / scale.endMs >= tickPixelsMin) ?? 3600;
   const ticks = Array.from({ length: Math.ceil(scale.endMs / 1000 / step) }, (_, index) => index * step);
   return (
     <div class="track axis">
@@ -217,6 +221,7 @@ function Axis({ scale }: { readonly scale: Scale }): ComponentChild {
 const lookOf = ({ isExpected }: Pick<Mark, 'isExpected'>): 'expected' | 'lost' => (isExpected ? 'expected' : 'lost');
 
 function placeOf({ startMs, endMs }: Span, scale: Scale, pixelsMin = spanPixelsMin): { left: string; width: string } {
-  const width = Math.max(pixelsMin, scale.at(endMs) - scale.at(startMs));
-  return { left: `${Math.min(scale.at(startMs), scale.width - width)}px`, width: `${width}px` };
+  const left = startMs === 0 ? 0 : scale.at(startMs);
+  const width = Math.max(pixelsMin, scale.at(endMs) - left);
+  return { left: `${Math.min(left, scale.width - width)}px`, width: `${width}px` };
 }

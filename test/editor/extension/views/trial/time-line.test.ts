@@ -23,7 +23,6 @@ it('marks each gap on the row of its pod, and none where nothing was lost', () =
   expect(Object.fromEntries(marks)).toMatchInlineSnapshot(`
     {
       "crash": [
-        "shop-a 1000-23952 expected: Its requests end with status 503 (23 s)",
         "shop-a 2000-2000 fails: Crashes",
         "store-1 1000-24000 expected: No pod of store is ready (23 s)",
       ],
@@ -40,6 +39,10 @@ it('marks each gap on the row of its pod, and none where nothing was lost', () =
       "sound": [],
     }
   `);
+});
+
+it('marks the expected losses of a pod that has no weakness', () => {
+  expect(marksOf(scenes.outage)).toContain('shop-a 1000-23952 expected: Its requests end with status 503 (23 s)');
 });
 
 it('blames only the caller that does not recover, and not the service that was away', () => {
