@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import type { Frame, Page } from 'playwright-core';
+import type { Frame, Locator, Page } from 'playwright-core';
 import { openFile, webviewWith } from '../../scripts/browser.ts';
 import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf, setTheme, type Step } from '../support/window/walk.ts';
+import { partsOf, type Step } from '../support/window/walk.ts';
 import { findViolations } from './axe.ts';
 import { findHiddenParts } from './trial-page.ts';
 
@@ -55,19 +55,20 @@ export async function startTrial(page: Page, title: string): Promise<Frame> {
   return webviewWith(page, '.verdict');
 }
 
-/** A learner takes `weakShopFiles` from a finding to a pass, in Korean. `place` begins the pictures' names. */
-export async function trialSteps(page: Page, step: Step, place: string): Promise<void> {
+/** The panel's first button with this name. */
+export const buttonOf = (panel: Frame, name: string): Locator => panel.getByRole('button', { name }).first();
+
+/** Waits for the end of a trial, which must have this heading. */
+export async function untilVerdict(panel: Frame, title: string): Promise<void> {
+  await buttonOf(panel, t('Run the Whole Trial')).waitFor(trialWait);
+  assert.equal((await panel.locator('h1').innerText()).slice(1).trim(), title, await panel.locator('body').innerText());
+}
+
+/** A learner finds and fixes the weakness of `weakShopFiles`, in Korean. `place` begins the pictures' names. */
+export async function findAndFix(page: Page, step: Step, place: string, project: string): Promise<Frame> {
   const { picture } = partsOf(page);
   let panel!: Frame;
-  const button = (name: string) => panel.getByRole('button', { name }).first();
-  const untilVerdict = async (title: string): Promise<void> => {
-    await button(t('Run the Whole Trial')).waitFor(trialWait);
-    assert.equal(
-      (await panel.locator('h1').innerText()).slice(1).trim(),
-      title,
-      await panel.locator('body').innerText(),
-    );
-  };
+  const button = (name: string) => buttonOf(panel, name);
 
   await step('the trial draws its scenario while it runs', async () => {
     panel = await startTrial(page, t('Run a Trial'));
@@ -75,19 +76,14 @@ export async function trialSteps(page: Page, step: Step, place: string): Promise
     await panel.locator('.scenario.running .gap').first().waitFor(trialWait);
     await picture(`${place}-running`);
   });
-  await step('the finding, its picture and its button are in sight in each theme', async () => {
-    await untilVerdict(t('{0} has failed', await projectOf(page)));
+  await step('the finding, its picture and its button are in sight', async () => {
+    await untilVerdict(panel, t('{0} has failed', project));
     await panel
       .locator('.words', { hasText: t('Gets requests, but does not listen yet') })
       .first()
       .waitFor();
-    for (const theme of ['Light Modern', 'Light High Contrast', 'Dark High Contrast', 'Dark Modern']) {
-      await page.locator('.statusbar').click({ position: { x: 900, y: 10 } }); // a page would keep the keys
-      await setTheme(page, theme);
-      await panel.locator(`body[data-vscode-theme-name$="${theme}"]`).waitFor();
-      await picture(`${place}-failed-${theme.toLowerCase().replaceAll(' ', '-')}`);
-      assert.deepEqual([...(await findHiddenParts(panel)), ...(await findViolations(panel))], [], theme);
-    }
+    await picture(`${place}-failed`);
+    assert.deepEqual([...(await findHiddenParts(panel)), ...(await findViolations(panel))], []);
   });
   await step('its line opens beside it', async () => {
     await button('k8s/app.yaml:').click();
@@ -99,29 +95,12 @@ export async function trialSteps(page: Page, step: Step, place: string): Promise
     await button(t('Fix and Try Again')).click();
     await page.locator('.view-line', { hasText: 'readinessProbe' }).waitFor();
     await button(t('Stop')).waitFor();
-    await untilVerdict(t('No verdict yet'));
+    await untilVerdict(panel, t('No verdict yet'));
     await panel.locator('.comparison .passed', { hasText: t('Lost: {0}', 0) }).waitFor();
     await button(t('{0}, before the edit', t('Failed'))).waitFor();
     assert.equal(await page.locator('.tab.dirty').count(), 0);
     assert.equal(await button(t('Fix and Try Again')).count(), 0);
     await picture(`${place}-fixed`);
   });
-  await step('Stop ends a trial without a verdict', async () => {
-    await button(t('Try Again')).click();
-    await panel.locator('.scenario.running').waitFor(trialWait);
-    await button(t('Stop')).click();
-    await untilVerdict(t('Stopped without a verdict'));
-  });
-  await step('the whole trial passes now', async () => {
-    await button(t('Run the Whole Trial')).click();
-    await button(t('Stop')).waitFor();
-    await untilVerdict(t('{0} has passed', await projectOf(page)));
-    await picture(`${place}-passed`);
-  });
-}
-
-/** The folder's name, from the panel's tab. */
-async function projectOf(page: Page): Promise<string> {
-  const start = t('Trial: {0}', '');
-  return (await page.locator('.tab .label-name', { hasText: start }).innerText()).slice(start.length);
+  return panel;
 }

@@ -5,8 +5,8 @@ import { expect } from 'vitest';
 import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
-import { chooseInMenu, startVsCode, waitMsMax } from '../support/window/walk.ts';
-import { trialSteps, trialWait, weakShopFiles } from './trial-steps.ts';
+import { chooseInMenu, partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { buttonOf, findAndFix, trialWait, untilVerdict, weakShopFiles } from './trial-steps.ts';
 
 it('Run a Trial takes a weak app from its finding to a pass', async ({ walk }) => {
   const folder = path.join(walk.scratch, 'store');
@@ -23,8 +23,20 @@ it('Run a Trial takes a weak app from its finding to a pass', async ({ walk }) =
   const page = await code.open(folder);
   await page.setViewportSize({ width: 1366, height: 650 });
   await closeWelcome(page);
-  await trialSteps(page, walk.step, 'trial');
+  const panel = await findAndFix(page, walk.step, 'trial', 'store');
 
+  await walk.step('Stop ends a trial without a verdict', async () => {
+    await buttonOf(panel, t('Try Again')).click();
+    await panel.locator('.scenario.running').waitFor(trialWait);
+    await buttonOf(panel, t('Stop')).click();
+    await untilVerdict(panel, t('Stopped without a verdict'));
+  });
+  await walk.step('the whole trial passes now', async () => {
+    await buttonOf(panel, t('Run the Whole Trial')).click();
+    await buttonOf(panel, t('Stop')).waitFor();
+    await untilVerdict(panel, t('{0} has passed', 'store'));
+    await partsOf(page).picture('trial-passed');
+  });
   await walk.step('the user’s lab has never started, and Undo takes the fix back', async () => {
     assert.equal(existsSync(path.join(code.lab, 'kubeconfig')), false);
     await page.locator('.view-line', { hasText: 'readinessProbe' }).click();
