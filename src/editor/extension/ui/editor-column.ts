@@ -3,19 +3,22 @@ import { Emitter, type Listen } from '../../../base/index.ts';
 
 /** How long VS Code may take to report a change of its tabs. */
 const tabsMsMax = 2000;
+/** A text covers any other panel before these. A trial is last, because its findings are read beside their lines. */
+const panelsCoveredLast = ['graph', 'trial'];
 
 /**
  * Finds a column for a text: the first group without a panel or a terminal, or else a second column. A third would be
- * too narrow. So if all groups show panels, the text covers one. It covers the graph only if the others show a lesson
- * or a terminal.
+ * too narrow. So if all groups show panels, the text covers one. It never covers a lesson or a terminal.
  */
 export function editorColumn(): vscode.ViewColumn {
   const { activeTabGroup, all } = vscode.window.tabGroups;
   if (!showsPanel(activeTabGroup) && !showsTerminal(activeTabGroup)) return vscode.ViewColumn.Active;
   const free = all.filter((group) => !showsPanel(group, 'lesson') && !showsTerminal(group));
   if (all.length === 1 || free.length === 0) return vscode.ViewColumn.Beside;
-  const best = free.find((group) => !showsPanel(group)) ?? free.find((group) => !showsPanel(group, 'graph'));
-  return (best ?? free[0] ?? activeTabGroup).viewColumn;
+  const costOf = (group: vscode.TabGroup): number =>
+    showsPanel(group) ? 2 + panelsCoveredLast.findIndex((name) => showsPanel(group, name)) : 0;
+  const [best = activeTabGroup] = free.toSorted((one, other) => costOf(one) - costOf(other));
+  return best.viewColumn;
 }
 
 /** The column that shows this text already, or else `editorColumn`. */

@@ -39,6 +39,9 @@ it.each([
   [['lesson', 'graph', 'terminal'], 2],
   [['terminal', 'lesson', 'graph'], 3],
   [['lesson', 'terminal'], 'new'],
+  [['trial', 'graph'], 2],
+  [['lesson', 'trial'], 2],
+  [['trial', 'terminal'], 1],
 ])('with the columns %j and the focus in the first, a text opens in column %s', (shown, column) => {
   showColumns(shown);
   expect(editorColumn()).toBe(column);
