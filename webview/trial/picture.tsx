@@ -22,8 +22,8 @@ interface Scale {
 }
 
 const spanPixelsMin = 4;
-/** A scenario disturbs at once. Left of its time 0, the pods' bars have room to say what they were before. */
-const leadPixels = 44;
+/** The calm before the first action is short. It gets room for the word on a pod's bar, however long the rest is. */
+const leadPixelsMin = 48;
 const actionLanePixels = 16;
 const tickPixelsMin = 56;
 const tickSeconds = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
@@ -47,8 +47,7 @@ export function Picture({ line, endMs, showsNodes }: PictureProps): ComponentChi
     setWidth(track.clientWidth);
     return () => observer.disconnect();
   }, []);
-  const at = (ms: number): number => leadPixels + Math.round((Math.min(ms, endMs) / endMs) * (width - leadPixels));
-  const scale: Scale = { width, endMs, at };
+  const scale = createScale(width, line.actions[0]?.atMs ?? 0, endMs);
   const lanes = line.targets.flatMap(({ losses }) => losses);
   const bands = (isExpected: boolean) =>
     joinSpans(lanes.filter((lane) => lane.isExpected === isExpected).flatMap(({ spans }) => spans)).map((span) => (
@@ -73,6 +72,14 @@ export function Picture({ line, endMs, showsNodes }: PictureProps): ComponentChi
       <Axis scale={scale} />
     </div>
   );
+}
+
+function createScale(width: number, leadMs: number, endMs: number): Scale {
+  const leadPixels = leadMs === 0 ? 0 : Math.max(leadPixelsMin, (leadMs / endMs) * width);
+  const pixelsPerMs = (width - leadPixels) / Math.max(1, endMs - leadMs);
+  const exactlyAt = (ms: number): number =>
+    ms < leadMs ? (ms / leadMs) * leadPixels : leadPixels + (ms - leadMs) * pixelsPerMs;
+  return { width, endMs, at: (ms) => Math.round(exactlyAt(Math.min(ms, endMs))) };
 }
 
 /** Each title takes the first lane that has room for it. */
@@ -203,7 +210,8 @@ function MarkWords({ mark, scale }: { readonly mark: Mark; readonly scale: Scale
 
 function Axis({ scale }: { readonly scale: Scale }): ComponentChild {
   const step =
-    tickSeconds.find((seconds) => (seconds * 1000 * (scale.width - leadPixels)) / scale.endMs >= tickPixelsMin) ?? 3600;
+    tickSeconds.find((seconds) => (seconds * 1000 * (scale.width - leadPixelsMin)) / scale.endMs >= tickPixelsMin) ??
+    3600;
   const ticks = Array.from({ length: Math.ceil(scale.endMs / 1000 / step) }, (_, index) => index * step);
   return (
     <div class="track axis">
@@ -221,7 +229,7 @@ function Axis({ scale }: { readonly scale: Scale }): ComponentChild {
 const lookOf = ({ isExpected }: Pick<Mark, 'isExpected'>): 'expected' | 'lost' => (isExpected ? 'expected' : 'lost');
 
 function placeOf({ startMs, endMs }: Span, scale: Scale, pixelsMin = spanPixelsMin): { left: string; width: string } {
-  const left = startMs === 0 ? 0 : scale.at(startMs);
+  const left = scale.at(startMs);
   const width = Math.max(pixelsMin, scale.at(endMs) - left);
   return { left: `${Math.min(left, scale.width - width)}px`, width: `${width}px` };
 }

@@ -34,9 +34,12 @@ it.each([
 ])('measures the loss from %s without a repetition', async (_, changes) => {
   const steps: unknown[] = [];
   const onEvent = ({ type }: { type: string }) => void (type === 'step' && steps.push(type));
-  const { verdicts } = await tryObjects(app('shop', changes), { request, onEvent });
+  const { verdicts, result } = await tryObjects(app('shop', changes), { request, onEvent });
   expect(verdicts).toEqual(['Rollout of shop: failed lost-requests of shop']);
   expect(steps).toHaveLength(1);
+  const { requests = [], actions = [] } = result.scenarios[0]?.record ?? {};
+  const calm = requests.filter(({ atMs, isLost }) => atMs < (actions[0]?.atMs ?? 0) && !isLost);
+  expect(calm.length).toBeGreaterThan(5);
 });
 
 it('finds a rollout without room, and does not charge it to the drain', async () => {

@@ -29,6 +29,8 @@ interface Attempt extends Pick<ScenarioResult, 'record' | 'findings'> {
 /** A doubt has to recur so often. */
 const repetitions = 2;
 const progressMs = 1000;
+/** A record begins with the undisturbed app, so that its picture shows what the disruption changes. */
+const leadMs = 500;
 
 /**
  * Runs a scenario, and gives its verdict. What a busy computer could have caused counts only if it recurs in each
@@ -79,6 +81,8 @@ async function attempt(stage: Stage, scenario: Scenario, isExplained: boolean): 
   let timer = report();
   try {
     await run.start();
+    if (targets.length > 0) await run.clock.sleep(leadMs, run.signal);
+    run.signal.throwIfAborted();
     const outcome = await scenario.run(run);
     const record = await run.finish();
     timer.dispose();
