@@ -109,6 +109,26 @@ it('prints a table, each advice once, and the notes', async () => {
   `);
 });
 
+it('prints the whole of a long edit', async () => {
+  const added = Array.from({ length: 30 }, (_, at) => `key${at}: 1\n`);
+  const edits = [{ file, before: '', after: added.join('') }];
+  const cause = finding.cause?.fix && { ...finding.cause, fix: { ...finding.cause.fix, edits } };
+  const scenarios = [{ ...rollout, findings: [{ ...finding, cause }] }];
+  expect(await printed((machine) => printReport(machine, { ...result, scenarios }), false)).toContain(
+    added.map((line) => `      +${line}`).join(''),
+  );
+});
+
+it('logs a step once, although each source of a folder announces it', async () => {
+  const show = (machine: Machine): Promise<void> => {
+    const progress = createProgress(machine);
+    for (const folder of ['k8s', 'k8s', 'db', 'k8s'])
+      progress.event({ type: 'run', event: { type: 'step', title: message('Applying {0}', folder) } });
+    return progress.end(result);
+  };
+  expect(await printed(show, false)).toBe('Applying k8s\nApplying db\n');
+});
+
 it('keeps a sentence on one line in a log', async () => {
   expect(await printed((machine) => printReport(machine, result), false)).toContain(
     '    New pods got requests before they listened, because nothing told the Service to wait for them.\n',

@@ -14,7 +14,6 @@ export const verdictWords: Readonly<Record<ScenarioResult['verdict'], Message>> 
 
 const tableColumnsMax = 80;
 const textColumnsMax = 100;
-const editLinesMax = 16;
 
 /** The lines of a report. Only a terminal gets sentences in several lines, so that a log can be searched. */
 class Page {
@@ -102,8 +101,7 @@ function addFinding(page: Page, { measurement, cause }: FindingReport, advised: 
     page.sentences(4, t('Fix: {0}', fix.title));
     for (const { file, diff } of fix.edits) {
       const lines = diff.trimEnd().split(/\r?\n/);
-      const cut = lines.length > editLinesMax ? [...lines.slice(0, editLinesMax), '…'] : lines;
-      page.verbatim(...[file, ...cut].map((line) => `      ${line}`));
+      page.verbatim(...[file, ...lines].map((line) => `      ${line}`));
     }
     page.sentences(4, ...fix.sideEffects);
   }

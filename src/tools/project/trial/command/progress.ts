@@ -26,6 +26,8 @@ export function createProgress({ errors, environment }: Machine): Progress {
   let endedCount = 0;
   let isInScenario = false;
   let stepOutput = '';
+  // Several sources of one folder have steps with the same title.
+  const shownSteps = new Set<string>();
 
   const write = (text: string): Promise<void> =>
     (queue = queue.then(() => errors.write(isLive ? clearLine + text : text)));
@@ -46,7 +48,9 @@ export function createProgress({ errors, environment }: Machine): Progress {
         .join('\n');
     else {
       stepOutput = '';
-      show(event.title);
+      const title = say(event.title, errors.t);
+      if (isLive || !shownSteps.has(title)) show(event.title);
+      shownSteps.add(title);
     }
   }
 
