@@ -63,6 +63,7 @@ export { monitorKinds } from './rules/unselected-monitor.ts';
 export { unsharedFolderOf } from './rules/application.ts';
 export { waitsForImage } from './rules/image.ts';
 export { describeSeconds, describeWeakness, lengthMsOf, outageGapMsMax } from './trial/measurement.ts';
+export { describeSharedData } from './trial/shared-data.ts';
 export { titleOfScenario } from './trial/titles.ts';
 export { databaseOf, serverOf, stopsAsOriginal } from './mistakes/known-images.ts';
 export { crashOf, eventAfter, type FailedLog, holdsAt } from './trial/evidence.ts';

@@ -90,7 +90,7 @@ function shareLosses(weakness: LostRequests, evidence: TrialEvidence): readonly 
   const workload = findWorkload(weakness.workload, evidence);
   const explained: { readonly cause?: TrialCause; readonly requests: readonly RequestRecord[] }[] = [];
   const { requests: lost = [] } = weakness;
-  let open = lost.map((request) => findGaps(evidence.record, weakness.workload, request));
+  let open = lost.map((request) => findGaps(evidence, weakness.workload, request));
   for (;;) {
     const [first] = open.find((gaps) => gaps[0]?.type === 'no-pod') ?? open.find(({ length }) => length > 0) ?? [];
     if (first === undefined || workload === undefined) break;

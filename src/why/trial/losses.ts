@@ -8,7 +8,7 @@ import {
   type RequestRecord,
   type ScenarioRecord,
 } from '../../formats/messages/index.ts';
-import { eventAfter, holdsAt } from './evidence.ts';
+import { eventAfter, holdsAt, type TrialEvidence } from './evidence.ts';
 
 /** Why a pod could not answer. */
 export type GapType =
@@ -22,7 +22,7 @@ export type GapType =
   | 'cut'
   /** It had ended by itself, or a probe had stopped it. */
   | 'down'
-  /** The workload had no ready pod that was not stopping. */
+  /** The workload had only pods that were stopping, or could not answer yet. */
   | 'no-pod';
 
 /** A lost request, and the gap that it has fallen into. */
@@ -42,7 +42,25 @@ export interface Loss {
 const lagMsMax = 1000;
 
 /** The gaps of a workload that explain a lost request, the deepest first. Empty if the record shows none. */
-export function findGaps(record: ScenarioRecord, workload: AppliedObject, request: RequestRecord): readonly Loss[] {
+export function findGaps(
+  { record, targets }: TrialEvidence,
+  workload: AppliedObject,
+  request: RequestRecord,
+): readonly Loss[] {
+  const gaps = findPlainGaps(record, workload, request);
+  const [first] = gaps;
+  if (first?.type !== 'not-listening' && first?.type !== 'warming-up') return gaps;
+
+  // A probe helps only if another pod can answer meanwhile. A Service falls back on one that stops, and an Ingress does not.
+  const isBehindIngress = targets[request.target]?.object?.kind === 'Ingress';
+  const canAnswer = (pod: PodRecord): boolean =>
+    holdsAt(pod, 'listening', ['closed'], request.atMs) &&
+    (!isBehindIngress || holdsAt(pod, 'routed', ['unrouted'], request.atMs));
+  const others = record.pods.filter((pod) => pod !== first.pod && isSameObject(pod.workload, workload));
+  return others.some(canAnswer) ? gaps : [...lackOfPods(record, workload, request, first.pod), ...gaps];
+}
+
+function findPlainGaps(record: ScenarioRecord, workload: AppliedObject, request: RequestRecord): readonly Loss[] {
   const pods = record.pods.filter((pod) => isSameObject(pod.workload, workload));
   const own = pods.find(({ uid }) => uid === request.pod);
   if (own !== undefined) {
@@ -98,10 +116,25 @@ function stopOf(pod: PodRecord, deletingMs: number, request: RequestRecord): Pod
   return closed ?? first('closed', endMs) ?? first('killed', brokenMs) ?? first('signalled', endMs);
 }
 
-function lackOfPods(record: ScenarioRecord, workload: AppliedObject, request: RequestRecord): readonly Loss[] {
+/** `unfit` is a new pod that is known to have failed the request. */
+function lackOfPods(
+  record: ScenarioRecord,
+  workload: AppliedObject,
+  request: RequestRecord,
+  unfit?: PodRecord,
+): readonly Loss[] {
   const pods = record.pods.filter((pod) => isSameObject(pod.workload, workload));
-  const lacksAt = (atMs: number): boolean =>
-    !pods.some((pod) => holdsAt(pod, 'ready', ['unready'], atMs) && !holdsAt(pod, 'deleting', [], atMs));
+  const stopsMs = pods.flatMap((pod) => eventAfter(pod, 'deleting')?.atMs ?? []);
+  const lacksAt = (atMs: number): boolean => {
+    const lastStopMs = Math.max(0, ...stopsMs.filter((stopMs) => stopMs <= atMs));
+    // A pod that only seems ready counts if the last old one has stopped because of that. Then its probe is to blame.
+    const counts = (pod: PodRecord): boolean =>
+      (eventAfter(pod, 'ready')?.atMs ?? Infinity) < lastStopMs ||
+      (pod !== unfit && holdsAt(pod, 'listening', [], atMs));
+    return !pods.some(
+      (pod) => holdsAt(pod, 'ready', ['unready'], atMs) && !holdsAt(pod, 'deleting', [], atMs) && counts(pod),
+    );
+  };
   const wasStopped = pods.some((pod) => holdsAt(pod, 'deleting', [], request.atMs + request.durationMs));
   const times = [request.atMs, request.atMs + request.durationMs];
   if (request.pod === undefined) times.push(Math.max(0, request.atMs - lagMsMax));

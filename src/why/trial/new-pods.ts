@@ -1,12 +1,12 @@
 // New pods that get requests too early.
 import { type Message, message } from '../../base/index.ts';
-import { isSameObject } from '../../formats/messages/index.ts';
+import { isSameObject, type RequestRecord } from '../../formats/messages/index.ts';
 import type { IntOrString, Probe, Service } from '../../kubernetes/api/index.ts';
 import { refOf } from '../viewed-objects.ts';
 import { holdsAt, type TrialEvidence } from './evidence.ts';
 import type { Loss } from './losses.ts';
 import { describeSeconds } from './measurement.ts';
-import { type ProbeTarget, remedy } from './remedies.ts';
+import { type ProbeTarget, probeTimeoutSeconds, remedy } from './remedies.ts';
 import type { TrialCause } from './trial-cause.ts';
 import { containerIn, type Workload, type WorkloadContainer } from './workload.ts';
 
@@ -103,12 +103,9 @@ function findProbeTarget(
     const { protocol, port, pathname, search } = new URL(url);
     const targetPort = service && targetPortOf(service, Number(port || (protocol === 'http:' ? 80 : 443)));
     if (targetPort === undefined) return [];
-    const good = record.requests.filter(
-      ({ target, result }) => target === index && typeof result === 'number' && result < 400,
-    );
-    const path = good.length > 0 && protocol === 'http:' ? pathname + search : undefined;
-    const answerMs = good.map(({ durationMs }) => durationMs).toSorted((a, b) => a - b)[good.length >> 1] ?? 0;
-    return [{ port: targetPort, path, answerMs, hasLost: lostTargets.has(index) }];
+    const hasAnswered = record.requests.some((request) => request.target === index && wouldPassProbe(request));
+    const path = hasAnswered && protocol === 'http:' ? pathname + search : undefined;
+    return [{ port: targetPort, path, hasLost: lostTargets.has(index) }];
   });
   const lost = candidates.find(({ hasLost }) => hasLost);
   if (lost !== undefined) return lost;
@@ -116,8 +113,11 @@ function findProbeTarget(
   // The requests have come through an Ingress or another app, so only the port is certain.
   const [port, ...others] = new Set(losses.map((loss) => loss.port));
   if (port === undefined || others.length > 0) return undefined;
-  return { port, answerMs: 0 };
+  return { port };
 }
+
+const wouldPassProbe = ({ result, durationMs }: RequestRecord): boolean =>
+  typeof result === 'number' && result < 400 && durationMs < probeTimeoutSeconds * 1000;
 
 /** A headless Service has no ports of its own, so its URL has that of the pod. */
 function targetPortOf({ spec }: Service, asked: number): IntOrString | undefined {

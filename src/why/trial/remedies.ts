@@ -9,6 +9,7 @@ import {
 } from '../../kubernetes/api/index.ts';
 import { endOfList, type FieldChange, type FieldPath } from '../reason.ts';
 import { refOf } from '../viewed-objects.ts';
+import { useRecreate } from './shared-data.ts';
 import { strategyOf, type Workload, type WorkloadContainer } from './workload.ts';
 
 /** What to do about a cause. Only `remedy` makes one, so that each has a row. */
@@ -46,9 +47,10 @@ export interface AddedObject {
 export interface ProbeTarget {
   readonly port: IntOrString;
   readonly path?: string | undefined;
-  /** How long a usual answer takes. */
-  readonly answerMs: number;
 }
+
+/** Of an offered probe. The default of 1 s is too short for a page, and a measured time would differ between trials. */
+export const probeTimeoutSeconds: number = 5;
 
 declare const fromTable: unique symbol;
 
@@ -64,7 +66,9 @@ const remedies = {
       advice:
         target.path === undefined
           ? message('Add a {0} that waits for port {1}.', 'readinessProbe', target.port)
-          : message('Add a {0} that asks for {1} on port {2}.', 'readinessProbe', target.path, target.port),
+          : withBetterPath(
+              message('Add a {0} that asks for {1} on port {2}.', 'readinessProbe', target.path, target.port),
+            ),
       edit: editOf(message('Add a {0}', 'readinessProbe'), workload.ref, [
         { path: [...path, 'readinessProbe'], value },
       ]),
@@ -72,14 +76,17 @@ const remedies = {
   },
 
   'sharpen-readiness-probe'(workload: Workload, container: WorkloadContainer, target: ProbeTarget): Advice {
-    const { timeoutSeconds = 1 } = container.spec.readinessProbe ?? {};
-    const timeout = (timeoutOf(target)?.timeoutSeconds ?? 0) > timeoutSeconds ? timeoutOf(target) : undefined;
+    const { timeoutSeconds = 1, httpGet } = container.spec.readinessProbe ?? {};
+    const timeout = timeoutSeconds < probeTimeoutSeconds ? timeoutOf(target) : undefined;
     const changes = replaceHandler(container, 'readinessProbe', { ...handlerOf(target), ...timeout });
+    const ask = message('Let it ask for {0} on port {1} instead.', target.path ?? '', target.port);
     return {
       advice:
         target.path === undefined
           ? message('Let it wait for port {0} instead.', target.port)
-          : message('Let it ask for {0} on port {1} instead.', target.path, target.port),
+          : httpGet
+            ? ask
+            : withBetterPath(ask),
       edit: editOf(message('Change the {0}', 'readinessProbe'), workload.ref, changes),
     };
   },
@@ -219,7 +226,7 @@ const remedies = {
       { path: [...path, 'rollingUpdate'], value: undefined },
     ];
     return {
-      advice: message('Use the strategy Recreate, which stops the old pod first.'),
+      advice: useRecreate,
       edit: editOf(message('Change to {0}', 'Recreate'), workload.ref, changes),
     };
   },
@@ -346,9 +353,12 @@ function setFields(object: ObjectRef, parent: FieldPath, values: Readonly<Record
 const handlerOf = ({ port, path }: ProbeTarget): object =>
   path === undefined ? { tcpSocket: { port } } : { httpGet: { path, port } };
 
-/** A probe waits one second by default. */
-const timeoutOf = ({ path, answerMs }: ProbeTarget): { readonly timeoutSeconds: number } | undefined =>
-  path === undefined || answerMs < 500 ? undefined : { timeoutSeconds: Math.ceil(answerMs / 1000) + 2 };
+const timeoutOf = ({ path }: ProbeTarget): { readonly timeoutSeconds: number } | undefined =>
+  path === undefined ? undefined : { timeoutSeconds: probeTimeoutSeconds };
+
+/** A trial knows only the paths that it has requested, and those may change data or need a database. */
+const withBetterPath = (advice: Message): Message =>
+  message('{0} {1}', advice, message('A cheap path of its own, such as {0}, is better.', '/healthz'));
 
 /** Keeps the probe's other fields. The new handler comes first, so that the probe is never empty. */
 function replaceHandler(

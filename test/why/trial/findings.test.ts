@@ -5,7 +5,7 @@ import { createTranslate } from '../../../src/base/index.ts';
 import { korean } from '../../../src/base/korean.ts';
 import type { Finding } from '../../../src/formats/messages/index.ts';
 import { itIfLong } from '../../support/gate-sample.ts';
-import { shop, store } from './apps.ts';
+import { claimOf, shop, store, type Variation } from './apps.ts';
 import { createProject } from './try-project.ts';
 
 const idsOf = (findings: readonly Finding[]) => findings.map(({ cause }) => cause?.id);
@@ -38,14 +38,15 @@ it('shares the losses between two causes, whose fixes work one after the other',
     +              sleep:
     +                seconds: 5",
       "no-readiness-probe (rollout/zero-downtime): 새 파드들이 포트를 열기 N초 전부터 요청을 받았습니다.
-    app.yaml at “- name: shop”: 컨테이너 shop에 readinessProbe가 없어서, 시작하자마자 준비된 것으로 간주됩니다. 포트 8080의 / 경로를 요청하는 readinessProbe를 추가하세요.
+    app.yaml at “- name: shop”: 컨테이너 shop에 readinessProbe가 없어서, 시작하자마자 준비된 것으로 간주됩니다. 포트 8080의 / 경로를 요청하는 readinessProbe를 추가하세요. /healthz 같은 가벼운 전용 경로가 더 좋습니다.
     [readinessProbe 추가]
     app.yaml
     +          readinessProbe:
     +            httpGet:
     +              path: /
     +              port: 8080
-    +            periodSeconds: 2",
+    +            periodSeconds: 2
+    +            timeoutSeconds: 5",
     ]
   `);
 
@@ -53,6 +54,53 @@ it('shares the losses between two causes, whose fixes work one after the other',
     '[Add a readinessProbe]',
     '[Sleep for 5 s before stopping]',
   ]);
+});
+
+it('blames the only replica for what a readiness probe would not have saved in a drain', async () => {
+  const causesIn = async (scenario: 'drain' | 'rollout', variation: Variation) => {
+    const project = createProject({ 'app.yaml': shop({ ...one, probe: '', ...variation }) });
+    return idsOf((await project.run(scenario)).findings).sort();
+  };
+  expect(await causesIn('drain', { preStop: '' })).toEqual(['one-replica']);
+  // The Service would have used the old pod for as long as its hook sleeps.
+  expect(await causesIn('drain', {})).toEqual(['no-readiness-probe', 'one-replica']);
+  // Here the old pod has stopped only because the new one counted as ready.
+  expect(await causesIn('rollout', {})).toEqual(['no-readiness-probe']);
+});
+
+itIfLong('blames the only replica in a drain also while the new pod warms up', async () => {
+  const warmingUp = { start: '(sleep 9; touch /w/ok) &', answer: 'try_files /ok =503;' };
+  const project = createProject({ 'app.yaml': shop({ ...one, ...warmingUp, probe: '' }) });
+  expect(idsOf((await project.run('drain')).findings).sort()).toEqual(['no-readiness-probe', 'one-replica']);
+  await project.fixUntilPassed('drain');
+});
+
+itIfLong('does not count on a stopping pod behind an Ingress', async () => {
+  const manifest = shop({ ...one, start: 'sleep 4', probe: '', more: [ingress] });
+  const { findings } = await createProject({ 'app.yaml': manifest }).run('drain');
+  expect(idsOf(findings).sort()).toEqual(['no-readiness-probe', 'one-replica']);
+});
+
+it('notes two servers on the same data, until the strategy is Recreate', async () => {
+  const notesWith = async (spec: string): Promise<string[]> => {
+    const pod = 'volumes: [{ name: data, persistentVolumeClaim: { claimName: files } }]';
+    // In virtual time, a server starts and stops in no time.
+    const container =
+      'volumeMounts: [{ name: data, mountPath: /data }]\nlifecycle: { preStop: { sleep: { seconds: 1 } } }';
+    const manifest = store({ spec, pod, container });
+    const project = createProject({ 'app.yaml': `${manifest}---\n${claimOf('files')}` });
+    return (await project.run('rollout', 'store')).summary.split('\n');
+  };
+  const usual = [
+    'Rollout of store: passed',
+    'The trial sent no requests to store. A loss there shows only if a caller fails.',
+    'With one replica, a gap is expected while store moves.',
+  ];
+  expect(await notesWith('')).toEqual([
+    ...usual,
+    'The old and the new pod of store ran at once with the claim files. Two servers on the same data can damage it. Use the strategy Recreate, which stops the old pod first.',
+  ]);
+  expect(await notesWith('strategy: { type: Recreate }')).toEqual(usual);
 });
 
 it('edits an overlay and its base, and names the other overlay', async () => {

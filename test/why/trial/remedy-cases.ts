@@ -80,6 +80,7 @@ export const remedyCases: Readonly<Record<RemedyId, Row>> = {
   'add-readiness-probe': [
     rollout('pods that listen late', 'no-readiness-probe', { ...slowStart, probe: '' }),
     rollout('pods that answer with errors at first', 'no-readiness-probe', { ...warmingUp, probe: '' }),
+    rollout('slow answers', 'no-readiness-probe', { ...slowAnswers, start: `${slowAnswers.start} sleep 3`, probe: '' }),
     rollout('a port with a name', 'no-readiness-probe', {
       ...slowStart,
       probe: '',

@@ -1,7 +1,7 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
 import type { AppliedObject, ScenarioRecord, Weakness } from '../../../../formats/messages/index.ts';
 import { defaultGraceSeconds, type KubernetesObject, type ResourceRef } from '../../../../kubernetes/api/index.ts';
-import { describeSeconds, lengthMsOf } from '../../../../why/index.ts';
+import { describeSeconds, describeSharedData, lengthMsOf } from '../../../../why/index.ts';
 import { restartedAt } from '../../../kubectl/index.ts';
 import { holdOf } from '../../run/wait/workload-state.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
@@ -50,10 +50,11 @@ export async function rollOut(
   const losses = isGapExpected
     ? { weaknesses: [], doubts: [], notes: describeExpectedGap(record, [workload], 0) }
     : judgeLosses(record, run.targets, (each) => app.habitsOf(each).standIns.length > 0);
+  const sharing = isGapExpected && pods[0] ? describeSharedData(workload, pods[0].spec, record) : [];
   return {
     weaknesses: [...losses.weaknesses, ...ends.weaknesses, ...kills.weaknesses],
     doubts: [...losses.doubts, ...ends.doubts, ...kills.doubts],
-    notes: [...losses.notes, ...describeStandIns(workload, standIns)],
+    notes: [...losses.notes, ...sharing, ...describeStandIns(workload, standIns)],
   };
 }
 
@@ -80,9 +81,11 @@ export function describeExpectedGap(
   workloads: readonly AppliedObject[],
   sinceMs: number,
 ): readonly Message[] {
-  const lost = requests.filter(({ isLost, atMs, durationMs }) => isLost && atMs + durationMs >= sinceMs);
+  const sent = requests.filter(({ atMs, durationMs }) => atMs + durationMs >= sinceMs);
+  const lost = sent.filter(({ isLost }) => isLost);
   const names = workloads.map(({ name }) => name).join(', ');
   if (workloads.length === 0) return [];
+  if (sent.length === 0) return [message('With one replica, a gap is expected while {0} moves.', names)];
   return [
     lost.length === 0
       ? message('With one replica, a gap is expected while {0} moves. No request was lost in it.', names)
