@@ -23,6 +23,8 @@ interface Facts {
   readonly lives: readonly PodLife[];
   readonly losses: readonly Loss[];
   readonly weaknesses: readonly Weakness[];
+  /** Until the first action, nothing has disturbed the app. */
+  readonly calm: Span;
   readonly durationMs: number;
 }
 
@@ -33,12 +35,12 @@ const failurePauseMsMax = 2000;
 
 /** The marks of each pod, in the order of their times. */
 export function marksOfPods(facts: Facts): ReadonlyMap<PodLife, readonly Mark[]> {
-  const { lives, losses, weaknesses } = facts;
+  const { lives, losses, weaknesses, calm } = facts;
   const absences = markAbsences(facts);
   const marksOf = (life: PodLife): readonly Mark[] => {
     const routedHere = losses.filter(({ request }) => request.pod === life.pod.uid);
     const ofLosses = [...markLosses(life, routedHere), ...(absences.get(life) ?? [])];
-    const ofWeaknesses = weaknesses.flatMap((weakness) => markWeakness(life, weakness));
+    const ofWeaknesses = weaknesses.flatMap((weakness) => markWeakness(life, weakness, calm));
     // Each crash has a trail of expected losses, whose words would bury it.
     return [...ofLosses.filter(({ isExpected }) => !isExpected || ofWeaknesses.length === 0), ...ofWeaknesses];
   };
@@ -87,7 +89,7 @@ function markAbsences({ lives, losses, durationMs }: Facts): ReadonlyMap<PodLife
   for (const first of lives) {
     const { workload } = first.pod;
     const own = lives.filter(({ pod }) => isSameObject(pod.workload, workload));
-    const routed = own.flatMap((life) => life.routed);
+    const routed = own.flatMap((life) => spansInService(life, losses));
     if (own[0] !== first || routed.length === 0) continue;
 
     for (const gap of uncovered({ startMs: 0, endMs: durationMs }, routed)) {
@@ -104,7 +106,14 @@ function markAbsences({ lives, losses, durationMs }: Facts): ReadonlyMap<PodLife
   return marks;
 }
 
-function markWeakness({ pod, phases }: PodLife, weakness: Weakness): readonly Mark[] {
+/** A route outlasts its pod. That time is an absence, unless the pod's own losses already explain it. */
+function spansInService({ pod, phases, routed }: PodLife, losses: readonly Loss[]): readonly Span[] {
+  if (losses.some(({ request }) => request.pod === pod.uid)) return routed;
+  const gone = { startMs: phases.at(-1)?.endMs ?? 0, endMs: Infinity };
+  return routed.flatMap((span) => uncovered(span, [gone]));
+}
+
+function markWeakness({ pod, phases }: PodLife, weakness: Weakness, calm: Span): readonly Mark[] {
   const mark = (spans: readonly Span[], text: Message): readonly Mark[] =>
     spans.length === 0 ? [] : [{ spans, text, isExpected: false }];
   const moments = (wanted: PodEventType): readonly Span[] =>
@@ -122,7 +131,10 @@ function markWeakness({ pod, phases }: PodLife, weakness: Weakness): readonly Ma
   if (!weakness.pods.includes(pod.uid)) return [];
   switch (weakness.type) {
     case 'stuck':
-      return mark(last, describeStuck(last[0]?.phase));
+      return mark(
+        last.flatMap((span) => uncovered(span, [calm])),
+        describeStuck(last[0]?.phase),
+      );
     case 'killed':
       return mark(last, message('Does not stop, and is killed after {0}', describeSeconds(weakness.afterMs)));
     case 'crashed': {

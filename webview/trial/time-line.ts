@@ -77,7 +77,8 @@ export function timeLineOf(scenario: ScenarioView, record: ScenarioRecord): Time
     .map((pod) => lifeOf(pod, durationMs))
     .toSorted((a, b) => orderOf(a) - orderOf(b) || (a.pod.events[0]?.atMs ?? 0) - (b.pod.events[0]?.atMs ?? 0));
   const weaknesses = scenario.findings.map(({ weakness }) => weakness);
-  const marks = marksOfPods({ lives, losses, weaknesses, durationMs });
+  const calm = { startMs: 0, endMs: actions[0]?.atMs ?? 0 };
+  const marks = marksOfPods({ lives, losses, weaknesses, calm, durationMs });
   const pods = lives.map((life) => ({
     ...life,
     answeredMs: answeredByPod.get(life.pod.uid) ?? [],

@@ -41,6 +41,28 @@ it('marks each gap on the row of its pod, and none where nothing was lost', () =
   `);
 });
 
+it('marks a pod that does not leave only after the calm', () => {
+  const { sound } = scenes;
+  const record = sound.record as ScenarioRecord;
+  const [first] = record.pods as [ScenarioRecord['pods'][number]];
+  const pod = { ...first, events: first.events.filter(({ atMs }) => atMs === 0) };
+  const weakness = { type: 'stuck', workload: pod.workload, pods: [pod.uid] } as const;
+  const findings = scenes.crash.findings.slice(0, 1).map((finding) => ({ ...finding, weakness }));
+  expect(marksOf({ ...sound, findings, record: { ...record, pods: [pod] } })).toEqual([
+    `${pod.name} 1000-${record.durationMs} fails: Does not leave`,
+  ]);
+});
+
+it('begins the absence of a service when its pod is gone, though its route stays longer', () => {
+  const record = scenes.outage.record as ScenarioRecord;
+  const pods = record.pods.map((pod) => ({
+    ...pod,
+    events: pod.events.map((event) => (event.type === 'unrouted' ? { ...event, atMs: event.atMs + 5000 } : event)),
+  }));
+  const goneMs = pods.flatMap(({ events }) => events).find(({ type }) => type === 'gone')?.atMs;
+  expect(marksOf({ ...scenes.outage, record: { ...record, pods } }).join()).toContain(`store-1 ${goneMs}-24000`);
+});
+
 it('marks the expected losses of a pod that has no weakness', () => {
   expect(marksOf(scenes.outage)).toContain('shop-a 1000-23952 expected: Its requests end with status 503 (23 s)');
 });
