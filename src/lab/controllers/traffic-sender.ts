@@ -99,6 +99,7 @@ export class TrafficSender implements Disposable {
     this.spec = spec;
     this.place = place;
     this.tools = tools;
+    for (const [ip, { pod }] of tools.network.owners) this.lastPods.set(ip, pod?.uid);
     this.store.add(toDisposable(leave));
     this.store.add(tools.network.onFlow((flow) => this.noteFlow(flow)));
   }

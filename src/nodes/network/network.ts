@@ -317,6 +317,11 @@ export class Network implements ClusterDialer, Disposable {
     return this.topology.namespaces.get(ip);
   }
 
+  /** Each address that somebody has now. */
+  get owners(): ReadonlyMap<string, AddressOwner> {
+    return this.topology.namespaces;
+  }
+
   /** The TCP ports on which programs listen at this address. */
   openPortsOf(ip: string): readonly number[] {
     return this.topology.namespaces.get(ip)?.openPorts ?? [];

@@ -188,6 +188,20 @@ it('a target that hangs gets no more than the limit, and does not hold up anothe
   expect(requests.filter(({ result }) => result === 200).length).toBeGreaterThanOrEqual(30);
 });
 
+it('a request names a pod that has gone before it got any', async () => {
+  const pods = lab.client.resource(resourceRefs.Pod);
+  await createPod('brief', {});
+  await lab.advance(5000);
+  const { metadata, status } = await lab.passUntil(pods.get({ namespace, name: 'brief' }));
+  const { requests, stop } = await start('', { urls: ['http://web', `http://${status?.podIP}`], perSecond: 1 });
+  await lab.passUntil(pods.delete(metadata));
+  await lab.advance(600);
+  await lab.passUntil(stop());
+  expect(requests.filter(({ target }) => target === 1)).toMatchObject([
+    { result: expect.any(String), pod: metadata.uid },
+  ]);
+});
+
 it('traffic ends with the pod that sends it', async () => {
   const { metadata } = await createPod('sender', busybox('sleep 9999'));
   await lab.advance(5000);
