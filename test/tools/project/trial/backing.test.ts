@@ -215,6 +215,12 @@ describe('a scenario alone', () => {
     expect((await tryAll([...store(), creating], 'outage')).verdicts).toEqual(['Outage of db: not-tried']);
   });
 
+  it('does not pass an app that crashes once its data are gone', async () => {
+    const read = 'value=$(redis-cli -h db get schema) && [ "$value" != 1 ] && exit 1';
+    const api = caller(`redis-cli -h db set schema 1; while true; do ${read}; sleep 1; done`);
+    expect((await tryAll([...store(), api], 'outage')).verdicts).toEqual(['Outage of db: not-tried']);
+  });
+
   it.each([
     ['it would lose its data again', [...store(), creating]],
     ['its callers would fail as in its outage', [...keptStore, caller(crashing)]],

@@ -111,7 +111,7 @@ export class Callers {
     const isOver = (): boolean => {
       const record = context.read();
       // The outage has failed then, and those behind the crashed pod can't recover during its back-off.
-      if (this.watched.some((each) => eventsOf(record, each).some(isCrash))) troubles = [];
+      if (this.hasCrashed(record)) troubles = [];
       else if (record.durationMs < backMs + steadyMs) return false;
       // One that has recovered is not looked at again: a later timeout may be the computer's.
       else troubles = troubles.flatMap(({ workload }) => this.findTrouble(record, workload, backMs) ?? []);
@@ -119,6 +119,11 @@ export class Callers {
     };
     await context.waitUntil(isOver, message('The callers of {0} have not come to rest.', service.name));
     return troubles;
+  }
+
+  /** True if one of the containers has ended with an error. */
+  hasCrashed(record: ScenarioRecord): boolean {
+    return this.watched.some((each) => eventsOf(record, each).some(isCrash));
   }
 
   /** `direct` are the workloads that were seen to call the service. Those behind them fail only because of them. Restarts count until `untilMs`. */

@@ -75,7 +75,7 @@ async function run(
   const direct = await findCallers(context.client, record.pods, workload);
   // A program that finds its tables gone can't show whether it would have recovered.
   const isEmpty = hasLostData(workload);
-  const isExcused = isEmpty && stragglers.length > 0;
+  const isExcused = isEmpty && (stragglers.length > 0 || callers.hasCrashed(record));
   const outcome = await callers.judge(record, isEmpty ? [] : stragglers, direct, isEmpty ? backMs : Infinity);
   restartAfterwards(context, isEmpty ? service.callers : stragglers.map((each) => each.workload));
   notes.push(...describeGap(name, record, backMs - goneMs), ...outcome.notes);
