@@ -1,6 +1,7 @@
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { calmMs } from '../../../../src/tools/project/trial/scenarios/calm.ts';
 import { judgeKills } from '../../../../src/tools/project/trial/scenarios/judge-kills.ts';
 import { after, app, budget, object, service, tryObjects, workload } from './scenario-fixture.ts';
 
@@ -25,6 +26,20 @@ it('passes a sound app, within the waits that it demands', async () => {
   expect(notes).toEqual([]);
   expect(events).toEqual(['step', 'planned', 'progress', 'scenario', 'progress', 'scenario']);
   expect(seconds).toBeLessThan(30);
+});
+
+it('waits for the calm once, and not again after a scenario that has ended in it', async () => {
+  const times = new Map<string, number>();
+  await tryObjects(app('shop'), {
+    arrange: (lab) => lab.advance(10_000),
+    onEvent(event, { world }) {
+      const name = event.type === 'progress' ? event.record.key.kind : event.type;
+      if (!times.has(name)) times.set(name, world.clock.elapsedMs());
+    },
+  });
+  const between = (from: string, to: string): number => Number(times.get(to)) - Number(times.get(from));
+  expect(between('step', 'planned')).toBeLessThan(calmMs + 200);
+  expect(between('scenario', 'drain')).toBe(0);
 });
 
 it.each([

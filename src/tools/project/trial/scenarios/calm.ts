@@ -46,8 +46,12 @@ export async function holdAutoscalers(
 export async function establishCalm(app: TrialApp, targets: readonly Target[]): Promise<void> {
   for (let phase = 1; ; phase++) {
     app.learnHabits();
-    const troubles = await underTraffic(app, targets, (run) => run.awaitCalm());
-    const loss = await measureCalm(app, targets, calmMs);
+    const { troubles, loss } = await underTraffic(app, targets, async (run) => {
+      const troubles = await run.awaitCalm();
+      // The wait is a part of the calm phase, unless it has lost requests.
+      const sinceMs = run.read().requests.some(({ isLost }) => isLost) ? run.nowMs : 0;
+      return { troubles, loss: await findLoss(run, sinceMs, calmMs) };
+    });
     if (loss !== undefined && (phase === calmPhasesMax || troubles.length > 0)) throw new MessageError(loss);
     if (troubles.length > 0) throw new MessageError(describeTroubles(troubles));
     if (loss === undefined) return app.learnHabits();
@@ -55,18 +59,21 @@ export async function establishCalm(app: TrialApp, targets: readonly Target[]): 
 }
 
 /** Sends requests to the undisturbed app. Resolves with what was lost, if anything was. */
-export async function measureCalm(
+export const measureCalm = (
   app: TrialApp,
   targets: readonly Target[],
   durationMs: number,
-): Promise<Message | undefined> {
+): Promise<Message | undefined> => underTraffic(app, targets, (run) => findLoss(run, 0, durationMs));
+
+/** Lets the traffic go on until the end of a span, and describes what was lost in that. */
+async function findLoss(run: TrafficRun, sinceMs: number, durationMs: number): Promise<Message | undefined> {
+  const { targets } = run;
   if (targets.length === 0) return undefined;
-  const { requests } = await underTraffic(app, targets, async (run) => {
-    await run.clock.sleep(durationMs, run.signal);
-    run.signal.throwIfAborted();
-    await run.complete();
-    return run.read();
-  });
+  await run.clock.sleep(Math.max(0, sinceMs + durationMs - run.nowMs), run.signal);
+  run.signal.throwIfAborted();
+  await run.complete();
+
+  const requests = run.read().requests.filter(({ atMs }) => atMs >= sinceMs);
   const lost = requests.filter(({ isLost }) => isLost);
   const [first] = lost;
   if (first === undefined) return undefined;
@@ -83,8 +90,11 @@ export async function measureCalm(
  * Brings the app back to calm after a scenario. It replaces the pods that would be slow to recover, or never would.
  * `excuse` says why the app may be broken for good. It then gives up early, and rejects with that.
  */
-export function restoreCalm(app: TrialApp, targets: readonly Target[], excuse?: Message): Promise<void> {
-  return underTraffic(app, targets, async (run) => {
+export async function restoreCalm(app: TrialApp, targets: readonly Target[], excuse?: Message): Promise<void> {
+  await app.look();
+  if (app.isUndisturbed && app.workloads.every((workload) => app.isAtRest(workload))) return;
+
+  await underTraffic(app, targets, async (run) => {
     const listPods = (): readonly Pod[] =>
       app.workloads.flatMap((each) => (each.kind === 'Pod' ? [] : app.podsOf(each)));
     const old = new Set(listPods().map(({ metadata }) => metadata.uid));
@@ -110,7 +120,7 @@ export function restoreCalm(app: TrialApp, targets: readonly Target[], excuse?: 
 
 /** Rejects unless all workloads come to rest. */
 export async function awaitWorkloads(app: TrialApp): Promise<void> {
-  const troubles = await underTraffic(app, [], (run) => run.awaitCalm());
+  const troubles = await underTraffic(app, [], (run) => run.awaitRest(app.workloads));
   if (troubles.length > 0) throw new MessageError(describeTroubles(troubles));
 }
 

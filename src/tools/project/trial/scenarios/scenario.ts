@@ -42,6 +42,7 @@ export class ScenarioRun extends TrafficRun {
 
   /** Undoes the scenario's changes, the last one first. */
   async cleanUp(): Promise<void> {
+    if (this.undos.length > 0) this.app.isUndisturbed = false;
     for (const undo of this.undos.splice(0).reverse()) await undo();
   }
 }

@@ -82,6 +82,7 @@ export class TrafficRun {
   act(title: Message): number {
     const atMs = this.nowMs;
     this.actions.push({ atMs, title });
+    this.app.isUndisturbed = false;
     return atMs;
   }
 
@@ -99,8 +100,10 @@ export class TrafficRun {
    * Waits until no pod is stopping, all are ready and listen, and requests are answered. Resolves with nothing then, or
    * else with the workloads that will not get there by themselves. `onLook` is called after each look.
    */
-  awaitCalm(onLook?: () => Promise<void>): Promise<readonly Trouble[]> {
-    return this.settle(this.app.workloads, this.targets, onLook);
+  async awaitCalm(onLook?: () => Promise<void>): Promise<readonly Trouble[]> {
+    const troubles = await this.settle(this.app.workloads, this.targets, onLook);
+    this.app.isUndisturbed = troubles.length === 0;
+    return troubles;
   }
 
   /** The record so far. */
@@ -128,6 +131,7 @@ export class TrafficRun {
   private add({ target, atMs, durationMs, result, pod, isDenied }: SentRequest): void {
     if (isDenied) return;
     const isLost = typeof result !== 'number' || (result >= 500 && result !== this.targets[target]?.steadyError);
+    if (isLost) this.app.isUndisturbed = false;
     this.requests.push({ target, atMs: Math.max(0, atMs - this.startMs), durationMs, result, isLost, pod });
   }
 

@@ -71,6 +71,8 @@ export class TrialApp {
   awakeMs = 0;
   /** When a pod last came, began to stop, or went, by `awakeMs`. */
   movedAtMs = 0;
+  /** True if all pods have answered, and since then the trial has done nothing and no request was lost. */
+  isUndisturbed = false;
   /** All pods since the trial began, as of the last look. */
   history: readonly PodRecord[] = [];
   private readonly startMs: number;
