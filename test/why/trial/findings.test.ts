@@ -29,7 +29,7 @@ it('shares the losses between two causes, whose fixes work one after the other',
   expect(shares.reduce((sum, share) => sum + share)).toBe(lost);
   expect(findings.map((each) => project.tell(each, createTranslate(korean))).sort()).toMatchInlineSnapshot(`
     [
-      "no-pre-stop (rollout/zero-downtime): 이전 파드 하나가 응답을 멈춘 뒤에도 N초 동안 요청을 받았습니다.
+      "no-pre-stop (rollout/zero-downtime): 이전 파드들이 응답을 멈춘 뒤에도 N초 동안 요청을 받았습니다.
     app.yaml at “- name: shop”: 컨테이너 shop에 preStop 훅이 없어서, 파드가 빠진다는 것을 노드가 알기 전에 종료 시그널을 받습니다. 5초 동안 기다리는 preStop 훅을 추가하세요.
     [종료 전에 5초 기다리기]
     app.yaml
