@@ -1,18 +1,7 @@
 /** Finds the pods that had to be killed. Pure. */
 import type { AppliedObject, PodRecord, Weakness } from '../../../../formats/messages/index.ts';
-import { timeOf } from './pod-history.ts';
+import { isLongKill, timeOf } from './pod-history.ts';
 import type { ScenarioOutcome } from './scenario.ts';
-
-/** No computer is so busy that a program which wants to end needs longer. */
-const certainMsMin = 10_000;
-
-/** True if a container of a deleted pod was killed long after its stop signal. */
-export function isLongKill({ events }: PodRecord, container: string | undefined): boolean {
-  const timeOfOwn = (type: string): number | undefined =>
-    events.findLast((event) => event.type === type && event.container === container)?.atMs;
-  const signalledMs = timeOfOwn('signalled') ?? Number.POSITIVE_INFINITY;
-  return (timeOfOwn('killed') ?? 0) - signalledMs >= certainMsMin;
-}
 
 /** `pods` are those of the workload that had their whole grace period. The containers `standIns` don't count. */
 export function judgeKills(

@@ -3,6 +3,8 @@ import type { PodEventType, PodRecord } from '../../../../formats/messages/index
 import { eventAfter, holdsAt } from '../../../../why/index.ts';
 
 const never = Number.POSITIVE_INFINITY;
+/** No computer is so busy that a program which wants to end needs longer. */
+const longKillMsMin = 10_000;
 
 /** When one of these events came first. Infinity if none has. */
 export const timeOf = (pod: PodRecord, ...types: readonly PodEventType[]): number =>
@@ -33,3 +35,11 @@ export function isListeningAt(pod: PodRecord, timeMs: number): boolean {
 /** True if a pod is ready, listens, and has not been asked to stop. */
 export const isAvailableAt = (pod: PodRecord, timeMs: number): boolean =>
   timeOf(pod, 'deleting') > timeMs && holdsAt(pod, 'ready', ['unready'], timeMs) && isListeningAt(pod, timeMs);
+
+/** True if a container of a deleted pod was killed long after its stop signal. */
+export function isLongKill({ events }: PodRecord, container: string | undefined): boolean {
+  const timeOfOwn = (type: string): number | undefined =>
+    events.findLast((event) => event.type === type && event.container === container)?.atMs;
+  const signalledMs = timeOfOwn('signalled') ?? never;
+  return (timeOfOwn('killed') ?? 0) - signalledMs >= longKillMsMin;
+}

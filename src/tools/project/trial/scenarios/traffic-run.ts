@@ -11,8 +11,7 @@ import { type Client, ignoring } from '../../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import { type SentRequest, startTraffic, type Traffic } from '../traffic/index.ts';
 import { senderNamespace, type Target } from './choose-targets.ts';
-import { isLongKill } from './judge-kills.ts';
-import { isRoutedAt, timeOf } from './pod-history.ts';
+import { isLongKill, isRoutedAt, timeOf } from './pod-history.ts';
 import { isStopping, type TrialApp } from './trial-app.ts';
 import { recoveryMsMax, type Trouble, TroubleFinder } from './trouble-finder.ts';
 
