@@ -196,6 +196,7 @@ function runtimeOptions(options: HostOptions, lessons: LessonContainers): Founda
   return {
     unknownImages,
     lenientPlaceholders: options.isForTrial === true,
+    volumesHideMounts: options.isForTrial === true,
     strictInit: options.strictInit !== false,
     isOfLesson: (owner) => lessons.includes(owner),
     ...(options.untrusted === true

@@ -32,6 +32,7 @@ export function containerFiles(
     readonly openLogs: () => Volume;
     readonly imageRoots: ReadonlyMap<string, FolderNode> | undefined;
     readonly imageVolumes: readonly string[];
+    readonly volumesHideMounts: boolean;
   },
 ): FileSystem {
   const nowMs = system.nowMs();
@@ -60,6 +61,8 @@ export function containerFiles(
           ),
     );
   }
+  if (node.volumesHideMounts && config.layer === undefined)
+    mountVolumesWithin([...given.keys()], mounts, system, node.imageVolumes);
   const root = config.layer ?? watched(new Volume(system.spec.imageRoot), system);
   const files = new FileSystem(root, mounts, () => system.nowMs());
   for (const path of mounts.keys()) {
@@ -96,16 +99,40 @@ function mountImageVolumes(
   system: System,
   own: readonly string[],
 ): void {
-  const list = unlessFileError(() => decodeText(files.readFile(imageVolumesFile).subarray(0, 1024))) ?? '';
-  const paths = own.map((path) => resolvePath('/', path)).filter((path) => path !== '/');
-  for (const path of paths) unlessFileError(() => files.makeFolders(path));
-  for (const path of [...list.split('\n'), ...paths].sort()) {
+  for (const path of own) unlessFileError(() => files.makeFolders(resolvePath('/', path)));
+  for (const path of volumePathsOf(files, own)) {
     const found = unlessFileError(() => files.find(path));
-    if (found?.node.kind !== 'folder' || found.volume !== files.rootVolume) continue;
-    const volume = watched(new Volume(found.node), system);
-    volume.root = volume.ownFolder(found.node);
-    mounts.set(found.path, { node: volume.root, volume, readOnly: false, source: 'overlay' });
+    if (found?.node.kind === 'folder' && found.volume === files.rootVolume)
+      mounts.set(found.path, copyOfFolder(found.node, system));
   }
+}
+
+/** A VOLUME below a mount hides that part of the mount. Only a mount at its very path takes its place. */
+function mountVolumesWithin(
+  given: readonly string[],
+  mounts: Map<string, MountPoint>,
+  system: System,
+  own: readonly string[],
+): void {
+  const image = new FileSystem(new Volume(system.spec.imageRoot));
+  for (const path of volumePathsOf(image, own)) {
+    const found = unlessFileError(() => image.find(path));
+    if (found?.node.kind !== 'folder' || mounts.has(found.path)) continue;
+    if (given.some((above) => found.path.startsWith(`${above}/`)))
+      mounts.set(found.path, copyOfFolder(found.node, system));
+  }
+}
+
+/** Those of a lab's image, and `own` of a built one. Outer ones come first. */
+function volumePathsOf(files: FileSystem, own: readonly string[]): readonly string[] {
+  const list = unlessFileError(() => decodeText(files.readFile(imageVolumesFile).subarray(0, 1024))) ?? '';
+  return [...list.split('\n'), ...own.map((path) => resolvePath('/', path))].filter((path) => path.length > 1).sort();
+}
+
+function copyOfFolder(folder: FolderNode, system: System): MountPoint {
+  const volume = watched(new Volume(folder), system);
+  volume.root = volume.ownFolder(folder);
+  return { node: volume.root, volume, readOnly: false, source: 'overlay' };
 }
 
 /** Lets the node know when a volume grows, and names the container when it is full. */

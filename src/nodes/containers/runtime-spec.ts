@@ -18,6 +18,11 @@ export interface RuntimeOptions {
    * succeed, and as an init container or in a Job it ends at once.
    */
   readonly lenientPlaceholders?: boolean;
+  /**
+   * If true, an image's VOLUME hides its part of a mount above it, as in containerd. Only for a lab without stored data:
+   * those in such a mount would be out of reach.
+   */
+  readonly volumesHideMounts?: boolean;
   /** Finds an image that was pushed with Docker. */
   readonly pushedImage?: (reference: ImageReference) => Promise<Image | undefined>;
   /** Finds an image that was loaded into all nodes, as by `minikube image load`. */

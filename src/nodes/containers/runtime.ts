@@ -186,6 +186,7 @@ export class Runtime implements RuntimeService {
           openLogs: () => this.openLogFiles(),
           imageRoots,
           imageVolumes: image.image.volumes ?? [],
+          volumesHideMounts: this.spec.options?.volumesHideMounts === true,
         }),
     });
     const container = new Container({ id, sandboxId, config, image, system }, this.events);

@@ -10,7 +10,7 @@ import { resourceOf } from '../../support/resource.ts';
 import { admin, tokenSigner } from '../../support/simulated-lab.ts';
 
 /** A trial's lab in virtual time, with the Service `web` and the headless Service `peers`. */
-async function startLab() {
+async function startLab(volumesHideMounts = true) {
   const machine = createSimulatedWorld(1);
   const { clock } = machine;
   const trial = createTrialConditions(machine);
@@ -18,7 +18,7 @@ async function startLab() {
     nodes: 1,
     systemPods: false,
     tokenSigner,
-    runtime: { lenientPlaceholders: true },
+    runtime: { lenientPlaceholders: true, volumesHideMounts },
     computerPorts: trial.computerPorts,
     ...trial.spec,
   };
@@ -144,3 +144,29 @@ it.each(['mongo:7', 'example.org/team/queue:1'])(
     expect(status?.conditions?.map(({ type }) => type)).toContain('placeholder.lab.drydock.dev/main');
   },
 );
+
+it.each([
+  ['postgres:16', '/var/lib/postgresql', true, false],
+  ['postgres:16', '/var/lib', true, false],
+  ['postgres:16', '/var/lib/postgresql/data/', true, true],
+  ['postgres:18', '/var/lib/postgresql', true, true],
+  ['postgres:16', '/var/lib/postgresql', false, true],
+])('%s with a mount at %s, in a trial: %s, writes into that mount: %s', async (image, mountPath, isTrial, isKept) => {
+  const lab = await startLab(isTrial);
+  const containerOf = (name: string, mountPath: string, script: string) => ({
+    name,
+    image,
+    command: ['sh', '-c', script],
+    volumeMounts: [{ name: 'data', mountPath }],
+  });
+  const spec = {
+    restartPolicy: 'Never',
+    volumes: [{ name: 'data', emptyDir: {} }],
+    initContainers: [containerOf('write', mountPath, 'mkdir -p $PGDATA && touch $PGDATA/table')],
+    containers: [containerOf('read', '/kept', 'find /kept | grep table')],
+  };
+  await lab.resource('pods').create({ metadata: { name: 'store' }, spec });
+  await lab.clock.advance(20_000);
+  const { containerStatuses = [] } = (await lab.findPod('store'))?.status ?? {};
+  expect(containerStatuses[0]?.state?.terminated?.exitCode).toBe(isKept ? 0 : 1);
+});
