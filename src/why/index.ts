@@ -68,6 +68,7 @@ export { titleOfScenario } from './trial/titles.ts';
 export { databaseOf, serverOf, stopsAsOriginal } from './mistakes/known-images.ts';
 export { crashOf, eventAfter, type FailedLog, holdsAt } from './trial/evidence.ts';
 export type { ExplainedWeakness } from './trial/explain-weakness.ts';
+export type { StartInstruction } from './trial/trial-cause.ts';
 export type { AddedObject, RemedyEdit } from './trial/remedies.ts';
 
 /** Loads the rules that explain what a trial has measured. */

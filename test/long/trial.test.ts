@@ -1,11 +1,11 @@
 // All sample apps of `drydock trial`. ROUNDS=20 repeats each sound one so often while all cores are busy.
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';
-import { afterAll, beforeAll, describe, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { buildProgram, type Program } from '../support/program.ts';
-import { soundApps, weakApps } from '../tools/project/trial/sample-apps.ts';
-import { expectToFail, expectToPass } from '../tools/project/trial/trial-fixture.ts';
+import { databaseOf, filesOfApp, ingressOf, soundApps, weakApps } from '../tools/project/trial/sample-apps.ts';
+import { expectToFail, expectToPass, tryApp } from '../tools/project/trial/trial-fixture.ts';
 
 const rounds = Number(process.env['ROUNDS'] ?? 2);
 /** It ends when its input does, however this process ends. */
@@ -24,6 +24,43 @@ it.for(Object.keys(weakApps) as (keyof typeof weakApps)[])('fails an app with %s
 
 it.for(Object.entries(soundApps))('passes a sound app: %s', async ([, app], { signal }) => {
   await expectToPass({ program, signal }, app);
+});
+
+it('names the line of an Ingress whose backend does not exist', async ({ signal }) => {
+  const app = { more: ingressOf({ '/': 'front' }) };
+  const { exitCode, report, output } = await tryApp({ program, signal }, app);
+  const line = filesOfApp(app)['k8s/app.yaml']?.split('\n')[(report.problem?.place?.line ?? 0) - 1];
+  expect([exitCode, line], output).toEqual([2, expect.stringContaining('name: front')]);
+});
+
+it('finds a claim that the VOLUME of postgres:16 hides, and passes with the fix', async ({ signal }) => {
+  const setting = 'env: [{ name: POSTGRES_PASSWORD, value: example }]';
+  const mountedAt = (folder: string) => ({ more: databaseOf('db', 'postgres:16', 5432, { setting, folder }) });
+  const flags = ['--scenario', 'data/db'];
+  const { exitCode, report, output } = await tryApp({ program, signal }, mountedAt('/var/lib/postgresql'), ...flags);
+  const cause = report.scenarios[0]?.findings[0]?.cause;
+  expect([exitCode, cause?.advice, cause?.place?.file, cause?.fix?.title], output).toEqual([
+    1,
+    expect.stringContaining('VOLUME'),
+    'k8s/app.yaml',
+    'Set mountPath: /var/lib/postgresql/data',
+  ]);
+  await expectToPass({ program, signal }, mountedAt('/var/lib/postgresql/data'), ...flags);
+});
+
+// The sound apps have the CMD as a list.
+it.for([
+  ['CMD', 'CMD exec node server.js'],
+  ['ENTRYPOINT', 'ENTRYPOINT ["node", "server.js"]'],
+] as const)('leads to a %s in shell form, and passes with %s', async ([name, followed], { signal }) => {
+  const podSpec = 'terminationGracePeriodSeconds: 15';
+  const flags = ['--scenario', 'rollout/cart'];
+  const { report, output } = await tryApp({ program, signal }, { podSpec, start: `${name} node server.js` }, ...flags);
+  expect(report.scenarios[0]?.findings[0]?.cause, output).toMatchObject({
+    advice: expect.stringContaining(`${name} ["node", "server.js"]`),
+    place: { file: 'cart/Dockerfile', line: 3 },
+  });
+  await expectToPass({ program, signal }, { podSpec, start: followed }, ...flags);
 });
 
 describe('while all cores are busy', () => {

@@ -77,7 +77,9 @@ export const redisServer: Program = defineCommand({
     if (daemonize(server, redisServer)) return 0;
     server.log(`Running mode=standalone, port=${port}.`);
     const folder = process.path(server.settings.get('dir'));
-    process.system.spec.observer?.onDatabase({ engine: 'redis', folder, role: server.settings.role });
+    const { role } = server.settings;
+    const savesNothing = role === 'cache' && server.settings.get('save') === '';
+    process.system.spec.observer?.onDatabase({ engine: 'redis', folder, role, ...(savesNothing && { savesNothing }) });
     const error = server.files.appends ? writeErrorIn(process, server.settings.get('dir')) : undefined;
     if (error !== undefined) {
       server.log(`Can't open or create append-only dir appendonlydir: ${error.message}`, '#');

@@ -9,6 +9,8 @@ export interface DatabaseServer {
   readonly folder: string;
   /** cache: a Redis for which nobody has turned on saving. replica: it copies its data from another server. */
   readonly role: 'store' | 'cache' | 'replica';
+  /** A cache that does not even save when it stops. */
+  readonly savesNothing?: true;
 }
 
 /** What keeps the clients of a database server from working now. */

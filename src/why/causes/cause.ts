@@ -30,6 +30,8 @@ export interface Cause {
   readonly isSideNote?: true;
   /** It is about a whole Ingress, so it does not explain a request that has found its rule. */
   readonly mayBeAboutOtherPath?: true;
+  /** It tells why a Service, or a rule of a route, leads to no program. */
+  readonly isDeadEnd?: true;
   /** It is about the lab's own state, which is never the mistake that a learner has to find. */
   readonly isAboutLab?: true;
   /** It is about a placeholder, or about an app that needs one. */

@@ -13,7 +13,7 @@ import { explainLackOfPods } from './no-pod.ts';
 import { explainEarlyStops, explainKill } from './old-pods.ts';
 import type { Remedy } from './remedies.ts';
 import { explainStuck } from './stuck.ts';
-import type { TrialCause } from './trial-cause.ts';
+import type { StartInstruction, TrialCause } from './trial-cause.ts';
 import { findWorkload, type Workload } from './workload.ts';
 
 /** A weakness, or a share of its lost requests. */
@@ -22,6 +22,7 @@ export interface ExplainedWeakness {
   /** Absent if the cause is unknown. Its only fix opens the blamed field. */
   readonly reason?: FinishedReason | undefined;
   readonly remedy?: Remedy | undefined;
+  readonly instruction?: StartInstruction | undefined;
 }
 
 interface Share {
@@ -61,7 +62,7 @@ export function explainWeakness(weakness: Weakness, given: TrialEvidence): reado
 
   return shares.map(({ weakness: share, cause }) => {
     if (cause === undefined) return { weakness: share };
-    const { blamed, quoted, remedy, more, ...said } = cause;
+    const { blamed, quoted, remedy, more, instruction, ...said } = cause;
     const reason = step.finish({
       ...said,
       ...(more && { more }),
@@ -71,7 +72,7 @@ export function explainWeakness(weakness: Weakness, given: TrialEvidence): reado
       object: quoted ?? blamed.object,
       fixes: [openManifest(blamed.object, blamed.field)],
     });
-    return { weakness: share, reason, remedy };
+    return { weakness: share, reason, remedy, instruction };
   });
 }
 

@@ -47,7 +47,14 @@ export function explainLostData(workload: Workload, name: string, folder: string
     return {
       id: 'data-beside-volume',
       sentence: message('The database writes to {0}, but its volume is mounted at {1}.', folder, misplaced.target),
-      more: message('The {0} of {1} is not its data folder.', 'mountPath', misplaced.name),
+      more: around
+        ? message(
+            'The image has a {0} below that {1}. It hides that part of {2}, and ends with the pod.',
+            'VOLUME',
+            'mountPath',
+            around.name,
+          )
+        : message('The {0} of {1} is not its data folder.', 'mountPath', misplaced.name),
       blamed: { object: ref, field: [...misplaced.path, 'mountPath'] },
       remedy: around || beside.length === 1 ? remedy('move-mount', workload, misplaced.path, folder) : undefined,
     };

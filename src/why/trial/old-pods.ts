@@ -1,7 +1,8 @@
 // Pods that stop too early, or not at all.
 import { type Message, message } from '../../base/index.ts';
+import { hasBuildSuffix } from '../../formats/index.ts';
 import type { PodRecord } from '../../formats/messages/index.ts';
-import { type Container, defaultGraceSeconds } from '../../kubernetes/api/index.ts';
+import { type CommandSources, type Container, defaultGraceSeconds } from '../../kubernetes/api/index.ts';
 import { isShell, usesShell } from '../mistakes/known-images.ts';
 import { baseName } from '../mistakes/mounted-files.ts';
 import type { FieldChange } from '../reason.ts';
@@ -10,7 +11,7 @@ import type { Loss } from './losses.ts';
 import { describeSeconds } from './measurement.ts';
 import { explainPublishing } from './new-pods.ts';
 import { type Remedy, remedy } from './remedies.ts';
-import type { TrialCause } from './trial-cause.ts';
+import type { StartInstruction, TrialCause } from './trial-cause.ts';
 import { containerIn, type Workload, type WorkloadContainer } from './workload.ts';
 
 /** The usual pause. It covers the time in which nodes and proxies learn that a pod is leaving. */
@@ -19,6 +20,11 @@ const clockSlackMs = 100;
 const graceField = 'terminationGracePeriodSeconds';
 /** In a hook's command line. Example: `sleep 2 && nginx -s quit` */
 const sleepCommand = /(?<=\bsleep )\d+(?:\.\d+)?(?=s?(?:$|[\s;&]))/;
+
+/** A script that ends with a loop has no program that could take the shell's place. Example: `while true; do work; done` */
+const finalLoop = /[;&\n]\s*done[\s;]*$/;
+/** Examples: `./start.sh`, `sh /app/run.sh --fast` */
+const scriptFile = /\w\.sh\b/;
 
 /** Pods that stopped while they were routed, or in the middle of a request. */
 export function explainEarlyStops(
@@ -100,7 +106,9 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
     workload.pods.some(({ metadata }) => metadata.uid === spec.pod.uid),
   );
   const image = report?.spec.containers.find((each) => each.name === name)?.command;
-  const words = [...(command ?? image?.imageEntrypoint ?? []), ...(args ?? (command ? [] : (image?.imageCmd ?? [])))];
+  const all = [...(command ?? image?.imageEntrypoint ?? []), ...(args ?? (command ? [] : (image?.imageCmd ?? [])))];
+  // An image's entry script does not stay between the kubelet and the program.
+  const words = isEntryScript(all[0]) && all.length > 1 ? all.slice(1) : all;
   const starter = starterIn(words);
   const blamed = { object: workload.ref, field: [...container.path, command || !args ? 'command' : 'args'] };
   if (wasHookCutOff(pod, container.spec, grace) && !kill.isSignalIgnored)
@@ -109,13 +117,29 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
       sentence: message('The preStop hook uses up the time that the program has to shut down.'),
     };
 
+  const instruction = image && instructionOf(container.spec, image);
+  if (kill.isSignalIgnored && usesShell(words) && words.some((word) => finalLoop.test(word)))
+    return {
+      id: 'stop-ignored',
+      sentence: message('The program ignored SIGTERM, the signal that asks it to stop.'),
+      more: message(
+        'The container {0} runs a loop in a shell. As PID 1, that ignores each signal without a trap.',
+        name,
+      ),
+      blamed,
+      instruction,
+      remedy: remedy('trap-signal'),
+    };
+  const hasScriptFile = words.some((word) => scriptFile.test(word));
+  const isShellForm = instruction?.words[1] === '-c' && !hasScriptFile;
   if (starter !== undefined && (kill.isSignalIgnored || !isShell(starter)))
     return {
       id: 'stop-not-forwarded',
       sentence: message('SIGTERM went to {0}, which did not pass it on to the program.', starter),
       more: message('The container {0} starts its program through {1}, which is PID 1.', name, starter),
       blamed,
-      remedy: remedy('start-directly'),
+      instruction,
+      remedy: remedy('start-directly', { hasScriptFile, shellForm: isShellForm ? instruction.name : undefined }),
     };
   if (kill.isSignalIgnored)
     return {
@@ -258,9 +282,21 @@ function hookMsOf(pod: PodRecord, name: string): number {
   return (end?.atMs ?? deletingMs) - deletingMs;
 }
 
-/** The shell or package manager that stays between the kubelet and the program. An image's entry script does not. */
-function starterIn(given: readonly string[]): string | undefined {
-  const words = /entrypoint/.test(given[0] ?? '') && given.length > 1 ? given.slice(1) : given;
+/** Undefined unless the project's Dockerfile has chosen the first program of a container. */
+function instructionOf(
+  { image = '', command, args }: Container,
+  { imageEntrypoint, imageCmd }: CommandSources,
+): StartInstruction | undefined {
+  if (command !== undefined || !hasBuildSuffix(image)) return undefined;
+  const startsCmd = imageEntrypoint.length === 0 || (imageEntrypoint.length === 1 && isEntryScript(imageEntrypoint[0]));
+  if (!startsCmd || (args ?? imageCmd).length === 0) return { image, name: 'ENTRYPOINT', words: imageEntrypoint };
+  return args === undefined ? { image, name: 'CMD', words: imageCmd } : undefined;
+}
+
+const isEntryScript = (word = ''): boolean => /entrypoint/.test(word);
+
+/** The shell or package manager that stays between the kubelet and the program. */
+function starterIn(words: readonly string[]): string | undefined {
   const program = baseName(words[0] ?? '');
   if (/^(npm|npx|yarn|pnpm)$/.test(program)) return program;
   if (!usesShell([program]) || words.some((word) => /\bexec /.test(word))) return undefined;

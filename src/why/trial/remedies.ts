@@ -58,6 +58,12 @@ declare const fromTable: unique symbol;
 const shutdownSecondsMin = 5;
 const probePeriodSeconds = 2;
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+/** Some images have another stop signal than SIGTERM. */
+const trapAdvice = message(
+  'Begin the script with “{0}”. A trap waits for the running command, so write a long pause as “{1}”.',
+  "trap 'exit 0' TERM INT QUIT",
+  'sleep 60 & wait $!',
+);
 
 const remedies = {
   'add-readiness-probe'(workload: Workload, { path }: WorkloadContainer, target: ProbeTarget): Advice {
@@ -141,12 +147,26 @@ const remedies = {
     advice: message('Handle SIGTERM in the program: stop listening, finish the open requests, and exit.'),
   }),
 
-  'start-directly': (): Advice => ({
-    advice: message(
+  /** shellForm: the instruction of the Dockerfile that has brought the shell. */
+  'start-directly'({ shellForm, hasScriptFile }: { shellForm: string | undefined; hasScriptFile: boolean }): Advice {
+    if (shellForm !== undefined)
+      return {
+        advice: message(
+          'Write it as a list, such as {0}, or write {1} before the program. It must handle SIGTERM itself then.',
+          `${shellForm} ["node", "server.js"]`,
+          'exec',
+        ),
+      };
+    const advice = message(
       'Start the program directly, or write {0} before it in the script. It must handle SIGTERM itself then.',
       'exec',
-    ),
-  }),
+    );
+    return {
+      advice: hasScriptFile ? message('{0} A script that loops needs a trap too. {1}', advice, trapAdvice) : advice,
+    };
+  },
+
+  'trap-signal': (): Advice => ({ advice: trapAdvice }),
 
   'end-handler': (): Advice => ({
     advice: message(

@@ -163,6 +163,23 @@ export const remedyCases: Readonly<Record<RemedyId, Row>> = {
       { stop: '', serve: server, last: 'echo ended' },
       { serve: `exec ${server}` },
     ),
+    rollout(
+      'a loop in a file',
+      'stop-not-forwarded',
+      { stop: '', start: "echo 'while true; do sleep 60; done' >/w/loop.sh", last: 'sh /w/loop.sh' },
+      {
+        start: `echo "trap 'exit 0' TERM INT QUIT;" 'while true; do sleep 60 & wait $!; done' >/w/loop.sh`,
+        last: 'exec sh /w/loop.sh',
+      },
+    ),
+  ],
+  'trap-signal': [
+    rollout(
+      'a shell that loops',
+      'stop-ignored',
+      { stop: '', last: 'while true; do sleep 60; done' },
+      { start: "trap 'exit 0' TERM INT QUIT", last: 'while true; do sleep 60 & wait $!; done' },
+    ),
   ],
   'end-handler': [
     rollout('a handler that never ends', 'stop-slow', { stop: 'sleep 1000' }, { stop: 'exit 0' }),

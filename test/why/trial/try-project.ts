@@ -56,7 +56,7 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
             ref: { apiVersion, kind, name: metadata.name, namespace: 'default' },
             object,
             source,
-            contexts: [root],
+            builds: [{ image: '', context: root, dockerfile: '', text: '' }],
           };
         });
         const readCluster = () => ({ ...sources, throwIfFailed() {}, dispose() {} });

@@ -34,6 +34,7 @@ export interface ContainerAccess {
     readonly engine: 'postgres' | 'redis';
     readonly folder: string;
     readonly role: 'store' | 'cache' | 'replica';
+    readonly savesNothing?: boolean;
   };
   readonly wait?: { readonly for: 'transaction' | 'lock'; readonly client: string; readonly holder: string };
   readonly full?: {
@@ -145,6 +146,7 @@ export const containerAccessSchema: ReturnType<typeof objectOf> = objectOf(
       engine: text('postgres or redis.'),
       folder: text('Where it keeps its data.'),
       role: text('store, replica, or cache for a Redis without a setting that turns on saving.'),
+      savesNothing: flag('True for a cache that does not even save when it stops.'),
     }),
     wait: objectOf('A client of its PostgreSQL that has waited for another one for seconds.', {
       for: text('transaction, or lock for an advisory lock.'),

@@ -1,4 +1,5 @@
 import { containerImagesOf } from '../apply/send/index.ts';
+import type { Recipe } from '../images/find-recipes.ts';
 import { buildImages, type BuiltImages, planImages, removeOldBuilds } from '../images/index.ts';
 import type { ChosenSources } from './choose-sources.ts';
 import type { Part } from './plan/part.ts';
@@ -11,8 +12,8 @@ export interface ProjectImages extends OtherImages {
   readonly names: ReadonlyMap<string, string>;
   /** Builds what the nodes lack, and resolves with the final names. */
   build(): Promise<ReadonlyMap<string, string>>;
-  /** The folder that a build was made from, by its final name. Undefined for a pulled image. */
-  contextOf(builtImage: string): string | undefined;
+  /** What a build was made from, by its final name. Undefined for a pulled image. */
+  recipeOf(builtImage: string): Recipe | undefined;
   /** Call it after the writes. */
   removeOld(): Promise<unknown>;
 }
@@ -59,7 +60,7 @@ export async function planProjectImages(
       built = result;
       return built.names;
     },
-    contextOf: (name) => plan.images.find(({ image }) => built?.names.get(image) === name)?.recipe.context,
+    recipeOf: (name) => plan.images.find(({ image }) => built?.names.get(image) === name)?.recipe,
     removeOld: async () => built && removeOldBuilds(host.images, plan, built),
   };
 }

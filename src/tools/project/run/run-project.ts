@@ -136,8 +136,11 @@ function writtenObjectsOf(
   return items.flatMap((item) => {
     const object = objects.get(item) ?? item.live;
     if (object === undefined || item.role === 'hook') return [];
-    const contexts = containerImagesOf(object).flatMap((image) => images.contextOf(image) ?? []);
-    return { ref: { ...item.ref, name: object.metadata.name }, object, source: item.part.source, contexts };
+    const builds = containerImagesOf(object).flatMap((image) => {
+      const recipe = images.recipeOf(image);
+      return recipe === undefined ? [] : { ...recipe, image };
+    });
+    return { ref: { ...item.ref, name: object.metadata.name }, object, source: item.part.source, builds };
   });
 }
 

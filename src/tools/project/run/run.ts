@@ -11,6 +11,7 @@ import type {
 } from '../../../formats/messages/index.ts';
 import type { KubernetesObject, ObjectRef } from '../../../kubernetes/api/index.ts';
 import { hintOf } from '../../helm/index.ts';
+import type { Recipe } from '../images/find-recipes.ts';
 import type { LabSession } from './lab-session.ts';
 import type { Part } from './plan/part.ts';
 import type { RunHost } from './run-host.ts';
@@ -57,8 +58,8 @@ export interface WrittenObject {
   readonly object: KubernetesObject;
   /** With the namespace that it was given. */
   readonly source: ProjectSource;
-  /** The folders that its own images were built from. */
-  readonly contexts?: readonly string[];
+  /** What its own images were built from. */
+  readonly builds?: readonly (Pick<Recipe, 'context' | 'dockerfile' | 'text'> & { readonly image: string })[];
 }
 
 /** What all steps of one run share. */

@@ -18,7 +18,7 @@ import { readReasons } from '../run/wait/diagnosis.ts';
 import { startCountingCalls } from './backing/backing-services.ts';
 import { execWith } from './backing/data.ts';
 import { checkKinds } from './check-kinds.ts';
-import { createExplainer } from './findings/explainer.ts';
+import { createExplainer, createLocator } from './findings/explainer.ts';
 import { doubtPass, excuseStart, findStandIns, type StandIns } from './lab/stand-ins.ts';
 import type { StartTrialLab, TrialLab } from './lab/trial-lab.ts';
 import { checkRequest, narrowRequest, TooManyWorkloadsError, type TrialScope } from './narrow-request.ts';
@@ -141,6 +141,7 @@ async function disturb(
     objects: written.map(({ object }) => object),
     readReasons: (workloads) => readReasons(kubectl, workloads),
     exec: execWith(kubectl),
+    locate: createLocator({ machine: kubectl.machine, objects: written }),
     explain: createExplainer({
       machine: kubectl.machine,
       objects: written,

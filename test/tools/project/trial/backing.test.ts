@@ -7,7 +7,7 @@ import { startCountingCalls } from '../../../../src/tools/project/trial/backing/
 import { describePodSecurity } from '../../../../src/tools/project/trial/backing/pod-security.ts';
 import { passUntil } from '../../../support/pass-until.ts';
 import { admin, startSimulatedLab } from '../../../support/simulated-lab.ts';
-import { budget, object, service, tryObjects, workload } from './scenario-fixture.ts';
+import { after, app, budget, object, service, tryObjects, workload } from './scenario-fixture.ts';
 
 const claimSpec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 const claim = object('v1', 'PersistentVolumeClaim', 'data', { spec: claimSpec });
@@ -84,6 +84,15 @@ describe('the data of a database', () => {
   ])('with %s', async (_, changes, verdict) => {
     expect((await tryAll(store(changes), 'data')).verdicts).toEqual([`Data of db: ${verdict}`]);
   });
+
+  it.each([
+    [['--save', ''], ['db saves nothing into its volume, because its persistence is off. It counts as a cache.']],
+    [['--save', '', '--appendonly', 'yes'], []],
+    [undefined, []],
+  ])('on a claim, of a Redis with the arguments %j', async (args, expected) => {
+    const { verdicts, notes } = await tryAll(store({ volume: onClaim, container: { args } }), 'data');
+    expect([verdicts, notes.filter((note) => note.includes('cache'))]).toEqual([['Data of db: passed'], expected]);
+  });
 });
 
 describe('an outage', () => {
@@ -108,6 +117,33 @@ describe('an outage', () => {
     ['never calls', workload('api'), 'not-tried'],
   ])('with a program that %s', async (_, api, verdict) => {
     expect((await tryAll([...keptStore, api], 'outage')).verdicts).toEqual([`Outage of db: ${verdict}`]);
+  });
+
+  /** Its pages fail while the file /tmp/down exists. */
+  const pages = (script: string): object[] => {
+    const conf = 'server { listen 80; if (-f /tmp/down) { return 503; } return 200; }';
+    const start = `echo '${conf}' > /etc/nginx/conf.d/default.conf; until ${reaches}; do sleep 1; done; (${script}) & true`;
+    return [...keptStore, ...app('web', { container: { image: 'nginx:alpine', ...after(start) } })];
+  };
+  const reaches = 'nc -z -w 1 db 6379';
+
+  it('says so if no request has needed the service', async () => {
+    const { verdicts, notes } = await tryAll(pages(`while true; do ${reaches}; sleep 1; done`), 'outage');
+    expect([...verdicts, notes.at(-1)]).toEqual([
+      'Outage of db: passed',
+      'No request was lost while db was away. If the requested paths do not use it, name one that does with --url.',
+    ]);
+  });
+
+  it('expects only the losses until the service is back', async () => {
+    const { result, verdicts } = await tryAll(pages(`while ${reaches}; do sleep 1; done; touch /tmp/down`), 'outage');
+    expect(verdicts).toEqual(['Outage of db: failed no-recovery of web']);
+    const { notes = [], record } = result.scenarios[0] ?? {};
+    const [gap = '', rest = ''] = notes.map((note) => say(note, inEnglish));
+    const expected = Number(/and (\d+) of \d+ requests were lost. That is expected.$/.exec(gap)?.[1]);
+    const lost = record?.requests.filter(({ isLost }) => isLost).length ?? 0;
+    expect(expected).toBeLessThan(lost / 2);
+    expect(rest).toBe(`Requests that were lost after db was back: ${lost - expected}.`);
   });
 
   it('waits for the other callers when a patient probe has restarted one', async () => {

@@ -13,6 +13,8 @@ export interface Variation {
   /** A line of the Deployment's spec, and one of the pod's. */
   readonly spec?: string;
   readonly podSpec?: string;
+  /** The last line of the Dockerfile. */
+  readonly start?: string;
   /** Further documents. */
   readonly more?: string;
 }
@@ -44,7 +46,7 @@ if (!IGNORES_SIGTERM) process.on('SIGTERM', () => server.close(() => process.exi
 
 /** The files of a project, whose manifests are in k8s/app.yaml. */
 export const filesOfApp = (variation: Variation): Readonly<Record<string, string>> => ({
-  'cart/Dockerfile': 'FROM node:24\nCOPY server.js .\nCMD ["node", "server.js"]\n',
+  'cart/Dockerfile': `FROM node:24\nCOPY server.js .\n${variation.start ?? 'CMD ["node", "server.js"]'}\n`,
   'cart/server.js': server,
   'k8s/app.yaml': manifestOf(variation),
 });

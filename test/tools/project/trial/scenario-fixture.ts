@@ -128,6 +128,7 @@ export async function tryObjects(given: readonly object[], changes: TrialChanges
           .connect(spec.nodeName ?? '')
           ?.exec({ name, namespace }, container, command, { tty: false })
       )?.exitCode ?? 1,
+    locate: async () => undefined,
     explain: changes.explainer?.(lab, sources, objects) ?? onlyMeasure,
   });
   const result = await passUntil(clock, trial, 3_600_000);

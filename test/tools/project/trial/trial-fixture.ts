@@ -26,7 +26,7 @@ export function writeProject(files: Readonly<Record<string, string>>): string {
 }
 
 /** Runs `drydock trial k8s --json` as a process, with a home that has no lab. */
-async function tryApp({ program, signal }: Setting, app: Variation, ...flags: readonly string[]) {
+export async function tryApp({ program, signal }: Setting, app: Variation, ...flags: readonly string[]) {
   const home = temporaryFolder();
   const own = { HOME: home, USERPROFILE: home, XDG_CACHE_HOME: sharedCacheFolder, DRYDOCK_DOWNLOADS: 'off' };
   const child = spawn(process.execPath, ['--', program.cliPath, 'trial', 'k8s', '--json', ...flags], {

@@ -202,5 +202,6 @@ export async function readReasons(kubectl: Kubectl, workloads: readonly ObjectRe
 
 const keyOfReason = ({ id, object }: Reason): string => `${id} ${object.uid}`;
 
-const describeReason = ({ sentence, more, proof, facts = [], next }: Reason): Message =>
+/** All that a reason says, in several lines. */
+export const describeReason = ({ sentence, more, proof, facts = [], next }: Reason): Message =>
   joinLines(sentence, more, proof && describeProof(proof), ...facts, next);

@@ -88,19 +88,12 @@ export class Callers {
     return [text];
   }
 
-  /** Resolves with the workloads that have not recovered. Pods that were restarted are not waited for, and a crash ends the wait. */
+  /**
+   * Call it once the service listens again. Resolves with the workloads that have not recovered. Pods that were restarted
+   * are not waited for, and a crash ends the wait.
+   */
   async awaitRecovery(service: AppliedObject): Promise<readonly Trouble[]> {
     const { context } = this;
-    const isServed = (): boolean => {
-      const events = context
-        .read()
-        .pods.flatMap(({ workload, events }) => (isSameObject(workload, service) ? events : []));
-      const opened = events.filter(({ type }) => type === 'listening');
-      const openCount = opened.length - events.filter(({ type }) => type === 'closed').length;
-      return openCount >= opened.filter(({ atMs }) => atMs === 0).length;
-    };
-    await context.waitUntil(isServed, message('{0} has not come back.', service.name));
-
     const backMs = context.read().durationMs;
     const probesMs = this.watched.map(({ container: { readinessProbe: probe } }) =>
       probe === undefined ? 0 : roundMsOf(probe) * (probe.successThreshold ?? 1),

@@ -1,4 +1,4 @@
-import { message } from '../../../../base/index.ts';
+import { type Message, message } from '../../../../base/index.ts';
 import type { AppliedObject } from '../../../../formats/messages/index.ts';
 import { type Pod, podCondition, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import { joinProcess, type Kubectl, RemoteExitError } from '../../../kubectl/index.ts';
@@ -36,7 +36,7 @@ async function run(context: ScenarioRun, service: BackingService, exec: Exec): P
   const [pod] = context.podsOf(workload);
   if (obstacle !== undefined || database === undefined || pod === undefined)
     return obstacle ?? notTried(message('{0} has no pod.', name));
-  const { container, folder, role } = database;
+  const { container, folder, role, savesNothing } = database;
   if (role === 'replica') return notTried(message('{0} is a replica, and gets its data from another server.', name));
 
   const marker = `${folder}/${markerName}`;
@@ -47,7 +47,7 @@ async function run(context: ScenarioRun, service: BackingService, exec: Exec): P
   const successor = await replace(context, workload, pod);
   context.act(message('Look for the marker'));
   if ((await exec(successor, container, ['sh', '-c', 'test -e "$0" && { rm -f "$0"; true; }', marker])) === 0)
-    return { weaknesses: [], notes: [] };
+    return { weaknesses: [], notes: savesNothing ? [describeUnsaved(name)] : [] };
   if (role === 'store') {
     restartAfterwards(context, service.callers);
     return { weaknesses: [{ type: 'data-lost', workload, container, folder }], notes: [] };
@@ -58,6 +58,9 @@ async function run(context: ScenarioRun, service: BackingService, exec: Exec): P
   );
   return { weaknesses: [], notes: [note] };
 }
+
+const describeUnsaved = (name: string): Message =>
+  message('{0} saves nothing into its volume, because its persistence is off. It counts as a cache.', name);
 
 /** Resolves with the pod's successor, once that is ready. It gets another node if it can, since a hostPath stays behind. */
 async function replace(context: ScenarioRun, workload: AppliedObject, pod: Pod): Promise<Pod> {

@@ -1,5 +1,5 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
-import type { AppliedObject, ScenarioRecord } from '../../../../formats/messages/index.ts';
+import { type AppliedObject, isSameObject, type ScenarioRecord } from '../../../../formats/messages/index.ts';
 import { type KubernetesObject, type ResourceRef, resourceRefs } from '../../../../kubernetes/api/index.ts';
 import type { Client } from '../../../../kubernetes/client/index.ts';
 import { describeSeconds } from '../../../../why/index.ts';
@@ -69,6 +69,8 @@ async function run(
   await bringBack();
   const isBack = (): boolean => context.podsOf(workload).filter(isServing).length >= podCount;
   await context.waitUntil(isBack, message('{0} has not come back.', name));
+  await awaitPorts(context, workload);
+  const servedMs = context.nowMs;
   const stragglers = await callers.awaitRecovery(workload);
 
   const record = await context.finish();
@@ -78,12 +80,28 @@ async function run(
   const isExcused = isEmpty && (stragglers.length > 0 || callers.hasCrashed(record));
   const outcome = await callers.judge(record, isEmpty ? [] : stragglers, direct, isEmpty ? backMs : Infinity);
   restartAfterwards(context, isEmpty ? service.callers : stragglers.map((each) => each.workload));
-  notes.push(...describeGap(name, record, backMs - goneMs), ...outcome.notes);
+  notes.push(...describeGap(name, record, goneMs, servedMs), ...outcome.notes);
   if (isExcused) notes.push(message('{0} came back without its data, so the recovery was not judged.', name));
 
-  const isUnused = direct.length + service.callers.length === 0 && !record.requests.some(({ isLost }) => isLost);
-  if (isUnused) notes.push(message('No pod was seen to call {0}. Name a URL that needs it.', name));
+  const hasLostNothing = !record.requests.some(({ isLost }) => isLost);
+  const isUnused = direct.length + service.callers.length === 0 && hasLostNothing;
+  const isUnnoticed = hasLostNothing && record.requests.length > 0 && outcome.weaknesses.length === 0;
+  if (isUnused) notes.push(message('No pod was seen to call {0}. Name a path that needs it with {1}.', name, '--url'));
+  else if (isUnnoticed) notes.push(describeUnnoticed(name));
   return { ...outcome, notes, isUntried: isUnused || isExcused };
+}
+
+/** A service without a probe is ready before it listens. */
+function awaitPorts(context: ScenarioRun, service: AppliedObject): Promise<void> {
+  const isServed = (): boolean => {
+    const events = context
+      .read()
+      .pods.flatMap(({ workload, events }) => (isSameObject(workload, service) ? events : []));
+    const opened = events.filter(({ type }) => type === 'listening');
+    const openCount = opened.length - events.filter(({ type }) => type === 'closed').length;
+    return openCount >= opened.filter(({ atMs }) => atMs === 0).length;
+  };
+  return context.waitUntil(isServed, message('{0} has not come back.', service.name));
 }
 
 /** An earlier scenario may have replaced pods. A caller that has not connected again would not notice the outage. */
@@ -123,15 +141,25 @@ async function takeAway(client: Client, workload: AppliedObject): Promise<() => 
   return () => patch({ replicas, persistentVolumeClaimRetentionPolicy: policy });
 }
 
-function describeGap(name: string, { requests }: ScenarioRecord, gapMs: number): readonly Message[] {
-  const lost = requests.filter(({ isLost }) => isLost).length;
-  if (lost === 0) return [];
-  const text = message(
+/** Only the losses until the service listens again are expected. */
+function describeGap(name: string, { requests }: ScenarioRecord, goneMs: number, backMs: number): readonly Message[] {
+  const during = requests.filter(({ atMs }) => atMs < backMs);
+  const expected = during.filter(({ isLost }) => isLost).length;
+  const later = requests.filter(({ isLost }) => isLost).length - expected;
+  const gap = message(
     '{0} was away for {1}, and {2} of {3} requests were lost. That is expected.',
     name,
-    describeSeconds(gapMs),
-    lost,
-    requests.length,
+    describeSeconds(backMs - goneMs),
+    expected,
+    during.length,
   );
-  return [text];
+  const rest = message('Requests that were lost after {0} was back: {1}.', name, later);
+  return [...(expected > 0 ? [gap] : []), ...(later > 0 ? [rest] : [])];
 }
+
+const describeUnnoticed = (name: string): Message =>
+  message(
+    'No request was lost while {0} was away. If the requested paths do not use it, name one that does with {1}.',
+    name,
+    '--url',
+  );

@@ -15,6 +15,7 @@ import {
   type ManifestField,
   manifestFieldOf,
   pathInManifest,
+  type Reason,
 } from '../../../../why/index.ts';
 import { lookOnce } from '../../../../why/keeper/index.ts';
 import type { Machine } from '../../../shared/index.ts';
@@ -22,6 +23,7 @@ import { describeProof, type Snapshot } from '../../../why/index.ts';
 import { existingPart, originOfLiveField } from '../../live-origin.ts';
 import type { WrittenObject } from '../../run/run.ts';
 import { readFailedLogs } from './failed-logs.ts';
+import { findInstruction } from './find-instruction.ts';
 import { TriedProject } from './tried-project.ts';
 
 /** What an explainer reads. */
@@ -42,6 +44,17 @@ export type Explain = (
   weaknesses: readonly Weakness[],
   targets: readonly TrialTarget[],
 ) => Promise<readonly Finding[]>;
+
+/** Finds the line of the field that a reason blames. Never rejects. */
+export type Locate = (reason: Reason) => Promise<SourcePlace | undefined>;
+
+/** Reads nothing yet. */
+export function createLocator({ machine, objects }: Omit<ExplainerHost, 'readCluster'>): Locate {
+  return async (reason) => {
+    const blamed = manifestFieldOf(reason);
+    return blamed && (await findField(new TriedProject(machine, objects), blamed).catch(() => undefined))?.place;
+  };
+}
 
 /** Reads nothing yet. */
 export function createExplainer({ machine, objects, readCluster }: ExplainerHost): Explain {
@@ -89,13 +102,14 @@ export function createExplainer({ machine, objects, readCluster }: ExplainerHost
 
 async function describeCause(
   project: TriedProject,
-  { reason, remedy }: ExplainedWeakness,
+  { reason, remedy, instruction }: ExplainedWeakness,
 ): Promise<FindingCause | undefined> {
   if (reason === undefined) return undefined;
   const { id, sentence, more, proof, next } = reason;
   const blamed = manifestFieldOf(reason);
   // The files may have changed since the run.
   const found = blamed && (await findField(project, blamed).catch(() => undefined));
+  const inDockerfile = instruction && (await findInstruction(project.objects, instruction).catch(() => undefined));
   const unset = found?.isDefault
     ? message('{0} is not set, so its default counts.', blamed?.field.at(-1) ?? '')
     : undefined;
@@ -106,7 +120,7 @@ async function describeCause(
     sentence: proof ? message('{0}\n{1}', sentence, describeProof(proof)) : sentence,
     advice,
     remedy: remedy?.id,
-    place: found?.place,
+    place: inDockerfile ?? found?.place,
     lesson: lessonOf(reason),
     fix: remedy?.edit && (await makeFix(project, remedy.edit).catch(() => undefined)),
   };

@@ -60,7 +60,7 @@ async function findSourceLine(
   const names = path?.split('/').slice(1) ?? [];
   // A Dockerfile copies the context into some folder of the image.
   for (const start of names.keys())
-    for (const context of project.find(workload)?.contexts ?? []) {
+    for (const { context } of project.find(workload)?.builds ?? []) {
       const file = machine.files.join(context, ...names.slice(start));
       if ((await machine.files.stat(file)) !== undefined) return `${await showPath(machine, file)}:${line}`;
     }

@@ -2,6 +2,7 @@ import { type Message, message, MessageError } from '../../../../base/index.ts';
 import { type KubernetesObject, resourceRefs, type Service } from '../../../../kubernetes/api/index.ts';
 import { ignoring } from '../../../../kubernetes/client/index.ts';
 import { describeResult, type SentRequest, sendRequests } from '../traffic/index.ts';
+import { type DeadEnd, findDeadEnds } from './dead-ends.ts';
 import { type Address, addressOfUrl, findAddresses, type Surroundings, workloadsBehind } from './find-addresses.ts';
 import { openPortsAt } from './pod-history.ts';
 import type { TrialApp } from './trial-app.ts';
@@ -10,6 +11,14 @@ import type { TrialApp } from './trial-app.ts';
 export interface Target extends Address {
   /** The 5xx that it always gives. That one is no loss. */
   readonly steadyError?: number | undefined;
+}
+
+/** Where the trial sends its requests. */
+interface TargetChoice {
+  readonly targets: readonly Target[];
+  readonly notes: readonly Message[];
+  /** With one, the app can't be tried. */
+  readonly deadEnd?: DeadEnd | undefined;
 }
 
 /** Requests come from a namespace of their own, as those of a stranger do. */
@@ -26,7 +35,7 @@ export async function chooseTargets(
   app: TrialApp,
   objects: readonly KubernetesObject[],
   urls: readonly string[],
-): Promise<{ readonly targets: readonly Target[]; readonly notes: readonly Message[] }> {
+): Promise<TargetChoice> {
   const { client } = app.lab;
   await ignoring(
     ['AlreadyExists'],
@@ -65,6 +74,11 @@ export async function chooseTargets(
     if (steadyError)
       notes.push(message('{0} always answers with {1}, so that status counts as no loss.', url, steadyError));
   }
+
+  const deadEnds = isGiven ? [] : await findDeadEnds(app, around);
+  const deadEnd = deadEnds.find(({ isCertain }) => isCertain);
+  notes.push(...deadEnds.flatMap((each) => (each === deadEnd ? [] : each.text)));
+  if (deadEnd !== undefined) return { targets, notes, deadEnd };
 
   // A pass would mislead if the app's only way in is broken. A stand-in may lack a port of its original.
   const isBroken = ([{ workloads, isHeadless }, { result }]: (typeof tries)[number]): boolean =>

@@ -173,10 +173,12 @@ const probePathOf = ({ spec }: Pod, port: number): string | undefined =>
     ),
   )[0];
 
-const ofKind = <T>({ objects }: Surroundings, kind: string): readonly T[] =>
+/** The project's objects of a kind. */
+export const ofKind = <T>({ objects }: Surroundings, kind: string): readonly T[] =>
   objects.filter((object) => object.kind === kind) as unknown as readonly T[];
 
-const findService = ({ services }: Surroundings, namespace?: string, name?: string): Service | undefined =>
+/** A Service of the lab. */
+export const findService = ({ services }: Surroundings, namespace?: string, name?: string): Service | undefined =>
   services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name);
 
 const hostOf = ({ metadata }: Service): string => `${metadata.name}.${metadata.namespace}`;

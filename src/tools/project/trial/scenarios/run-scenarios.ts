@@ -19,10 +19,11 @@ import { describeDataLoss, describeSparing, needsResult, planBacking } from '../
 import { describePodSecurity } from '../backing/pod-security.ts';
 import { recordPods } from '../backing/record-pods.ts';
 import { wantedPodsOf } from '../disruptions/index.ts';
-import type { Explain } from '../findings/explainer.ts';
+import type { Explain, Locate } from '../findings/explainer.ts';
 import { nameOfScenario, type TrialScope } from '../narrow-request.ts';
 import { awaitWorkloads, establishCalm, holdAutoscalers, restoreCalm } from './calm.ts';
 import { chooseTargets, type Target } from './choose-targets.ts';
+import { describeDeadEnd } from './dead-ends.ts';
 import { drainNodes } from './drain.ts';
 import { appliedNameOf } from './find-addresses.ts';
 import { rollOut, rolloutKinds } from './rollout.ts';
@@ -36,6 +37,7 @@ export interface ScenarioOptions extends LabAccess {
   readonly objects: readonly KubernetesObject[];
   readonly request: TrialScope;
   readonly explain: Explain;
+  readonly locate: Locate;
   readonly exec: Exec;
   onEvent(event: TrialEvent): void;
 }
@@ -58,6 +60,11 @@ export async function runScenarios(options: ScenarioOptions): Promise<TrialResul
     const choice = await chooseTargets(app, objects, request.urls ?? []);
     targets = choice.targets;
     notes.push(...choice.notes);
+    if (choice.deadEnd !== undefined) {
+      const place = await options.locate(choice.deadEnd.reason);
+      const reason = describeDeadEnd(choice.deadEnd);
+      return { verdict: 'untried', problem: { reason, place }, targets: [], workloads, scenarios, notes: [] };
+    }
     await establishCalm(app, targets);
 
     const chosen = workloads.filter(
