@@ -1,7 +1,8 @@
 // @module-tag also-long
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
-import { everyNth } from '../../../support/gate-sample.ts';
+import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { everyNth, itIfLong } from '../../../support/gate-sample.ts';
 import { app, object, service, tryObjects, workload } from './scenario-fixture.ts';
 
 /** Chooses no scenario. */
@@ -76,4 +77,24 @@ it('notes a dead end that may be intended, and looks for none if it is given URL
     request: { ...request, urls: ['http://shop/'] },
   });
   expect(given.result.verdict).toBe('passed');
+});
+
+itIfLong('can not try an app whose HTTPRoute has no backend', async () => {
+  const version = 'gateway.networking.k8s.io/v1';
+  const listeners = [{ name: 'http', port: 8000, protocol: 'HTTP' }];
+  const rules = [{ backendRefs: [{ name: 'shpo', port: 80 }] }];
+  const objects = [
+    ...app('shop'),
+    object(version, 'Gateway', 'edge', { spec: { gatewayClassName: 'nginx', listeners } }),
+    object(version, 'HTTPRoute', 'shop', { spec: { parentRefs: [{ name: 'edge' }], rules } }),
+  ];
+  const { result, verdicts } = await tryObjects(objects, {
+    request,
+    async prepare(lab) {
+      const metadata = { labels: { 'lab.drydock.dev/gateway-api': 'on' } };
+      await lab.passUntil(lab.client.resource(resourceRefs.Namespace).patch({ name: 'kube-system' }, { metadata }));
+      await lab.advance(5000);
+    },
+  });
+  expect([result.verdict, ...verdicts]).toEqual(['untried', expect.stringContaining('HTTPRoute shop: A rule')]);
 });

@@ -111,7 +111,7 @@ export async function tryObjects(given: readonly object[], changes: TrialChanges
       const log = await kubelet?.readLog({ name, namespace }, container, { previous: query.includes('previous=true') });
       return log === undefined ? '' : readText(log);
     },
-    hasCustomKind: () => false,
+    hasCustomKind: () => objects.some(({ kind }) => kind === 'HTTPRoute'),
   };
   const beginMs = clock.elapsedMs();
   const trial = runScenarios({
