@@ -12,7 +12,7 @@ import {
 import { outputOf } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
 import { waitMsMax } from '../support/window/walk.ts';
-import { findAndFix, trialWait, weakShopFiles } from './trial-steps.ts';
+import { findAndFix, weakShopFiles } from './trial-steps.ts';
 
 it('Run a Trial finds and fixes a weakness on the site, in a lab of its own', async ({
   browser,
@@ -35,7 +35,7 @@ it('Run a Trial finds and fixes a weakness on the site, in a lab of its own', as
 
   const countPrograms = async (): Promise<number> => {
     const names = await Promise.all(page.workers().map((worker) => worker.evaluate('self.name').catch(() => 'gone')));
-    return names.filter((name) => String(name).startsWith('node-worker')).length;
+    return names.filter((name) => String(name).endsWith('node-worker.js')).length;
   };
   await step('it leaves no program behind, and nothing in the user’s lab', async () => {
     await expect.poll(countPrograms, { timeout: waitMsMax }).toBe(0);
@@ -45,7 +45,7 @@ it('Run a Trial finds and fixes a weakness on the site, in a lab of its own', as
   });
   await step('the programs of drydock trial end after kill -9', async () => {
     await runInTerminal(page, 'clear; drydock trial k8s > /dev/null 2>&1 & echo started $((1))', 'started 1');
-    await expect.poll(countPrograms, trialWait).toBeGreaterThan(0);
+    await expect.poll(countPrograms, { timeout: 3 * waitMsMax }).toBeGreaterThan(0);
     await runInTerminal(page, 'kill -9 $!; echo killed $((1))', 'killed 1');
     await expect.poll(countPrograms, { timeout: waitMsMax }).toBe(0);
   });
