@@ -81,14 +81,12 @@ export function describeExpectedGap(
   workloads: readonly AppliedObject[],
   sinceMs: number,
 ): readonly Message[] {
-  const sent = requests.filter(({ atMs, durationMs }) => atMs + durationMs >= sinceMs);
-  const lost = sent.filter(({ isLost }) => isLost);
+  const lost = requests.filter(({ isLost, atMs, durationMs }) => isLost && atMs + durationMs >= sinceMs);
   const names = workloads.map(({ name }) => name).join(', ');
   if (workloads.length === 0) return [];
-  if (sent.length === 0) return [message('With one replica, a gap is expected while {0} moves.', names)];
   return [
     lost.length === 0
-      ? message('With one replica, a gap is expected while {0} moves. No request was lost in it.', names)
+      ? message('With one replica, a gap is expected while {0} moves.', names)
       : message(
           'With one replica, a gap is expected while {0} moves. Requests lost in it: {1}, in {2}.',
           names,
