@@ -93,6 +93,8 @@ export interface ImageState {
   readonly placeholder?: string | undefined;
   /** Its ENTRYPOINT and CMD. */
   readonly config?: { readonly entrypoint: readonly string[]; readonly command: readonly string[] };
+  /** Its STOPSIGNAL, such as SIGQUIT. Absent for SIGTERM. */
+  readonly stopSignal?: string;
   /** As in Image. */
   readonly builtFiles?: readonly string[];
 }

@@ -7,6 +7,7 @@ import {
   parseImageReference,
   withOwnImage,
 } from '../../formats/index.ts';
+import { parseSignal, type SignalName } from '../../linux/kernel/index.ts';
 import type { ImageService, ImageState } from './cri.ts';
 import { buildImage, findPlaceholder, type Image, type ImageRegistry, nameOfDigest } from '../../images/index.ts';
 
@@ -115,6 +116,7 @@ function placeholderImage(name: string): Image {
 }
 
 function toStored(reference: ImageReference, image: Image, isPlaceholder: boolean): StoredImage {
+  const signal = stopSignalOf(image);
   return {
     image,
     isPlaceholder,
@@ -125,7 +127,11 @@ function toStored(reference: ImageReference, image: Image, isPlaceholder: boolea
       placeholder: findPlaceholder(image),
       ...(image.config.user === 'root' ? {} : { user: image.config.user }),
       config: image.config,
+      ...(signal !== 'TERM' && { stopSignal: `SIG${signal}` }),
       ...(image.builtFiles && { builtFiles: image.builtFiles }),
     }),
   };
 }
+
+/** The signal that asks a container of this image to stop. */
+export const stopSignalOf = ({ config }: Image): SignalName => parseSignal(config.stopSignal) ?? 'TERM';

@@ -3,13 +3,12 @@ import type { Clock } from '../../platform/index.ts';
 import { checkMounts } from './check-mounts.ts';
 import type { Container } from './container.ts';
 import { type ContainerConfig, type ExecStreams, RuntimeError } from './cri.ts';
-import type { StoredImage } from './image-service.ts';
+import { type StoredImage, stopSignalOf } from './image-service.ts';
 import {
   baseName,
   DeviceFile,
   type FindResult,
   namedUser,
-  parseSignal,
   type ProcessSpec,
   type Program,
   refusedProgram,
@@ -50,7 +49,7 @@ export function startMain(container: Container): void {
 export async function stopMain(container: Container, graceMs: number, clock: Clock): Promise<void> {
   const exited = container.exited;
   if (graceMs > 0) {
-    container.askToStop(parseSignal(container.image.image.config.stopSignal) ?? 'TERM');
+    container.askToStop(stopSignalOf(container.image.image));
     if (!container.isRunning) return;
     const timer = clock.schedule(graceMs, () => container.endAfterGrace());
     await exited;

@@ -6,6 +6,7 @@ import { type CommandSources, type Container, defaultGraceSeconds } from '../../
 import { isShell, usesShell } from '../mistakes/known-images.ts';
 import { baseName } from '../mistakes/mounted-files.ts';
 import type { FieldChange } from '../reason.ts';
+import type { HealthView } from '../viewed-objects.ts';
 import { eventAfter, type TrialEvidence } from './evidence.ts';
 import type { Loss } from './losses.ts';
 import { describeSeconds } from './measurement.ts';
@@ -30,7 +31,7 @@ const scriptFile = /\w\.sh\b/;
 export function explainEarlyStops(
   losses: readonly Loss[],
   workload: Workload,
-  { record }: TrialEvidence,
+  { record, view }: TrialEvidence,
 ): TrialCause | undefined {
   const [{ pod, container: name, port } = {}] = losses;
   if (pod === undefined) return undefined;
@@ -66,15 +67,17 @@ export function explainEarlyStops(
     };
   if (late.length === 0) {
     const longer = lengthenHook(workload, container, seconds);
+    const signal = stopSignalIn(commandSourcesOf(workload, container.spec.name, view));
     return {
       id: 'requests-cut',
       sentence,
       more: message(
-        'The program in {0} exits at SIGTERM without finishing them, and its preStop hook is over by then.',
+        'The program in {0} exits at {1} without finishing them, and its preStop hook is over by then.',
         container.spec.name,
+        signal,
       ),
       blamed: hook,
-      remedy: longer ?? remedy('handle-signal'),
+      remedy: longer ?? remedy('handle-signal', signal),
     };
   }
 
@@ -102,10 +105,8 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
   const container = containerIn(workload, kill.container);
   const { name, command, args } = container.spec;
   const grace = workload.pod.terminationGracePeriodSeconds ?? defaultGraceSeconds;
-  const report = [...(view.list('AccessReport') ?? [])].find(({ spec }) =>
-    workload.pods.some(({ metadata }) => metadata.uid === spec.pod.uid),
-  );
-  const image = report?.spec.containers.find((each) => each.name === name)?.command;
+  const image = commandSourcesOf(workload, name, view);
+  const signal = stopSignalIn(image);
   const all = [...(command ?? image?.imageEntrypoint ?? []), ...(args ?? (command ? [] : (image?.imageCmd ?? [])))];
   // An image's entry script does not stay between the kubelet and the program.
   const words = isEntryScript(all[0]) && all.length > 1 ? all.slice(1) : all;
@@ -121,7 +122,7 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
   if (kill.isSignalIgnored && usesShell(words) && words.some((word) => finalLoop.test(word)))
     return {
       id: 'stop-ignored',
-      sentence: message('The program ignored SIGTERM, the signal that asks it to stop.'),
+      sentence: message('The program ignored {0}, the signal that asks it to stop.', signal),
       more: message(
         'The container {0} runs a loop in a shell. As PID 1, that ignores each signal without a trap.',
         name,
@@ -135,30 +136,35 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
   if (starter !== undefined && (kill.isSignalIgnored || !isShell(starter)))
     return {
       id: 'stop-not-forwarded',
-      sentence: message('SIGTERM went to {0}, which did not pass it on to the program.', starter),
+      sentence: message('{1} went to {0}, which did not pass it on to the program.', starter, signal),
       more: message('The container {0} starts its program through {1}, which is PID 1.', name, starter),
       blamed,
       instruction,
-      remedy: remedy('start-directly', { hasScriptFile, shellForm: isShellForm ? instruction.name : undefined }),
+      remedy: remedy('start-directly', {
+        signal,
+        hasScriptFile,
+        shellForm: isShellForm ? instruction.name : undefined,
+      }),
     };
   if (kill.isSignalIgnored)
     return {
       id: 'stop-ignored',
-      sentence: message('The program ignored SIGTERM, the signal that asks it to stop.'),
+      sentence: message('The program ignored {0}, the signal that asks it to stop.', signal),
       more: message(
         'It is PID 1 of the container {0}, and PID 1 ignores each signal that it has no handler for.',
         name,
       ),
       blamed,
-      remedy: remedy('handle-signal'),
+      remedy: remedy('handle-signal', signal),
     };
   const signalled = pod.events.find(({ type, container: own }) => type === 'signalled' && own === name);
   return (
     signalled && {
       id: 'stop-slow',
       sentence: message(
-        'The program got SIGTERM, and was still running {0} later.',
+        'The program got {1}, and was still running {0} later.',
         describeSeconds(kill.atMs - signalled.atMs),
+        signal,
       ),
       more: message('The container {0} is killed when its time is up: {1}.', name, `${graceField}: ${grace}`),
       blamed: { object: workload.ref, field: [...workload.podPath, graceField] },
@@ -166,6 +172,16 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
     }
   );
 }
+
+/** What the image of a container says. Undefined if no kubelet has reported it. */
+function commandSourcesOf({ pods }: Workload, container: string, view: HealthView): CommandSources | undefined {
+  const report = [...(view.list('AccessReport') ?? [])].find(({ spec }) =>
+    pods.some(({ metadata }) => metadata.uid === spec.pod.uid),
+  );
+  return report?.spec.containers.find(({ name }) => name === container)?.command;
+}
+
+const stopSignalIn = (image: CommandSources | undefined): string => image?.imageStopSignal ?? 'SIGTERM';
 
 /** gapMs: 0 if only open requests were lost. */
 function describeStops(isOnePod: boolean, gapMs: number): Message {

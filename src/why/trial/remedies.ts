@@ -52,6 +52,14 @@ export interface ProbeTarget {
 /** Of an offered probe. The default of 1 s is too short for a page, and a measured time would differ between trials. */
 export const probeTimeoutSeconds: number = 5;
 
+/** How a container starts its program, and the signal that stops it. */
+interface StartDetails {
+  readonly signal: string;
+  /** The instruction of the Dockerfile that has brought the shell. */
+  readonly shellForm: string | undefined;
+  readonly hasScriptFile: boolean;
+}
+
 declare const fromTable: unique symbol;
 
 /** The time that a program keeps after its preStop hook, at the least. */
@@ -143,23 +151,24 @@ const remedies = {
     advice: message('Let the hook end sooner, or raise {0} above its time.', 'terminationGracePeriodSeconds'),
   }),
 
-  'handle-signal': (): Advice => ({
-    advice: message('Handle SIGTERM in the program: stop listening, finish the open requests, and exit.'),
+  'handle-signal': (signal: string): Advice => ({
+    advice: message('Handle {0} in the program: stop listening, finish the open requests, and exit.', signal),
   }),
 
-  /** shellForm: the instruction of the Dockerfile that has brought the shell. */
-  'start-directly'({ shellForm, hasScriptFile }: { shellForm: string | undefined; hasScriptFile: boolean }): Advice {
+  'start-directly'({ signal, shellForm, hasScriptFile }: StartDetails): Advice {
     if (shellForm !== undefined)
       return {
         advice: message(
-          'Write it as a list, such as {0}, or write {1} before the program. It must handle SIGTERM itself then.',
+          'Write it as a list, such as {0}, or write {1} before the program. It must handle {2} itself then.',
           `${shellForm} ["node", "server.js"]`,
           'exec',
+          signal,
         ),
       };
     const advice = message(
-      'Start the program directly, or write {0} before it in the script. It must handle SIGTERM itself then.',
+      'Start the program directly, or write {0} before it in the script. It must handle {1} itself then.',
       'exec',
+      signal,
     );
     return {
       advice: hasScriptFile ? message('{0} A script that loops needs a trap too. {1}', advice, trapAdvice) : advice,

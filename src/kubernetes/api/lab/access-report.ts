@@ -68,6 +68,7 @@ export interface CoveredFile {
 export interface CommandSources {
   readonly imageEntrypoint: readonly string[];
   readonly imageCmd: readonly string[];
+  readonly imageStopSignal?: string;
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
 }
@@ -76,6 +77,7 @@ export interface CommandSources {
 export const commandSourcesSchema: ReturnType<typeof objectOf> = objectOf('The parts of its command line.', {
   imageEntrypoint: texts("The image's ENTRYPOINT."),
   imageCmd: texts("The image's CMD."),
+  imageStopSignal: text("The STOPSIGNAL of a pod's image, unless that is SIGTERM."),
   entrypoint: texts('What a container of Docker has in place of ENTRYPOINT.'),
   cmd: texts('What a container of Docker has in place of CMD.'),
 });

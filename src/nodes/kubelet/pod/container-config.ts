@@ -61,7 +61,11 @@ export async function containerConfig(
     (volumes.accessLogs ??= new Map()).set(spec.name, observer);
     observer.builtFiles = image.builtFiles;
     if (image.config && image.placeholder === undefined)
-      observer.command = { imageEntrypoint: image.config.entrypoint, imageCmd: image.config.command };
+      observer.command = {
+        imageEntrypoint: image.config.entrypoint,
+        imageCmd: image.config.command,
+        ...(image.stopSignal && { imageStopSignal: image.stopSignal }),
+      };
     observer.start(environment, variables);
   }
   return {
