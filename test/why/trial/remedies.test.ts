@@ -16,7 +16,9 @@ describe('a scenario passes once its advice is followed', () => {
       findings.map(({ cause }) => [cause?.id, cause?.remedy, cause?.place !== undefined, cause?.fix !== undefined]),
       `${summary}\n${told}`,
     ).toContainEqual([row.cause, row.remedy, true, row.followed === undefined]);
-    expect(told).toMatchSnapshot();
+    // In one snapshot file, the rows outside the sample would count as obsolete.
+    const name = `${row.remedy} ${row.name}`.toLowerCase().replaceAll(/\W+/g, '-');
+    await expect(`${told}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
 
     const fix = findings.find(({ cause }) => cause?.remedy === row.remedy)?.cause?.fix;
     if (fix !== undefined) project.applyFix(fix);
