@@ -62,6 +62,8 @@ export async function runSteps(page: Page, step: Step, place: string): Promise<v
   const open = async (file: string) => {
     await page.locator('.editor-group-container').first().locator('.tab.active').click();
     await openFile(page, file.split('/').at(-1) ?? '', file);
+    // Keys that come before the editor has the focus are lost.
+    await page.locator(`.monaco-editor.focused[data-uri$="${file}"]`).waitFor();
   };
   const append = async (line: string) => {
     await page.keyboard.press(systemKeys.fileEnd);
