@@ -16,6 +16,7 @@ let program: Program;
 beforeAll(async () => {
   program = await buildProgram();
   await addRuntime(program, 'postgres');
+  await addRuntime(program, 'python');
 }, 600_000);
 
 it.for(Object.keys(weakApps) as (keyof typeof weakApps)[])('fails an app with %s', (name, { signal }) =>
@@ -62,6 +63,38 @@ it.for([
   });
   await expectToPass({ program, signal }, { podSpec, start: followed }, ...flags);
 });
+
+/** Servers without a handler for SIGTERM, which have room for one more line. */
+const deafServers = {
+  'Node.js': (line: string) => ({
+    'cart/Dockerfile': 'FROM node:24\nCOPY server.js .\nCMD exec node server.js\n',
+    'cart/server.js': `const server = require('http').createServer((_, response) => response.end()).listen(8080);\n${line}\n`,
+  }),
+  Python: (line: string) => ({
+    'cart/Dockerfile': 'FROM python:3.13\nCOPY server.py .\nCMD ["python", "server.py"]\n',
+    'cart/server.py': `from http.server import BaseHTTPRequestHandler, HTTPServer
+class Handler(BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(200)
+        self.end_headers()
+${line}
+HTTPServer(('', 8080), Handler).serve_forever()
+`,
+  }),
+};
+
+it.for(Object.entries(deafServers))(
+  'gives the line that handles SIGTERM in %s, and passes with it',
+  async ([language, filesWith], { signal }) => {
+    const app = { replicas: 1, budget: '', podSpec: 'terminationGracePeriodSeconds: 15' };
+    const flags = ['--scenario', 'rollout/cart'];
+    const { report, output } = await tryApp({ program, signal }, { ...app, files: filesWith('') }, ...flags);
+    const advice = report.scenarios[0]?.findings[0]?.cause?.advice ?? '';
+    const [, line = ''] = advice.split(`In ${language}, `)[1]?.match(/: (.*)/) ?? [];
+    expect(line, output).toContain('SIGTERM');
+    await expectToPass({ program, signal }, { ...app, files: filesWith(line) }, ...flags);
+  },
+);
 
 describe('while all cores are busy', () => {
   let loops: readonly { kill(): boolean }[] = [];

@@ -155,7 +155,7 @@ export function explainKill(pod: PodRecord, workload: Workload, { view }: TrialE
         name,
       ),
       blamed,
-      remedy: remedy('handle-signal', signal),
+      remedy: remedy('handle-signal', signal, programIn(words)),
     };
   const signalled = pod.events.find(({ type, container: own }) => type === 'signalled' && own === name);
   return (
@@ -310,6 +310,12 @@ function instructionOf(
 }
 
 const isEntryScript = (word = ''): boolean => /entrypoint/.test(word);
+
+/** The name of the program that ends up as PID 1. Example: `node` for `sh -c 'exec node server.js'` */
+function programIn(words: readonly string[]): string {
+  const replacement = isShell(words[0]) ? /\bexec +(\S+)/.exec(words.join(' '))?.[1] : undefined;
+  return baseName(replacement ?? words[0] ?? '');
+}
 
 /** The shell or package manager that stays between the kubelet and the program. */
 function starterIn(words: readonly string[]): string | undefined {

@@ -72,6 +72,25 @@ const trapAdvice = message(
   "trap 'exit 0' TERM INT QUIT",
   'sleep 60 & wait $!',
 );
+/** test/long/trial.test.ts follows each line to a pass. It comes last, so that no full stop is copied with it. */
+const handlerExamples: readonly { readonly runtime: RegExp; readonly advice: Message }[] = [
+  {
+    runtime: /^node(js)?$/,
+    advice: message(
+      'In Node.js, add this line, where {0} is what {1} returns: {2}',
+      'server',
+      'listen()',
+      "process.on('SIGTERM', () => server.close());",
+    ),
+  },
+  {
+    runtime: /^python[\d.]*$/,
+    advice: message(
+      'In Python, the simplest handler exits at once. Add this line before the server starts: {0}',
+      'import signal, sys; signal.signal(signal.SIGTERM, lambda *_: sys.exit())',
+    ),
+  },
+];
 
 const remedies = {
   'add-readiness-probe'(workload: Workload, { path }: WorkloadContainer, target: ProbeTarget): Advice {
@@ -151,9 +170,12 @@ const remedies = {
     advice: message('Let the hook end sooner, or raise {0} above its time.', 'terminationGracePeriodSeconds'),
   }),
 
-  'handle-signal': (signal: string): Advice => ({
-    advice: message('Handle {0} in the program: stop listening, finish the open requests, and exit.', signal),
-  }),
+  /** program: the name of a program that has no handler yet. */
+  'handle-signal'(signal: string, program = ''): Advice {
+    const advice = message('Handle {0} in the program: stop listening, finish the open requests, and exit.', signal);
+    const example = signal === 'SIGTERM' ? handlerExamples.find(({ runtime }) => runtime.test(program)) : undefined;
+    return { advice: example ? message('{0} {1}', advice, example.advice) : advice };
+  },
 
   'start-directly'({ signal, shellForm, hasScriptFile }: StartDetails): Advice {
     if (shellForm !== undefined)

@@ -15,6 +15,8 @@ export interface Variation {
   readonly podSpec?: string;
   /** The last line of the Dockerfile. */
   readonly start?: string;
+  /** Files in place of the usual ones, or beside them. */
+  readonly files?: Readonly<Record<string, string>>;
   /** Further documents. */
   readonly more?: string;
 }
@@ -49,6 +51,7 @@ export const filesOfApp = (variation: Variation): Readonly<Record<string, string
   'cart/Dockerfile': `FROM node:24\nCOPY server.js .\n${variation.start ?? 'CMD ["node", "server.js"]'}\n`,
   'cart/server.js': server,
   'k8s/app.yaml': manifestOf(variation),
+  ...variation.files,
 });
 
 function manifestOf(variation: Variation): string {
