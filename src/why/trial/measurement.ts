@@ -12,9 +12,7 @@ export function describeWeakness(key: ScenarioKey, weakness: Weakness): Message 
   const { name } = weakness.workload;
   switch (weakness.type) {
     case 'lost-requests':
-      return key.kind === 'rollout' && isSameObject(key.workload, weakness.workload)
-        ? message('The rollout of {0} lost {1}.', name, describeLoss(weakness))
-        : message('{0}, {1} lost {2}.', during(key), name, describeLoss(weakness));
+      return describeLoss(key, weakness);
     case 'stuck':
       if (key.kind !== 'drain') return message('The rollout of {0} could not end.', name);
       return weakness.node === undefined
@@ -51,11 +49,19 @@ export function lengthMsOf(lost: readonly RequestRecord[]): number {
   return pausesMs.filter((pauseMs) => pauseMs <= outageGapMsMax).reduce((sum, pauseMs) => sum + pauseMs, 0);
 }
 
-function describeLoss({ lost, sent, durationMs }: LostRequests): Message {
-  if (sent === 1) return message('its only request');
-  return lost === 1
-    ? message('1 of {0} requests', sent)
-    : message('{0} of {1} requests in {2}', lost, sent, describeSeconds(durationMs));
+/** The time is a part of its own, so that a translation can put it beside the verb. It is not the time of all requests. */
+function describeLoss(key: ScenarioKey, { workload, lost, sent, durationMs }: LostRequests): Message {
+  const { name } = workload;
+  const isOwnRollout = key.kind === 'rollout' && isSameObject(key.workload, workload);
+  const share = sent === 1 ? message('its only request') : message('{0} of {1} requests', lost, sent);
+  if (lost === 1)
+    return isOwnRollout
+      ? message('The rollout of {0} lost {1}.', name, share)
+      : message('{0}, {1} lost {2}.', during(key), name, share);
+  const time = describeSeconds(durationMs);
+  return isOwnRollout
+    ? message('The rollout of {0} lost {1} in {2}.', name, share, time)
+    : message('{0}, {1} lost {2} in {3}.', during(key), name, share, time);
 }
 
 function during(key: ScenarioKey): Message {

@@ -39,15 +39,15 @@ it('words each measurement in both languages, with its plurals and units', () =>
   );
   expect(lines.join('\n')).toMatchInlineSnapshot(`
     "The rollout of shop lost 61 of 215 requests in 4 s.
-    shop의 롤아웃이 4초 동안 요청 215개 중 61개를 잃었습니다.
+    shop의 롤아웃이 요청 215개 중 61개를 4초 사이에 잃었습니다.
     The rollout of shop lost 1 of 215 requests.
     shop의 롤아웃이 요청 215개 중 1개를 잃었습니다.
     The rollout of shop lost its only request.
     shop의 롤아웃이 하나뿐인 요청을 잃었습니다.
     During the drain, shop lost 3 of 215 requests in 0.1 s.
-    드레인 중에 shop이 0.1초 동안 요청 215개 중 3개를 잃었습니다.
+    드레인 중에 shop이 요청 215개 중 3개를 0.1초 사이에 잃었습니다.
     During the rollout of postgres, shop lost 20 of 215 requests in 1 s.
-    postgres의 롤아웃 중에 shop이 1초 동안 요청 215개 중 20개를 잃었습니다.
+    postgres의 롤아웃 중에 shop이 요청 215개 중 20개를 1초 사이에 잃었습니다.
     The rollout of shop could not end.
     shop의 롤아웃이 끝나지 못했습니다.
     The drain of node-2 could not end, because of shop.
