@@ -1,5 +1,6 @@
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
+import { inEnglish, say } from '../../../../src/base/index.ts';
 import { resourceRefs } from '../../../../src/kubernetes/api/index.ts';
 import type { NodeLab } from '../../../lab/cluster/node-config/harness.ts';
 import { after, app, budget, object, service, tryObjects, workload } from './scenario-fixture.ts';
@@ -69,6 +70,16 @@ it('does not blame replicas that have met on one node by chance', async () => {
   expect(verdicts).toEqual(passed);
   expect(notes).toEqual([
     'All pods of shop had met on one node by chance. The trial evicted the last one after the others were replaced.',
+  ]);
+});
+
+it('notes that one replica has passed only because its stopping pod still answered', async () => {
+  const objects = [...app('shop', { container: after('sleep 1'), spec: { replicas: 1 } }), ...app('cart')];
+  const { verdicts, result } = await tryObjects(objects, { request });
+  expect(verdicts).toEqual(passed);
+  const notes = result.scenarios[0]?.notes.map((note) => say(note, inEnglish)) ?? [];
+  expect(notes.filter((note) => note.includes('one replica'))).toEqual([
+    expect.stringMatching(/^With one replica, shop had no ready pod for [1-4] s\. Only the stopping pod answered/),
   ]);
 });
 

@@ -1,8 +1,10 @@
 import { fieldsOf, type Message, message } from '../../../../base/index.ts';
-import type { AppliedObject, Weakness } from '../../../../formats/messages/index.ts';
+import type { AppliedObject, ScenarioRecord, Weakness } from '../../../../formats/messages/index.ts';
 import { type Node, type Pod, requiredNodeAffinity, resourceRefs } from '../../../../kubernetes/api/index.ts';
+import { describeSeconds } from '../../../../why/index.ts';
 import { drainNode, isServing, setCordon, wantedPodsOf } from '../disruptions/index.ts';
 import { judgeLosses } from './judge-losses.ts';
+import { timeOf } from './pod-history.ts';
 import { describeExpectedGap, describePlaceholder, judgeTroubles } from './rollout.ts';
 import type { ScenarioOutcome, ScenarioRun } from './scenario.ts';
 import { isUnschedulable, type TrialApp } from './trial-app.ts';
@@ -50,12 +52,18 @@ export async function drainNodes(
   const losses = judgeLosses({ ...record, requests }, run.targets, (each) => app.habitsOf(each).standIns.length > 0);
   const ends = judgeTroubles(app, drains.troubles, movable);
   const gapped = Number.isFinite(lateMs) ? late.filter((workload) => !placeholders.includes(workload)) : [];
+  const weaknesses = [...losses.weaknesses, ...drains.blocked, ...ends.weaknesses];
+  const doubts = [...losses.doubts, ...ends.doubts];
+  const hasPassed = (each: AppliedObject): boolean =>
+    ![...weaknesses, ...doubts].some(({ workload }) => workload === each);
+  const singles = early.filter((workload) => wantedPodsOf(app.viewOf(workload).live) === 1 && hasPassed(workload));
   return {
-    weaknesses: [...losses.weaknesses, ...drains.blocked, ...ends.weaknesses],
-    doubts: [...losses.doubts, ...ends.doubts],
+    weaknesses,
+    doubts,
     isUntried: movable.length === placeholders.length,
     notes: [
       ...losses.notes,
+      ...singles.flatMap((workload) => describeCoveredGap(record, workload)),
       ...describeExpectedGap(record, gapped, lateMs),
       ...placeholders.map((workload) => describePlaceholder(workload, app.habitsOf(workload).placeholder ?? '')),
       ...Array.from(drains.met, describeMeeting),
@@ -171,6 +179,24 @@ async function awaitReplacements(run: ScenarioRun, workloads: readonly AppliedOb
 
 const awaitsNode = (app: TrialApp, workload: AppliedObject): boolean =>
   !app.hasOldPods(workload) && app.podsOf(workload).some(isUnschedulable);
+
+/** For a workload with one replica. Empty unless its evicted pod has answered while the new one was not ready. */
+function describeCoveredGap({ pods, requests }: ScenarioRecord, workload: AppliedObject): readonly Message[] {
+  const own = pods.filter((pod) => pod.workload === workload);
+  const evicted = own.find((pod) => Number.isFinite(timeOf(pod, 'deleting')));
+  if (evicted === undefined) return [];
+  const startMs = timeOf(evicted, 'deleting');
+  const endMs = Math.min(...own.filter((pod) => pod !== evicted).map((pod) => timeOf(pod, 'ready')));
+  const answers = requests.filter(({ pod, atMs }) => pod === evicted.uid && atMs >= startMs && atMs < endMs);
+  if (!Number.isFinite(endMs) || answers.length === 0 || answers.some(({ isLost }) => isLost)) return [];
+  return [
+    message(
+      'With one replica, {0} had no ready pod for {1}. Only the stopping pod answered, so a slower start would lose requests.',
+      workload.name,
+      describeSeconds(endMs - startMs),
+    ),
+  ];
+}
 
 const describeMeeting = ({ name }: AppliedObject): Message =>
   message(
