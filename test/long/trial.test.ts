@@ -90,7 +90,7 @@ it.for(Object.entries(deafServers))(
     const flags = ['--scenario', 'rollout/cart'];
     const { report, output } = await tryApp({ program, signal }, { ...app, files: filesWith('') }, ...flags);
     const advice = report.scenarios[0]?.findings[0]?.cause?.advice ?? '';
-    const [, line = ''] = advice.split(`In ${language}, `)[1]?.match(/: (.*)/) ?? [];
+    const [, line = ''] = advice.split(`In ${language}, `)[1]?.match(/\n(.*)/) ?? [];
     expect(line, output).toContain('SIGTERM');
     await expectToPass({ program, signal }, { ...app, files: filesWith(line) }, ...flags);
   },

@@ -72,12 +72,12 @@ const trapAdvice = message(
   "trap 'exit 0' TERM INT QUIT",
   'sleep 60 & wait $!',
 );
-/** test/long/trial.test.ts follows each line to a pass. It comes last, so that no full stop is copied with it. */
+/** test/long/trial.test.ts follows each line to a pass. It stands alone, so that a terminal does not wrap it. */
 const handlerExamples: readonly { readonly runtime: RegExp; readonly advice: Message }[] = [
   {
     runtime: /^node(js)?$/,
     advice: message(
-      'In Node.js, add this line, where {0} is what {1} returns: {2}',
+      'In Node.js, add this line, where {0} is what {1} returns:\n{2}',
       'server',
       'listen()',
       "process.on('SIGTERM', () => server.close());",
@@ -86,7 +86,7 @@ const handlerExamples: readonly { readonly runtime: RegExp; readonly advice: Mes
   {
     runtime: /^python[\d.]*$/,
     advice: message(
-      'In Python, the simplest handler exits at once. Add this line before the server starts: {0}',
+      'In Python, the simplest handler exits at once. Add this line before the server starts:\n{0}',
       'import signal, sys; signal.signal(signal.SIGTERM, lambda *_: sys.exit())',
     ),
   },
