@@ -90,7 +90,7 @@ function gapsOfPod(record: ScenarioRecord, pod: PodRecord, request: RequestRecor
       gapMs: unroutedMs - stop.atMs,
     };
     // Without another pod, a Service goes on using one that stops. No hook would have helped then.
-    const lack = request.atMs < stop.atMs ? [] : lackOfPods(record, pod.workload, request);
+    const lack = wasOpen || request.atMs < deletingMs ? [] : lackOfPods(record, pod.workload, request);
     return [...lack, { ...own, type: wasOpen ? 'cut' : 'still-routed' }];
   }
 
