@@ -76,7 +76,7 @@ function Comparison({
   readonly view: ScenarioView;
   readonly line: TimeLine | undefined;
 }): ComponentChild {
-  const { state, before, findings } = view;
+  const { state, before, lost, findings } = view;
   const counts = line?.targets.length ? [sayCounts(line.targets)] : [];
   const after =
     findings.length > 0
@@ -84,20 +84,30 @@ function Comparison({
       : [sayState(view), ...counts].join(' · ');
   return (
     <dl class="comparison">
-      <dt>{translate('Before')}</dt>
-      <dd class="failed">
-        <span class="sign" aria-hidden="true">
-          {stateSigns.failed}
-        </span>
-        {before.map(say).join(' ')}
-      </dd>
-      <dt>{translate('After')}</dt>
-      <dd class={state}>
-        <span class="sign" aria-hidden="true">
-          {stateSigns[state]}
-        </span>
-        {after}
-      </dd>
+      {lost !== undefined && (
+        <div class="losses">
+          <dt>{translate('Lost requests')}</dt>
+          <dd>{`${lost.before} → ${lost.after}`}</dd>
+        </div>
+      )}
+      <div>
+        <dt>{translate('Before')}</dt>
+        <dd class="failed">
+          <span class="sign" aria-hidden="true">
+            {stateSigns.failed}
+          </span>
+          {before.map(say).join(' ')}
+        </dd>
+      </div>
+      <div>
+        <dt>{translate('After')}</dt>
+        <dd class={state}>
+          <span class="sign" aria-hidden="true">
+            {stateSigns[state]}
+          </span>
+          {after}
+        </dd>
+      </div>
     </dl>
   );
 }

@@ -46,7 +46,9 @@ h2 button[aria-expanded=true]::after { rotate: 45deg; }
 .comparison { display: grid; grid-template-columns: auto 1fr; gap: 0 10px; margin: 0 0 6px; padding: 4px 8px; border: 1px solid var(--line); border-radius: 3px; }
 dt { color: var(--grey); }
 dd { display: flex; margin: 0; }
-dd:last-child { font-weight: 600; }
+.comparison > div { display: contents; }
+.comparison > .losses { display: flex; grid-column: 1 / -1; gap: 10px; }
+.losses dd, .comparison > :last-child dd { font-weight: 600; }
 .finding { display: grid; gap: 4px 20px; margin-bottom: 4px; }
 .figure ~ .finding { margin-top: 8px; }
 .edit { min-width: 0; }

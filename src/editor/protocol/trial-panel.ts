@@ -58,6 +58,8 @@ export interface ScenarioView {
   readonly notes: readonly Message[];
   /** The measurements of the try before this one, if that has failed. */
   readonly before: readonly Message[];
+  /** The lost requests of that try and of this one, if both have sent some. */
+  readonly lost?: { readonly before: number; readonly after: number } | undefined;
 }
 
 /** A finding. It has no fix if its result is old. */

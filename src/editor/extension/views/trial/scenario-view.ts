@@ -1,6 +1,6 @@
 import { hunksOf, stepsBetweenTexts } from '../../../../base/index.ts';
 import type { SourcePlace } from '../../../../formats/index.ts';
-import type { Finding, FindingFix, ScenarioResult } from '../../../../formats/messages/index.ts';
+import type { Finding, FindingFix, ScenarioRecord, ScenarioResult } from '../../../../formats/messages/index.ts';
 import type { FindingView, FixView, ScenarioView } from '../../../protocol/index.ts';
 import { shownPath } from '../../editing/targets/target-names.ts';
 import type { ScenarioState } from './trial-state.ts';
@@ -26,7 +26,8 @@ export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMa
     };
   });
   const { verdict, record, notes } = result;
-  return { key, state: verdict, staleness, targets, record, findings, notes, before: measurementsOf(before) };
+  const lost = before && compareLosses(before.record, record);
+  return { key, state: verdict, staleness, targets, record, findings, notes, before: measurementsOf(before), lost };
 }
 
 /** `k8s/app.yaml:17` */
@@ -34,6 +35,12 @@ export const sayPlace = ({ file, line }: Pick<SourcePlace, 'file' | 'line'>): st
 
 const measurementsOf = (result: ScenarioResult | undefined): ScenarioView['before'] =>
   result?.findings.map(({ measurement }) => measurement) ?? [];
+
+function compareLosses(before: ScenarioRecord, after: ScenarioRecord): ScenarioView['lost'] {
+  if (before.requests.length === 0 || after.requests.length === 0) return undefined;
+  const lostIn = ({ requests }: ScenarioRecord): number => requests.filter(({ isLost }) => isLost).length;
+  return { before: lostIn(before), after: lostIn(after) };
+}
 
 function viewOfFix({ title, edits, sideEffects }: FindingFix): FixView {
   const hunks = edits.flatMap(({ file, before, after }) =>

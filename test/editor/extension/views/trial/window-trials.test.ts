@@ -160,6 +160,30 @@ it.each([
   });
 });
 
+it('compares the lost requests, also if another finding remains', async () => {
+  const losing = (...losses: boolean[]): ScenarioResult => {
+    const result = resultOf(rollout, fix);
+    const requests = losses.map((isLost) => ({
+      target: 0,
+      atMs: 0,
+      durationMs: 1,
+      result: isLost ? 503 : 200,
+      isLost,
+    }));
+    return { ...result, record: { ...result.record, requests } };
+  };
+  const window = openWindow();
+  await window.start();
+  await window.end({}, losing(true, true, false));
+  await window.click({ type: 'tryAgain', scenario: 0 });
+  await window.end({}, losing(false));
+  expect(page().scenarios).toMatchObject([{ state: 'failed', lost: { before: 2, after: 0 } }]);
+
+  await window.click({ type: 'tryAgain', scenario: 0 });
+  await window.end({}, losing());
+  expect(page().scenarios[0]?.lost, 'no request was sent').toBeUndefined();
+});
+
 it('tells of side effects before it edits', async () => {
   const window = openWindow();
   await window.start();
