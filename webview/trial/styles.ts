@@ -7,6 +7,9 @@ const tint = (colour: string, percent: number): string =>
 /** Mixed with the text's colour, a chart's colour is readable on the background of every theme. */
 const readable = (colour: string): string => `color-mix(in srgb, ${colour} 70%, var(--vscode-foreground))`;
 
+/** A probe, a hook, or a replica with its budget fits. A longer fix scrolls. */
+const fixLinesMax = 15;
+
 const page = `
 body, body:lang(ko) { --bad: var(--vscode-charts-red); --good: var(--vscode-charts-green); --grey: var(--vscode-descriptionForeground); font-size: 13px; line-height: 1.5; }
 p { margin: 0 0 4px; }
@@ -53,7 +56,7 @@ dd { display: flex; margin: 0; }
 .figure ~ .finding { margin-top: 8px; }
 .edit { min-width: 0; }
 summary { width: fit-content; cursor: pointer; }
-pre { max-height: 102px; margin: 2px 0 0; overflow: auto; border: 1px solid var(--line); border-radius: 3px; font: 12px/16px var(--vscode-editor-font-family); }
+pre { box-sizing: content-box; max-height: ${fixLinesMax * 16}px; margin: 2px 0 0; overflow: auto; border: 1px solid var(--line); border-radius: 3px; font: 12px/16px var(--vscode-editor-font-family); }
 pre > * { display: block; min-width: fit-content; padding: 0 6px; text-decoration: none; }
 .hunk { color: var(--grey); }
 ins { background: ${tint('var(--good)', 14)}; }
