@@ -45,7 +45,12 @@ export function Finding({ view, scenario, finding, isBusy, post }: FindingProps)
           </button>
           {isBusy && <span class="muted">{translate('Wait for the end of the trial, or stop it.')}</span>}
           {lessonTitle !== undefined && (
-            <button type="button" class="link" onClick={() => post({ type: 'learn', scenario, finding })}>
+            <button
+              type="button"
+              class="link lesson"
+              title={lessonTitle}
+              onClick={() => post({ type: 'learn', scenario, finding })}
+            >
               {translate('Lesson · {0}', lessonTitle)}
             </button>
           )}

@@ -22,6 +22,7 @@ p { margin: 0 0 4px; }
 .sign { flex: none; display: inline-block; width: 18px; color: ${readable('var(--state)')}; font-weight: 700; }
 .button { flex: none; min-height: 26px; padding: 1px 12px; }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 2px 12px; }
+.lesson { flex: 1 1 14em; min-width: 0; max-width: fit-content; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; }
 .place { font-family: var(--vscode-editor-font-family); font-size: 12px; text-decoration: underline; }
 header { position: relative; display: flex; align-items: center; gap: 8px; padding: 6px 12px 6px 8px; border-bottom: 1px solid var(--line); border-left: 4px solid var(--state); background: ${tint('var(--state)', 8)}; }
 .verdict { display: flex; flex: 1; flex-wrap: wrap; align-items: baseline; gap: 0 12px; min-width: 0; }

@@ -5,7 +5,7 @@ import type { FindingView, FixView, ScenarioView } from '../../../protocol/index
 import { shownPath } from '../../editing/targets/target-names.ts';
 import type { ScenarioState } from './trial-state.ts';
 
-/** What the page gets of a scenario. lessonTitles: by the lessons' ids. */
+/** What the page gets of a scenario. lessonTitles: by `LESSON` and by `LESSON/STEP`. */
 export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMap<string, string>): ScenarioView {
   const { key, pending, result, targets, staleness, before } = scenario;
   if (pending !== undefined || result === undefined) {
@@ -14,14 +14,13 @@ export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMa
   }
 
   const findings = result.findings.map(({ weakness, measurement, cause }: Finding): FindingView => {
-    const [lessonId = ''] = cause?.lesson?.split('/') ?? [];
     return {
       weakness,
       measurement,
       sentence: cause?.sentence,
       advice: cause?.advice,
       place: cause?.place && sayPlace(cause.place),
-      lessonTitle: lessonTitles.get(lessonId),
+      lessonTitle: cause?.lesson && sayStep(cause.lesson, lessonTitles),
       fix: cause?.fix && staleness === undefined ? viewOfFix(cause.fix) : undefined,
     };
   });
@@ -32,6 +31,13 @@ export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMa
 
 /** `k8s/app.yaml:17` */
 export const sayPlace = ({ file, line }: Pick<SourcePlace, 'file' | 'line'>): string => `${shownPath(file)}:${line}`;
+
+/** `PID 1 and SIGTERM (Probes)`. The step comes first, because the lesson may be about something else. */
+function sayStep(stepId: string, titles: ReadonlyMap<string, string>): string | undefined {
+  const [lessonId = ''] = stepId.split('/');
+  const [lesson, step] = [titles.get(lessonId), titles.get(stepId)];
+  return step === undefined || stepId === lessonId ? lesson : `${step} (${lesson})`;
+}
 
 const measurementsOf = (result: ScenarioResult | undefined): ScenarioView['before'] =>
   result?.findings.map(({ measurement }) => measurement) ?? [];
