@@ -18,7 +18,7 @@ p { margin: 0 0 4px; }
 .failed { --state: var(--bad); }
 .not-tried { --state: ${warningColour}; }
 .running { --state: var(--vscode-charts-blue); }
-.waiting, .not-run, .stale { --state: var(--grey); }
+.waiting, .stopped, .not-run, .stale { --state: var(--grey); }
 .sign { flex: none; display: inline-block; width: 18px; color: ${readable('var(--state)')}; font-weight: 700; }
 .button { flex: none; min-height: 26px; padding: 1px 12px; }
 .buttons { display: flex; flex-wrap: wrap; align-items: center; gap: 2px 12px; }
@@ -45,7 +45,7 @@ h2 button[aria-expanded=true]::after { rotate: 45deg; }
 .title { font-size: 14px; }
 .state { flex: none; margin: 0 10px; color: ${readable('var(--state)')}; }
 .gist { flex: 1; min-width: 0; padding-right: 8px; overflow: hidden; color: var(--grey); font-weight: 400; white-space: nowrap; text-overflow: ellipsis; }
-.stale .state, .stale h2 .sign, .waiting .title, .not-run .title { font-weight: 400; }
+.stale .state, .stale h2 .sign, .waiting .title, .stopped .title, .not-run .title { font-weight: 400; }
 .body { padding-bottom: 8px; }
 .comparison { display: grid; grid-template-columns: auto 1fr; gap: 0 10px; margin: 0 0 6px; padding: 4px 8px; border: 1px solid var(--line); border-radius: 3px; }
 dt { color: var(--grey); }

@@ -48,8 +48,8 @@ export interface TrialView {
 /** A scenario, with its result or its record so far. */
 export interface ScenarioView {
   readonly key: ScenarioKey;
-  /** not-run: the trial has ended before it. */
-  readonly state: ScenarioResult['verdict'] | 'waiting' | 'running' | 'not-run';
+  /** The trial has ended during a scenario that is `stopped`, and before one that is `not-run`. */
+  readonly state: ScenarioResult['verdict'] | 'waiting' | 'running' | 'stopped' | 'not-run';
   readonly staleness?: Staleness | undefined;
   /** Those that the record's requests refer to. */
   readonly targets: readonly TrialTarget[];

@@ -7,9 +7,10 @@ import type { ScenarioState } from './trial-state.ts';
 
 /** What the page gets of a scenario. lessonTitles: by `LESSON` and by `LESSON/STEP`. */
 export function viewOfScenario(scenario: ScenarioState, lessonTitles: ReadonlyMap<string, string>): ScenarioView {
-  const { key, pending, result, targets, staleness, before } = scenario;
+  const { key, pending, result, targets, staleness, before, isStopped } = scenario;
   if (pending !== undefined || result === undefined) {
-    const state = pending === undefined ? 'not-run' : pending.record === undefined ? 'waiting' : 'running';
+    const ended = isStopped ? 'stopped' : 'not-run';
+    const state = pending === undefined ? ended : pending.record === undefined ? 'waiting' : 'running';
     return { key, state, targets, ...pending, findings: [], notes: [], before: measurementsOf(result) };
   }
 

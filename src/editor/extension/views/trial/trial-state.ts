@@ -32,6 +32,8 @@ export interface ScenarioState {
   /** Present until the running trial has its result. It has a record once it has begun. */
   readonly pending?: { readonly record?: ScenarioRecord; readonly targets: readonly TrialTarget[] } | undefined;
   readonly result?: ScenarioResult | undefined;
+  /** The trial has ended while it ran. */
+  readonly isStopped?: boolean;
   /** Those that the result's requests refer to. */
   readonly targets: readonly TrialTarget[];
   readonly staleness?: Staleness | undefined;
@@ -97,7 +99,9 @@ export function takeEvent(state: TrialState, event: TrialEvent): TrialState {
 
 /** The state after the last event. */
 export function endTrial(state: TrialState, { verdict, problem, notes }: TrialResult): TrialState {
-  const scenarios = state.scenarios.map((each) => (each.pending ? { ...each, pending: undefined } : each));
+  const scenarios = state.scenarios.map((each) =>
+    each.pending ? { ...each, pending: undefined, isStopped: each.pending.record !== undefined } : each,
+  );
   const isWhole = scenarios.every(({ result, staleness }) => result !== undefined && staleness === undefined);
   return {
     ...addNotes(state, notes),

@@ -184,6 +184,17 @@ it('compares the lost requests, also if another finding remains', async () => {
   expect(page().scenarios[0]?.lost, 'no request was sent').toBeUndefined();
 });
 
+it('tells the scenario that was stopped from those that have not begun', async () => {
+  const window = openWindow();
+  await window.start();
+  window.thread.say({ type: 'trial-event', event: { type: 'planned', targets: [], scenarios: [rollout, drain] } });
+  window.thread.say({ type: 'trial-event', event: { type: 'progress', record: resultOf(rollout).record } });
+  await window.click({ type: 'stop' });
+  window.thread.say({ type: 'trial-done', result: { verdict: 'cancelled', targets: [], scenarios: [], notes: [] } });
+  await settle();
+  expect(page().scenarios).toMatchObject([{ state: 'stopped' }, { state: 'not-run' }]);
+});
+
 it('tells of side effects before it edits', async () => {
   const window = openWindow();
   await window.start();
