@@ -73,7 +73,7 @@ async function showSources(
   if (signal.aborted) return undefined;
   const own = new DisposableStore();
   const list = own.add(vscode.window.createQuickPick<SourceItem>());
-  list.title = t('What should run in the lab?');
+  list.title = t('Which files make up your app?');
   list.placeholder = t('The gear changes the namespace, release name and values.');
   list.canSelectMany = true;
   list.ignoreFocusOut = true;

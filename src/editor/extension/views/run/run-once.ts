@@ -80,7 +80,7 @@ async function runInLab(run: ShownRun, showState: (text: string) => void): Promi
     events.flush();
     showState(''); // the last step is over
     if (isManual) return askRunQuestion(question, signal);
-    unanswered = question.type === 'sources' ? message('What should run in the lab?') : question.text;
+    unanswered = question.type === 'sources' ? message('Which files make up your app?') : question.text;
     return undefined;
   };
 
