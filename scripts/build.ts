@@ -56,7 +56,7 @@ const plainRequire: Plugin = {
 const node: BuildOptions = {
   ...common,
   platform: 'node',
-  target: 'node20',
+  target: 'node20', // the extension and its lab run on VS Code's own Node.js, which is 20.19 in VS Code 1.100
   format: 'cjs',
   plugins: [sharedFiles, splitChunks()],
   supported: { 'dynamic-import': false }, // require() is faster, and these programs are not ES modules

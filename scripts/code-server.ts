@@ -11,8 +11,10 @@ import { waitFactor } from './wait-limits.ts';
 
 /** A real VS Code (workbench, extension host, webviews) for machines without a desktop one. It embeds VS Code 1.139. */
 const version = '4.139.1';
-const downloadMb = 190;
-const diskMb = 805;
+/** VS Code brings its own Node.js, and code-server starts on no other major version. */
+const nodeVersion = '24.21.0';
+const downloadMb = 240;
+const diskMb = 740;
 
 export interface CodeServer {
   /** Its files; it serves them under /_static. */
@@ -33,10 +35,10 @@ export interface OtherSystem {
 /** Finds code-server. The first time, installs it into a git-ignored folder. Throws if this fails. */
 export async function ensureCodeServer(log: (line: string) => void): Promise<CodeServer> {
   const folder = path.join(root, '.vscode-test', `code-server-${version}`);
-  const node = path.join(root, 'node_modules', 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
+  const node = path.join(folder, 'node_modules', 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
   const own = path.join(folder, 'node_modules', 'code-server');
   const entry = path.join(own, 'out', 'node', 'entry.js');
-  if (!existsSync(entry)) await installCodeServer(folder, log);
+  if (!existsSync(entry) || !existsSync(node)) await installCodeServer(folder, log);
   const logger = path.join(own, 'lib', 'vscode', 'node_modules', '@vscode', 'spdlog', 'index.js');
   const ownLogger = await readFile(path.join(root, 'scripts', 'code-server-logger.cjs'));
   // Another test's server may be reading it.
@@ -49,17 +51,19 @@ async function installCodeServer(folder: string, log: (line: string) => void): P
   await mkdir(cache, { recursive: true });
   const temporary = await mkdtemp(path.join(cache, 'install-'));
   const npm = async (what: string, cwd: string, ...args: string[]) => {
-    const options = ['--ignore-scripts', '--no-fund', '--no-audit', '--loglevel=error'];
+    const options = ['--no-fund', '--no-audit', '--loglevel=error'];
     const child = spawnCommand('npm', [...args, ...options], { cwd, stdio: ['ignore', 'ignore', 2] });
     await waitFor(what, ended(child, `npm ${args.join(' ')}`), log);
   };
   log(`Downloading code-server ${version}: about ${downloadMb} MB, ${diskMb} MB on disk, once`);
   try {
-    await writeFile(path.join(temporary, 'package.json'), '{"private":true}\n');
-    await npm('  1 of 3: the server', temporary, 'install', `code-server@${version}`);
+    await writeFile(path.join(temporary, 'package.json'), '{"private":true,"allowScripts":{"node":true}}\n');
+    await npm('  1 of 4: its Node.js', temporary, 'install', `node@${nodeVersion}`); // a script fetches the program
+    await npm('  2 of 4: the server', temporary, 'install', '--ignore-scripts', `code-server@${version}`);
     const vscode = path.join(temporary, 'node_modules', 'code-server', 'lib', 'vscode');
-    await npm('  2 of 3: VS Code', vscode, 'install', '--omit=dev');
-    await npm('  3 of 3: its extensions', path.join(vscode, 'extensions'), 'install', '--omit=dev');
+    await npm('  3 of 4: VS Code', vscode, 'install', '--ignore-scripts', '--omit=dev');
+    await npm('  4 of 4: its extensions', path.join(vscode, 'extensions'), 'install', '--ignore-scripts', '--omit=dev');
+    await rm(folder, { recursive: true, force: true });
     await system.replaceFile(temporary, folder); // an antivirus program may still look at it
   } finally {
     await rm(temporary, { recursive: true, force: true });

@@ -22,7 +22,7 @@ jobs:
           fetch-depth: 0 # the tests of upgrades build earlier releases
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: sudo apt-get update && sudo apt-get install -y fonts-nanum zsh fish
       - run: npm run build

@@ -20,7 +20,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       # The desktop VS Code needs a display. The runners have Chrome already.
       - if: runner.os == 'Linux'

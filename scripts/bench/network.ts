@@ -80,7 +80,7 @@ async function rateOf(connect: () => Promise<ByteDuplex>, perConnection: number,
   const ask = async ({ reader, writer }: ByteDuplex) => {
     for (let count = 0; count < perConnection && left-- > 0; count++) {
       await writer.write(question);
-      for (let isWhole = false; !isWhole; ) {
+      for (let isWhole = false; !isWhole;) {
         const chunk = await reader.read();
         if (chunk === undefined) throw new Error('the server has closed the connection');
         isWhole = pageEnd.every((byte, index) => chunk[chunk.length - pageEnd.length + index] === byte);

@@ -36,7 +36,7 @@ export function watchChildActivity(): ChildActivity {
     countSleepingPods: () => [...children.keys()].filter((child) => isOfPod(child) && hasSlept(child)).length,
     async letCompute(cpuMs) {
       for (const thread of [...children.keys()].flatMap(threadsOf).filter(wantsCpu))
-        for (const endMs = cpuMsOf(thread) + cpuMs; wantsCpu(thread) && cpuMsOf(thread) < endMs; ) await sleep(cpuMs);
+        for (const endMs = cpuMsOf(thread) + cpuMs; wantsCpu(thread) && cpuMsOf(thread) < endMs;) await sleep(cpuMs);
     },
     dispose: () => void unsubscribe('child_process', onSpawn),
   };

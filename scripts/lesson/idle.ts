@@ -49,7 +49,7 @@ export function createIdleDetector(): IdleDetector {
   return {
     async untilIdle() {
       await nextTurn();
-      for (let pollCount = 0; ; ) {
+      for (let pollCount = 0; ;) {
         const countBefore = callbackCount;
         await nextTurn();
         if (callbackCount > countBefore + 1) continue; // one is our own

@@ -29,7 +29,7 @@ export function decodeEscaped(bytes: Uint8Array): string {
   let text = decodeExactText(bytes);
   if (text !== undefined) return text;
   text = '';
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = sequenceLength(bytes, at);
     const point = codePointAt(bytes, at, length);
     text += String.fromCodePoint(point ?? 0xdc00 + (bytes[at] as number));

@@ -24,7 +24,7 @@ export function* stepsBetween(before: readonly string[], after: readonly string[
   const [a, b] = [yield* numbered(before, ids), yield* numbered(after, ids)];
   yield* keepCommonLines(a, b);
   const steps: string[] = [];
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     if (a[i]?.isKept === false) steps.push(`-${before[i++]}`);
     else if (b[j++]?.isKept === false) steps.push(`+${after[j - 1]}`);
     else steps.push(` ${before[i++]}`);

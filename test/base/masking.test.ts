@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createMasker, findSecrets, secretValuesOf } from '../../src/base/index.ts';
 
@@ -136,7 +136,7 @@ it('shows the home folder as ~', () => {
   expect(maskHome(text)).toBe(String.raw`~/a /home/kimberly ~\a "~\\a" ~`);
 });
 
-it('hides any known value, in any encoding and any surroundings', () => {
+it('hides any known value, in any encoding and any surroundings', async () => {
   const encodings = [
     (text: string) => text,
     encodeURIComponent,
@@ -155,7 +155,7 @@ it('hides any known value, in any encoding and any surroundings', () => {
       expect(masked).not.toContain(secret);
     }
   });
-  fc.assert(law, { seed: 1, numRuns: 100 });
+  await fc.assert(law, { seed: 1, numRuns: 100 });
 });
 
 it('takes linear time on hostile text', () => {

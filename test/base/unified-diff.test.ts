@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stepsBetween, unifiedDiff } from '../../src/base/index.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -38,10 +38,10 @@ describe('the difference of two texts, where there is no diff', () => {
   });
 });
 
-it('gives steps that contain both texts, however much they differ', () => {
+it('gives steps that contain both texts, however much they differ', async () => {
   const lines = (kinds: number) => fc.array(fc.nat(kinds).map(String), { maxLength: 500, size: 'max' });
   const texts = fc.constantFrom(1, 20, 900).chain((kinds) => fc.tuple(lines(kinds), lines(kinds)));
-  fc.assert(
+  await fc.assert(
     fc.property(texts, ([before, after]) => {
       const work = stepsBetween(before, after);
       let part = work.next();

@@ -33,7 +33,7 @@ it('[sig-api-machinery] Servers with support for API chunking should support con
   expect([expired.code, expired.reason]).toEqual([410, 'Expired']);
   await templates.delete('template-0015');
   const rest: string[] = [];
-  for (let next = expired.metadata.continue; next !== ''; ) {
+  for (let next = expired.metadata.continue; next !== '';) {
     const page = await templates.list({ limit: 10, continue: next });
     expect(Number(page.metadata.resourceVersion)).toBeGreaterThan(Number(first.metadata.resourceVersion));
     rest.push(...(namesOf(page) as string[]));

@@ -161,7 +161,7 @@ it('[sig-api-machinery] Servers with support for API chunking should return chun
   for (const limit of [1, 7, 40]) {
     const found: string[] = [];
     let resourceVersion: string | undefined;
-    for (let token = ''; ; ) {
+    for (let token = ''; ;) {
       const { items, metadata } = await door.json('GET', `${path}?limit=${limit}&continue=${token}`);
       expect(items.length).toBeLessThanOrEqual(limit);
       found.push(...(items as Json[]).map(({ metadata: { name } }) => name as string));

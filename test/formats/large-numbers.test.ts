@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { readSceneManifests } from '../../src/editor/lessons/parse/scene-manifests.ts';
@@ -23,8 +23,8 @@ const wholes = fc.oneof(fc.bigInt(-(2n ** 55n), 2n ** 55n), fc.bigInt(-(2n ** 63
 it.each([
   ['JSON', (text: string) => JSON.stringify(parseExactJson(text))],
   ['YAML', (text: string) => JSON.stringify(readYaml(text))],
-])('%s gives a whole number back with its digits, or refuses it', (_, roundTrip) => {
-  fc.assert(
+])('%s gives a whole number back with its digits, or refuses it', async (_, roundTrip) => {
+  await fc.assert(
     fc.property(wholes, (whole) => {
       try {
         expect(roundTrip(`[${whole}]`)).toBe(`[${whole}]`);
@@ -36,8 +36,8 @@ it.each([
   );
 });
 
-it('a caller can keep all digits, beside any string', () => {
-  fc.assert(
+it('a caller can keep all digits, beside any string', async () => {
+  await fc.assert(
     fc.property(wholes, fc.oneof(fc.string(), fc.constant('bigint0:12')), (whole, text) => {
       const json = `[${JSON.stringify(text)},${whole}]`;
       expect(stringifyExactJson(parseExactJson(json, keepDigits))).toBe(json);

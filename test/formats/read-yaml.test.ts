@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readManifestDocuments, readWholeYaml, readYaml, readYamlStream, toYaml } from '../../src/formats/index.ts';
 
@@ -78,11 +78,11 @@ describe('what we write reads back the same', () => {
     [2, {}],
     [3, {}],
     [2, { keepsOrder: true, folds: false }],
-  ] as const)('in version %i with %j', (version, layout) => {
+  ] as const)('in version %i with %j', async (version, layout) => {
     const readsBack = (written: unknown) => {
       const text = toYaml({ written }, version, layout);
       expect([...readManifestDocuments(text, { version })]).toEqual([{ written }]);
     };
-    fc.assert(fc.property(value, readsBack), { numRuns: Number(process.env['RUNS'] ?? 2000) });
+    await fc.assert(fc.property(value, readsBack), { numRuns: Number(process.env['RUNS'] ?? 2000) });
   });
 });

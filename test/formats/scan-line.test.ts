@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type LineDialect, scanLine } from '../../src/formats/shell/index.ts';
 
@@ -20,11 +20,11 @@ it('gives the commands of a substitution that is still open, also in quotes', ()
 it('ends a flat word at a no-break space, and at the stray sign of a password', () =>
   expect(textsOf('a\xa0p${w; b $(HOST) "c`"', 'flat')).toEqual(['a', 'p${w', ';', 'b', '$(HOST)', '"c`"']));
 
-it('never fails, and each token stands in the line at its offset', () => {
+it('never fails, and each token stands in the line at its offset', async () => {
   const signs = ['a', '1', ' ', '\n', '\r', '\\', '"', "'", '`', '$', '$(', '${', '<<', ...'(){}[]<>&|;#:-'];
   const lines = fc.array(fc.constantFrom(...signs), { maxLength: 30 }).map((parts) => parts.join(''));
   const dialects = fc.constantFrom<LineDialect>('bash', 'flat', 'portable');
-  fc.assert(
+  await fc.assert(
     fc.property(lines, dialects, (line, dialect) =>
       scanLine(line, dialect).every(({ text, start }) => line.startsWith(text, start)),
     ),

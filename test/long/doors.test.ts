@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { packMessage } from '../../src/images/postgres/client/postgres-messages.ts';
 import { holdMsMax, longestHold } from '../nodes/containers/holds.ts';
@@ -13,7 +13,7 @@ import { startEngineLab } from '../lab/docker-engine/engine-lab.ts';
 
 type Attack = readonly (string | Uint8Array)[];
 
-const noise = fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2000, size: 'max' }), { numRuns: 20, seed: 1 });
+const noise = await fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2000, size: 'max' }), { numRuns: 20, seed: 1 });
 const times = (count: number, part: string | Uint8Array): Attack => Array(count).fill(part);
 const piece = 'a'.repeat(65_536);
 const byByte = (bytes: Uint8Array): Attack => [...bytes].map((byte) => Uint8Array.of(byte));

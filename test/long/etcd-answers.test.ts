@@ -16,7 +16,7 @@ async function compare(members: Members | undefined, seed: number, count: number
   const real = new Peer(connect({ endpoint: url }));
   const answers: string[] = [];
   const differences: string[] = [];
-  for (const [index, request] of randomRequests(seed, count).entries()) {
+  for (const [index, request] of (await randomRequests(seed, count)).entries()) {
     const { sent, answer, counts } = await ours.ask(request);
     if (request.method === 'compact') await watchersHaveCaughtUp(url);
     const expected = (await real.ask(request, counts)).answer;

@@ -42,7 +42,7 @@ describe('postgres', () => {
     login[3] = login.length;
     await writer.write(login);
     await writer.write(packMessage('Q', "begin; select repeat('x', 8000000)"));
-    for (let bytes = 0; bytes < 10_000; ) bytes += (await reader.read())?.length ?? Infinity;
+    for (let bytes = 0; bytes < 10_000;) bytes += (await reader.read())?.length ?? Infinity;
     await lab.runtime.stopContainer(server().id, 10_000);
     expect(await lab.exit(server().id)).toBe(0);
   });

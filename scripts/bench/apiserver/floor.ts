@@ -1,7 +1,7 @@
 // The server to compare with: a bare HTTPS server of Node.js with HTTP/2. It answers every request with the same bytes,
 // as many as the JSON of a pod has.
 import { mkdtempSync } from 'node:fs';
-import { createSecureServer } from 'node:http2';
+import { createSecureServer, type ServerHttp2Stream } from 'node:http2';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { createCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
@@ -16,7 +16,7 @@ const server = createSecureServer({
   requestCert: true,
   rejectUnauthorized: false,
 });
-server.on('stream', (stream) => {
+server.on('stream', (stream: ServerHttp2Stream) => {
   stream.on('error', () => undefined);
   stream.resume();
   stream.respond({ ':status': 200, 'content-type': 'application/json', 'content-length': String(answer.length) });

@@ -90,7 +90,7 @@ async function soak(client: LoadClient, count: number): Promise<HostSample[]> {
   const sendRequests = await startWorkload(client);
   const startMs = performance.now();
   const minutes: HostSample[] = [];
-  for (let round = 0; minutes.length < count; ) {
+  for (let round = 0; minutes.length < count;) {
     const before = await sampleHost(client);
     const samples: HostSample[] = [];
     while (samples.length < 60 / secondsPerSample) {

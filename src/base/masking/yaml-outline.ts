@@ -38,7 +38,7 @@ const blanks = /[^\S\n]*/y;
 /** The nodes of a text in their order, so that a parent comes before its children. */
 export function readOutline(text: string): readonly OutlineNode[] {
   const reader = new OutlineReader(text);
-  for (let at = 0; at < text.length; ) at = reader.readLine(at) + 1;
+  for (let at = 0; at < text.length;) at = reader.readLine(at) + 1;
   return reader.nodes;
 }
 

@@ -287,7 +287,7 @@ class Search implements RegexSearch {
     const { text, machine } = this;
     const { program } = machine;
     const isLongest = this.wanted === 'longest';
-    for (let left = steps; this.at <= text.length; ) {
+    for (let left = steps; this.at <= text.length;) {
       if (left <= 0) return false;
       const step = machine.nextStep();
       this.followed = 0;

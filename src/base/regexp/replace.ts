@@ -6,7 +6,7 @@ export type RegexMatch = readonly [start: number, end: number, ...groups: number
 /** Up to `count` matches from left to right. A negative count finds all. `spend` may throw to stop the search. */
 export function matchesOf(regex: Regex, text: string, count: number, spend: (steps: number) => void): RegexMatch[] {
   const matches: RegexMatch[] = [];
-  for (let from = 0; from <= text.length && matches.length !== count; ) {
+  for (let from = 0; from <= text.length && matches.length !== count;) {
     const search = regex.searchFirst(text, from);
     do spend(20 + regex.size);
     while (!search.run(50 + regex.size));

@@ -82,7 +82,7 @@ export function readTarExtension({ flag }: TarHeader, data: Uint8Array): Partial
   if (flag === 'L') return { name: untilNul(data) };
   if (flag === 'K') return { target: untilNul(data) };
   const values: { name?: string; target?: string; sizeBytes?: number } = {};
-  for (let rest = data; flag === 'x' && rest.length > 0; ) {
+  for (let rest = data; flag === 'x' && rest.length > 0;) {
     const space = rest.indexOf(0x20);
     const length = Number(decodeEscaped(rest.subarray(0, space)));
     if (space < 0 || !(length > space)) break;

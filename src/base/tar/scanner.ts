@@ -34,7 +34,7 @@ export class TarScanner {
 
   /** Takes the next piece. The events share its bytes. */
   *write(chunk: Uint8Array): Iterable<TarEvent> {
-    for (let at = 0; !this.isOver && at < chunk.length; ) {
+    for (let at = 0; !this.isOver && at < chunk.length;) {
       const part = chunk.subarray(at, at + this.blocksEnd - this.offset);
       const bytes = this.header === undefined ? part : part.subarray(0, Math.max(0, this.dataEnd - this.offset));
       at += part.length;

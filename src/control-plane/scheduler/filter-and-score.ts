@@ -97,7 +97,7 @@ function findFeasible(
   if (refusedRows.length < rows.length) refusedRows = new Int32Array(2 * rows.length);
   let count = 0;
   let at = state.nextStart % rows.length;
-  for (let left = rows.length; left > 0 && count < wanted; ) {
+  for (let left = rows.length; left > 0 && count < wanted;) {
     const some = rows.subarray(at, at + Math.min(left, Math.max(rowsAtOnceMin, wanted - count)));
     while (answers.length < some.length) answers.push(undefined);
     const hasRefused = check(some, answers);

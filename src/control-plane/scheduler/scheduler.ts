@@ -133,7 +133,7 @@ function runScheduler(options: SchedulerOptions, decisions: Decisions): Disposab
     if (!isSynced || turn !== undefined || disposables.isDisposed) return;
     turn = clock.schedule(0, () => {
       turn = undefined;
-      for (let looks = 0; looks < looksPerTurnMax; ) {
+      for (let looks = 0; looks < looksPerTurnMax;) {
         const queued = queue.pop();
         if (queued === undefined) return;
         looks += looksPerPod + scheduleOne(queued);

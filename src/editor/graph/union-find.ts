@@ -6,7 +6,7 @@ export class UnionFind {
   find(id: string): string {
     let root = id;
     for (let next = this.parents.get(root); next !== undefined; next = this.parents.get(root)) root = next;
-    for (let at = id; at !== root; ) {
+    for (let at = id; at !== root;) {
       const next = this.parents.get(at) as string;
       this.parents.set(at, root);
       at = next;

@@ -94,7 +94,7 @@ async function fetchLessons(site: string, waitMsMax: number, mayHaveLessons: boo
 async function readStart({ body }: Response): Promise<Uint8Array> {
   const reader = body?.getReader();
   const chunks: Uint8Array[] = [];
-  for (let sizeBytes = 0; reader !== undefined && sizeBytes <= lessonsFileBytesMax; ) {
+  for (let sizeBytes = 0; reader !== undefined && sizeBytes <= lessonsFileBytesMax;) {
     const { value } = await reader.read();
     if (value === undefined) break;
     chunks.push(value);

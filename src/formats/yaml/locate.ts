@@ -84,7 +84,7 @@ export function positionFinder(text: string): (offset: number) => TextPosition {
   const starts = lineStartsOf(text, /\r\n?|\n/g);
   return (offset) => {
     let low = 0;
-    for (let high = starts.length; high - low > 1; ) {
+    for (let high = starts.length; high - low > 1;) {
       const middle = (low + high) >> 1;
       if ((starts[middle] as number) <= offset) low = middle;
       else high = middle;

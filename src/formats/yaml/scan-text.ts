@@ -46,7 +46,7 @@ export function scanPlain(cursor: Cursor, indent: number, isInBrackets: boolean)
 export function scanQuoted(cursor: Cursor, isJsonLike: boolean): string {
   const { next: quote, mark: start } = cursor;
   let text = '';
-  for (cursor.at++; ; ) {
+  for (cursor.at++; ;) {
     if (cursor.isAtDocumentMark) cursor.fail('found unexpected document indicator', start);
     if (cursor.next === '') cursor.fail('found unexpected end of stream', start);
     text += cursor.take(quote === '"' ? /[^ \t\n\u2028\u2029"\\]*/y : /[^ \t\n\u2028\u2029']*/y);
@@ -91,7 +91,7 @@ export function scanBlock(cursor: Cursor, outer: number): string {
   let deepest = 0;
   /** Takes empty lines and the indentation after them. */
   const takeBreaks = (): string => {
-    for (let breaks = ''; ; ) {
+    for (let breaks = ''; ;) {
       while (cursor.column < indent && cursor.next === ' ') cursor.at++;
       deepest = Math.max(deepest, cursor.column);
       if (cursor.column < indent && cursor.next === '\t')

@@ -106,7 +106,7 @@ async function serve(server: RedisState, connection: Connection, ip: string, id:
       throw new RedisError(
         'DENIED Redis is running in protected mode because protected mode is enabled and no password is set for the default user. In this mode connections are only accepted from the loopback interface.',
       );
-    for (let next = reader.command(); ; ) {
+    for (let next = reader.command(); ;) {
       const words = await next;
       // As in Redis: a web page must not be able to send commands.
       if (/^(?:post|host:)$/i.test(words[0] ?? '')) return;

@@ -39,7 +39,7 @@ export class RespReader {
     const count = Number(line.slice(1));
     if (!Number.isInteger(count) || count > commandWordsMax) throw protocolError('invalid multibulk length');
     const words: string[] = [];
-    for (let bytes = 0; words.length < count; ) {
+    for (let bytes = 0; words.length < count;) {
       const head = await this.line();
       if (!head.startsWith('$')) throw protocolError(`expected '$', got '${head.slice(0, 1)}'`);
       const length = Number(head.slice(1));

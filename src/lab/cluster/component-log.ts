@@ -58,7 +58,7 @@ export function createComponentLog(
   };
   /** Sends all lines from number `from` on, until the reader closes. */
   const follow = async (writer: ByteWriter, from: number, bytesOf: (some: readonly Line[]) => Uint8Array) => {
-    for (let next = from; ; ) {
+    for (let next = from; ;) {
       const more = nextLine.promise;
       const waiting = bytesOf(lines.slice(Math.max(0, next - dropped)));
       next = dropped + lines.length;

@@ -1,5 +1,5 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import path, { type PlatformPath } from 'node:path';
+import path from 'node:path';
 import type { ShellPlace } from '../../formats/messages/index.ts';
 import { createFolderNode, DirectVolume, type MountPoint, readOnlyMount } from '../../linux/kernel/index.ts';
 import { openDirectFolder } from '../../platform/real/systems/index.ts';
@@ -93,7 +93,7 @@ export function mapComputerPath(mounts: ReadonlyMap<string, MountPoint>, file: s
 export function terminalPath(
   sources: readonly (readonly [string, string])[],
   file: string,
-  rules: PlatformPath = path,
+  rules: typeof path = path,
 ): string | undefined {
   for (const [at, folder] of sources) {
     const relative = rules.relative(folder, file);

@@ -24,7 +24,7 @@ export const base64 = defineCommand({
       let column = 0;
       for await (const text of encodedParts(process, path)) {
         let shown = '';
-        for (let from = 0; from < text.length; ) {
+        for (let from = 0; from < text.length;) {
           const to = width === 0 ? text.length : Math.min(text.length, from + width - column);
           shown += text.slice(from, to);
           column = width === 0 ? 0 : (column + to - from) % width;

@@ -20,7 +20,7 @@ export const comm = defineCommand({
     const right = await readLines(process, operands.slice(1));
     if (left.status !== 0 || right.status !== 0) return 1;
     const shown = [hidesFirst, hidesSecond, hidesCommon].flatMap((isHidden, at) => (isHidden ? [] : `${at + 1}`));
-    for (let [i, j] = [0, 0]; i < left.lines.length || j < right.lines.length; ) {
+    for (let [i, j] = [0, 0]; i < left.lines.length || j < right.lines.length;) {
       const [a, b] = [left.lines[i], right.lines[j]];
       const column = a === b ? '3' : b === undefined || (a !== undefined && a < b) ? '1' : '2';
       if (column !== '2') i++;

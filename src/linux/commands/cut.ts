@@ -99,7 +99,7 @@ function* chosenFields(line: string, delimiter: string, ranges: readonly Range[]
   let text: string | undefined;
   let next = 0;
   let position = 0;
-  for (let from = 0; from <= line.length; ) {
+  for (let from = 0; from <= line.length;) {
     const end = line.indexOf(delimiter, from);
     const to = end < 0 ? line.length : end;
     position++;

@@ -12,7 +12,7 @@ export function* sideBySide(steps: readonly string[], wantedWidth: number, hides
     const start = mark === ' ' ? a : a + padding(a.length, markAt) + mark;
     return b ? start + padding(mark === ' ' ? a.length : markAt + 1, rightAt) + b : start;
   };
-  for (let at = 0; at < steps.length; ) {
+  for (let at = 0; at < steps.length;) {
     if (steps[at]?.[0] === ' ') {
       if (!hidesCommon) yield row(steps[at], ' ', steps[at]);
       at++;

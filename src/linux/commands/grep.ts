@@ -143,7 +143,7 @@ export const grep = defineCommand({
         await printText(process, `${shown === '' ? '' : shown + mark}${numbersLines ? `${at}${mark}` : ''}${line}\n`);
       };
       const printMatches = async (line: string) => {
-        for (let from = 0; from <= line.length; ) {
+        for (let from = 0; from <= line.length;) {
           const [start, end] = await doWork(process, nextMatch(expressions, line, from));
           if (end < 0) return;
           if (end > start) await print(number, colors ? inRed(line.slice(start, end)) : line.slice(start, end), ':');
@@ -261,7 +261,7 @@ const inRed = (text: string): string => `\x1b[01;31m\x1b[K${text}\x1b[m\x1b[K`;
 function* highlight(expressions: readonly Expression[], line: string): Work<string> {
   const text = new TextBuilder();
   let copied = 0;
-  for (let from = 0; from <= line.length; ) {
+  for (let from = 0; from <= line.length;) {
     const [start, end] = yield* nextMatch(expressions, line, from);
     if (end < 0) break;
     if (end > start) {

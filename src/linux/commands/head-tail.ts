@@ -94,7 +94,7 @@ export const tail = defineCommand({
       const counter = new Countdown(amount.count - 1, amount.countsBytes);
       for await (const chunk of chunks) await write(chunk.subarray(counter.take(chunk)));
     });
-    for (let shown = operands.at(-1); followed.size > 0; ) {
+    for (let shown = operands.at(-1); followed.size > 0;) {
       await process.sleep(delayMsOf(seconds));
       for (const [path, old] of followed) {
         const file = retries || how === 'name' ? reopen(process, path, old) : old;

@@ -56,7 +56,7 @@ export const rev = defineCommand({
 
 function* reversed(line: string): Work<string> {
   let text = '';
-  for (let to = line.length; to > 0; ) {
+  for (let to = line.length; to > 0;) {
     let from = Math.max(0, to - 10_000);
     if (/[\udc00-\udfff]/.test(line[from] as string)) from = Math.max(0, from - 1); // do not split a character in two
     text += [...line.slice(from, to)].reverse().join('');

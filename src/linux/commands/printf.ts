@@ -116,7 +116,7 @@ export function* formatPrintf(
   }
   while (true) {
     const before = index;
-    for (let at = 0; at < format.length && !stopped; ) {
+    for (let at = 0; at < format.length && !stopped;) {
       const special = nextSpecial(format, at);
       output.add(format.slice(at, special));
       directive.lastIndex = special;

@@ -45,7 +45,7 @@ export async function* chunksOf(
     // What is appended meanwhile is not read, or `sed p f >> f` would fill the disk.
     const restBytes =
       file instanceof FileHandle && !file.node.generate ? file.node.lengthBytes - file.position : Infinity;
-    for (let left = Math.min(restBytes, bytesMax); left > 0; ) {
+    for (let left = Math.min(restBytes, bytesMax); left > 0;) {
       const chunk = await readFrom(process, file);
       if (chunk === undefined) return;
       const length = Math.min(

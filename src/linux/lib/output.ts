@@ -32,7 +32,7 @@ export async function printText(process: Process, text: string): Promise<void> {
   const pause = giveWay(process);
   if (pause !== undefined) await pause;
   if (text.length <= partLength) return process.print(text);
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     let to = Math.min(from + partLength, text.length);
     // Do not split a character in two.
     if (/[\ud800-\udbff]/.test(text[to - 1] as string)) to = Math.min(to + 1, text.length);

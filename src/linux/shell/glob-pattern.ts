@@ -58,11 +58,11 @@ export function* matchAtEdge(
   let open = new Set<number>();
   const reach = (next: Set<number>, item: number) => {
     next.add(item);
-    for (let at = item; items[at]?.kind === 'any'; ) next.add(++at);
+    for (let at = item; items[at]?.kind === 'any';) next.add(++at);
   };
   reach(open, 0);
   let steps = 0;
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     if (open.has(items.length)) {
       found = length;
       if (wanted === 'shortest') return found;
@@ -103,7 +103,7 @@ export function unescapePattern(pattern: string): string {
 
 function* parsePattern(pattern: string, unicode: boolean): Work<readonly Item[]> {
   const items: Item[] = [];
-  for (let at = 0; at < pattern.length; ) {
+  for (let at = 0; at < pattern.length;) {
     let letter = letterAt(pattern, at);
     const set = letter === '[' ? parseSet(pattern, at, unicode) : undefined;
     at += letter.length;

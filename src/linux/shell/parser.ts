@@ -35,7 +35,7 @@ export function* parseLines(
   if (isTyped) lexer.typedSource = source;
   const parser = new Parser(lexer);
   const { length } = source.trimEnd();
-  for (let from = 0; !parser.isAtEnd(); ) {
+  for (let from = 0; !parser.isAtEnd();) {
     const list = parser.line();
     const to = lexer.source === source ? lexer.position : from; // otherwise it is inside an alias
     yield { list, text: source.slice(from, to), isLast: to >= length };

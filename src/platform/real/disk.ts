@@ -122,7 +122,7 @@ async function writeDurably(name: string, content: Uint8Array | AsyncIterable<Ui
 }
 
 async function writeWhole(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let offset = 0; offset < bytes.length; ) offset += (await file.write(bytes, offset)).bytesWritten;
+  for (let offset = 0; offset < bytes.length;) offset += (await file.write(bytes, offset)).bytesWritten;
 }
 
 function createAppendFile(file: FileHandle, sizeBytes: number, change: typeof mapErrors): AppendFile {

@@ -24,7 +24,7 @@ export function checkUnpackedSize(pack: Buffer): void {
 
 /** Yields each object's size before it inflates the object, and for a delta also the size of its result. */
 function* unpackedSizes(pack: Buffer): Iterable<number> {
-  for (let start = headerBytes; start < pack.length - hashBytes; ) {
+  for (let start = headerBytes; start < pack.length - hashBytes;) {
     const header = readVarint(pack, start);
     const type = (header.value >> 4) & 7;
     const size = Math.floor(header.value / 128) * 16 + (header.value & 15);

@@ -41,7 +41,7 @@ export async function fetchPack(
 /** The pack in an answer of git-upload-pack. Empty if there is none. */
 export function packIn(answer: Buffer): Buffer {
   const pieces: Buffer[] = [];
-  for (let start = 0; start < answer.length; ) {
+  for (let start = 0; start < answer.length;) {
     const content = start + lengthDigits;
     const end = Math.max(content, start + Number.parseInt(answer.toString('latin1', start, content), 16));
     if (answer[content] === packBand) pieces.push(answer.subarray(content + 1, end));

@@ -104,7 +104,7 @@ export function unknownCommandMessage({ name, commands = {} }: Tool, word: strin
 export function findCommand<C extends Command>(tool: Tool<C>, words: readonly string[]): Invocation<C> {
   let found = rootOf<C>(tool);
   const args = [...words];
-  for (let at = 0; at < args.length && args[at] !== '--'; ) {
+  for (let at = 0; at < args.length && args[at] !== '--';) {
     const typed = args[at] as string;
     if (typed.startsWith('-') && typed !== '-') {
       const [, flag] = findFlag(found.flags, typed) ?? findFlag(tool.earlyFlags ?? {}, typed) ?? [];

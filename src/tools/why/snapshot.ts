@@ -66,7 +66,7 @@ export function createSnapshot(
     const { fieldSelector, labelSelector } = request.query ?? {};
     const items: KubernetesObject[] = [];
     try {
-      for (let next = ''; items.length < objectsMax; ) {
+      for (let next = ''; items.length < objectsMax;) {
         const query = {
           limit: pageSize,
           ...(fieldSelector && { fieldSelector }),

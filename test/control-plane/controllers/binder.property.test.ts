@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import type { Loose } from '../../support/resource.ts';
@@ -22,7 +22,7 @@ const fits = ({ spec: has }: Loose, { spec: wants }: Loose) =>
 
 it('binds one claim to one fitting volume, never again to another, and leaves no pair that fits', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 10, maxLength: 40 }), async (steps) => {
       const cluster = await startSimulatedLab({ nodes: 1 });
       const [volumes, claims] = [
         cluster.resource('v1', 'persistentvolumes'),

@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type CronJob,
@@ -82,7 +82,7 @@ const steps = fc.array(
 
 it('counts each pod once and keeps to parallelism, whenever pods fail and the controller ends', async () => {
   await fc.assert(
-    fc.asyncProperty(specs, steps, async (spec, story) => {
+    fc.property(specs, steps, async (spec, story) => {
       const plane = await startControlPlane();
       const controller = mortalController(plane);
       const client = plane.admin.resource(pods);
@@ -208,10 +208,10 @@ const scheduleOf = (text: string) => {
 const createdAt = (ms: number) => ({ metadata: { creationTimestamp: formatTime(ms) }, spec: {} }) as CronJob;
 const marchMs = Date.UTC(2026, 2, 27);
 
-it('finds the same missed start as a walk through all of them', () => {
+it('finds the same missed start as a walk through all of them', async () => {
   const texts = ['*/17 * * * *', '30 6-16/4 * * 1-5', '0,1,2 0 * * *', '@every 47m', 'TZ=Europe/Berlin 30 2 * * *'];
   const seconds = fc.nat(4 * 86_400);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...texts), seconds, seconds, (text, start, length) => {
       const schedule = scheduleOf(text);
       const sinceMs = marchMs + start * 1000;

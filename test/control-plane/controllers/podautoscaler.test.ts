@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatTime, type HorizontalPodAutoscalerSpec, type Pod } from '../../../src/kubernetes/api/index.ts';
 import { type History, normalize, remember } from '../../../src/control-plane/controllers/podautoscaler/behavior.ts';
@@ -111,8 +111,8 @@ describe('the behavior of an autoscaler', () => {
   });
   const wishes = fc.array(fc.oneof(fc.nat(30), fc.nat(2 ** 31)), { minLength: 10, maxLength: 40 });
 
-  it('keeps its bounds, windows and policies, and never moves away from the wish', () => {
-    fc.assert(
+  it('keeps its bounds, windows and policies, and never moves away from the wish', async () => {
+    await fc.assert(
       fc.property(rules, rules, fc.integer({ min: 2, max: 200 }), wishes, (scaleUp, scaleDown, maxReplicas, all) => {
         const spec = {
           minReplicas: 2,

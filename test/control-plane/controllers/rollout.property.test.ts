@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Deployment, ReplicaSet } from '../../../src/kubernetes/api/index.ts';
 import { maxSurgeOf, maxUnavailableOf } from '../../../src/control-plane/controllers/deployment/rollout-limits.ts';
@@ -49,8 +49,8 @@ const limit = fc.oneof(
 );
 
 describe('a rolling update', () => {
-  it('never has more than maxSurge pods too many nor more than maxUnavailable too few, whatever the order of events', () => {
-    fc.assert(
+  it('never has more than maxSurge pods too many nor more than maxUnavailable too few, whatever the order of events', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 20 }),
         limit,
@@ -119,8 +119,8 @@ describe('a rolling update', () => {
 });
 
 describe('scaling in the middle of a rollout', () => {
-  it('gives out exactly what is to be had, to each ReplicaSet by its size', () => {
-    fc.assert(
+  it('gives out exactly what is to be had, to each ReplicaSet by its size', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 50 }),
         fc.integer({ min: 1, max: 50 }),

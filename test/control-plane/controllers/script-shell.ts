@@ -60,7 +60,7 @@ export async function openScriptShell(
 
   /** Lets time pass in growing steps. Loading a module takes real time, so the clock waits for that. */
   async function pass(durationMs: number, isOver = () => false): Promise<void> {
-    for (let passedMs = 0; passedMs < durationMs; ) {
+    for (let passedMs = 0; passedMs < durationMs;) {
       await vi.dynamicImportSettled();
       if (isOver()) return;
       const stepMs = Math.min(durationMs - passedMs, Math.max(100, Math.floor(passedMs / 4)));
@@ -92,7 +92,7 @@ export async function openScriptShell(
       args,
     ).then((code) => (exitCode = code));
     // Time stands still until kubectl has ended or waits for something.
-    for (let seen = -1; seen !== activity; ) {
+    for (let seen = -1; seen !== activity;) {
       seen = activity;
       await vi.dynamicImportSettled();
       for (let turn = 0; turn < 20; turn++) await new Promise(setImmediate);

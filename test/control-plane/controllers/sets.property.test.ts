@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { controllerOf, isPodReady, type Pod } from '../../../src/kubernetes/api/index.ts';
 import type { Transport } from '../../../src/kubernetes/client/index.ts';
@@ -106,7 +106,7 @@ function setOn(cluster: SimulatedLab, plural: string) {
 describe('with random rollouts, scalings and failures, and caches that are behind', () => {
   it('a DaemonSet keeps to maxSurge and maxUnavailable, and ends with one pod on each node', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         lagsMs,
         fc.boolean(),
         fc.integer({ min: 1, max: 3 }),
@@ -140,27 +140,22 @@ describe('with random rollouts, scalings and failures, and caches that are behin
 
   it('a StatefulSet updates one pod at a time, and ends with one pod for each ordinal', () =>
     fc.assert(
-      fc.asyncProperty(
-        lagsMs,
-        fc.constantFrom('OrderedReady', 'Parallel'),
-        rollouts,
-        troubles,
-        (lags, policy, steps, bad) =>
-          withLateNews(lags, async (cluster) => {
-            const { sets, members, statesDuring, suffer, expectNoOrphans } = setOn(cluster, 'statefulsets');
-            let replicas = 3;
-            await sets.create(workload('StatefulSet', 'set', replicas, { podManagementPolicy: policy }, slowStart));
-            await cluster.advance(60_000);
-            // A Parallel set looks only at the pods after the one that it updates, so a second rollout may take another.
-            const states = await statesDuring(policy === 'Parallel' ? steps.slice(0, 1) : steps);
-            expect(Math.min(...states.map((pods) => pods.filter(isUp).length))).toBe(replicas - 1);
+      fc.property(lagsMs, fc.constantFrom('OrderedReady', 'Parallel'), rollouts, troubles, (lags, policy, steps, bad) =>
+        withLateNews(lags, async (cluster) => {
+          const { sets, members, statesDuring, suffer, expectNoOrphans } = setOn(cluster, 'statefulsets');
+          let replicas = 3;
+          await sets.create(workload('StatefulSet', 'set', replicas, { podManagementPolicy: policy }, slowStart));
+          await cluster.advance(60_000);
+          // A Parallel set looks only at the pods after the one that it updates, so a second rollout may take another.
+          const states = await statesDuring(policy === 'Parallel' ? steps.slice(0, 1) : steps);
+          expect(Math.min(...states.map((pods) => pods.filter(isUp).length))).toBe(replicas - 1);
 
-            await suffer(bad, (size) => sets.patch('set', { spec: { replicas: (replicas = size) } }));
-            expect((await members()).map(({ metadata }) => metadata.name)).toEqual(
-              Array.from({ length: replicas }, (_, ordinal) => `set-${ordinal}`),
-            );
-            await expectNoOrphans();
-          }),
+          await suffer(bad, (size) => sets.patch('set', { spec: { replicas: (replicas = size) } }));
+          expect((await members()).map(({ metadata }) => metadata.name)).toEqual(
+            Array.from({ length: replicas }, (_, ordinal) => `set-${ordinal}`),
+          );
+          await expectNoOrphans();
+        }),
       ),
       { numRuns, endOnFailure: true },
     ));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Census, type GraphItem, lineToPod, type PodItem, reportedReadyOf } from '../../../src/editor/graph/index.ts';
 import { ingress, itemOf, ownedBy, pod, service, slice, workload } from './items.ts';
@@ -97,7 +97,7 @@ it('keeps a new pod that takes the name of a deleted one, which a lesson holds',
   expect(census.uidOf({ namespace: 'default', name: 'db-0' })).toBe('second');
 });
 
-it('has the same apps after any changes as for a new list of the same objects', () => {
+it('has the same apps after any changes as for a new list of the same objects', async () => {
   const web = workload('ReplicaSet', 'web');
   const podNames = fc.constantFrom('a', 'b', 'c');
   const serviceNames = fc.constantFrom('x', 'y');
@@ -126,5 +126,5 @@ it('has the same apps after any changes as for a new list of the same objects', 
       expect(rowsOf(census).sort()).toEqual(rowsOf(censusOf(db, web, ...there.values())).sort());
     }
   });
-  fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 300 });
+  await fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 300 });
 });

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type App, Census } from '../../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphPoint, GraphReason, GraphView } from '../../../src/editor/protocol/index.ts';
@@ -75,14 +75,14 @@ describe('the state of the graph', () => {
     ['another lesson', point('new', 1), ofLab],
     ['the end of the lesson', noLesson, ofLab],
     ['another step', point('old', 2), [...ofLab, ...ofLesson]],
-  ])('is, after %s, as if only what lasts longer had happened', (_, change, lasting) => {
+  ])('is, after %s, as if only what lasts longer had happened', async (_, change, lasting) => {
     const events = fc.array(fc.constantFrom(...all), { maxLength: 20, size: 'max' });
     const law = fc.property(events, (history) => {
       const fresh = history.filter((event) => lasting.includes(event));
       const start = lasting.length === 0 ? [] : [point('old', 1)];
       expect(textOf(play(point('old', 1), ...history, change))).toBe(textOf(play(...start, ...fresh, change)));
     });
-    fc.assert(law, { numRuns: 30 });
+    await fc.assert(law, { numRuns: 30 });
   });
 
   it('keeps each record while its lifetime lasts', () => {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 
@@ -54,7 +54,7 @@ it('checks any text, wherever it is cut', async () => {
     });
   const text = fc.oneof({ weight: 4, arbitrary: cut }, fc.string({ unit: fc.constantFrom(...' \n\t-:#"\'{}[]&*a<|') }));
   await fc.assert(
-    fc.asyncProperty(text, async (given) => {
+    fc.property(text, async (given) => {
       await countProblems(given);
     }),
     { numRuns: 150, endOnFailure: true },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import {
@@ -98,7 +98,7 @@ it('keeps the box of a manifest while it is broken', () => {
   expect(now.map(({ item }) => item)).toEqual(before.map(({ item }) => item));
 });
 
-it('draws a manifest with any value in any field', () => {
+it('draws a manifest with any value in any field', async () => {
   const manifests = parseAllDocuments(shopText).map((document) => document.toJS());
   /** Replaces the value with this number, counted in the order of the text. */
   const withValue = (manifest: object, place: number, value: unknown) =>
@@ -109,5 +109,5 @@ it('draws a manifest with any value in any field', () => {
     );
     expect(boxesOf(items).filter(({ form }) => form === 'object')).toHaveLength(manifests.length - 1); // a Namespace is a frame
   });
-  fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 200 });
+  await fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 200 });
 });

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Node } from 'yaml';
 import { inEnglish } from '../../../src/base/index.ts';
@@ -64,8 +64,8 @@ describe('an edit of a long document', () => {
     ),
     fc.string({ maxLength: 3 }),
   );
-  it('gives the same tree as reading everything again', () => {
-    fc.assert(
+  it('gives the same tree as reading everything again', async () => {
+    await fc.assert(
       fc.property(fc.nat(list.length), fc.nat(12), pieces, (at, length, newText) => {
         const range = { start: at, end: Math.min(list.length, at + length) };
         const edited = editDocument(parseManifestDocument(list), { range, newText });
@@ -110,8 +110,8 @@ describe('an edit of a long document', () => {
 
 describe('a file that is edited', () => {
   const text = `a: 1\n---\n${list}---\napiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: 1}\n---\nb: 2\n`;
-  it('has the same problems as one that is opened', () => {
-    fc.assert(
+  it('has the same problems as one that is opened', async () => {
+    await fc.assert(
       fc.property(
         fc.array(
           fc.tuple(fc.nat(text.length), fc.nat(6), fc.constantFrom('\n', '---\n', '-', ' ', 'x', 'kind: 1\n', '')),

@@ -2,7 +2,7 @@
 // @module-tag cpu-bound
 /** The law of all edits, on random projects. SEED runs one case, and SEEDS sets their number. */
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatFile } from '../../../src/editor/language/format/format-file.ts';
 import { readManifestDocuments } from '../../../src/formats/index.ts';
@@ -224,10 +224,11 @@ function checkRewrites(pick: Pick): void {
   expectSameLayout({ text }, { fixed });
 }
 
-it('every fix, rename and format changes only what it says', { timeout: seedCount * 20_000 }, () => {
+it('every fix, rename and format changes only what it says', { timeout: seedCount * 20_000 }, async () => {
   const done = new Set<string>();
-  const failures = seeds.flatMap((seed) => {
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
+  const failures: string[] = [];
+  for (const seed of seeds) {
+    const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
     let used = 0;
     const pick: Pick = (items) => items[(numbers[used++ % numbers.length] ?? 0) % items.length] as never;
     const project = writeProject('app', withMistake(pick), pick);
@@ -240,11 +241,10 @@ it('every fix, rename and format changes only what it says', { timeout: seedCoun
       if (seed % 2 === 1) checkLinks(pick);
       if (seed % 4 === 1) checkSyntaxFixes(pick);
       if (seed % 4 === 2) checkRewrites(pick);
-      return [];
     } catch (error: any) {
-      return `SEED=${seed} ${error.message} ${JSON.stringify(error.actual)}`;
+      failures.push(`SEED=${seed} ${error.message} ${JSON.stringify(error.actual)}`);
     }
-  });
+  }
   expect(failures).toEqual([]);
   if (seeds.length > 1)
     expect([...done]).toEqual(expect.arrayContaining(['Add', 'Change', 'Give', 'Rename', 'Request']));

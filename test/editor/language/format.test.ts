@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatFile } from '../../../src/editor/language/format/format-file.ts';
 import { layOutDocument } from '../../../src/editor/language/format/lay-out-document.ts';
@@ -94,7 +94,7 @@ describe('Format Document', () => {
       'a: "{{ b }}"\n',
     ]));
 
-  it('changes only white space, no value, and nothing the second time', () => {
+  it('changes only white space, no value, and nothing the second time', async () => {
     const check = (write: Write, lineBreak: string, mark: string, end: string): void => {
       const text = `a:   &first 1\nb:${write(0)}${end}`.replaceAll('\n', lineBreak);
       const formatted = format(mark + text);
@@ -104,7 +104,7 @@ describe('Format Document', () => {
       expect(formatted.replace(/[ \r\n]/g, '')).toBe(mark + text.replace(/[ \r\n]/g, ''));
       expect(format(formatted)).toBe(formatted);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(
         collection(2),
         fc.constantFrom('\n', '\r\n'),

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyEdits } from '../../../src/editor/language/index.ts';
 import { inEditor } from './editor.ts';
@@ -10,8 +10,11 @@ const afterOneFix = (text: string): string => applyEdits(text, inEditor(text).pr
 const withCrlf = (text: string): string => text.replaceAll('\n', '\r\n');
 
 describe('a pasted block', () => {
-  it('comes to its place with one fix, from any place and depth', () => {
-    for (const { name, text, meant } of fc.sample(fc.noBias(fc.constantFrom(...pastes)), { seed: 54, numRuns: 30 })) {
+  it('comes to its place with one fix, from any place and depth', async () => {
+    for (const { name, text, meant } of await fc.sample(fc.noBias(fc.constantFrom(...pastes)), {
+      seed: 54,
+      numRuns: 30,
+    })) {
       if (/^resources after (containerPort|emptyDir): at 6, the rest at 6/.test(name)) continue; // valid for a pod
       expect(inEditor(afterOneFix(text)).bodies(), name).toEqual(inEditor(meant).bodies());
     }

@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyEdits } from '../../../src/editor/language/index.ts';
 import { inEditor } from './editor.ts';
@@ -47,14 +47,14 @@ describe('after a slip, no fix drops a key or a value in silence, and Apply send
     for (const good of goodFiles) checkSlip(good, slip, 0);
   });
 
-  it('a slip on any line', () => {
+  it('a slip on any line', async () => {
     const cases = goodFiles.flatMap((good) => {
       const lines = good.trimEnd().split('\n');
       return lineSlips.flatMap((slip) =>
         lines.flatMap((_, at) => (slip.make(lines, at).join() === lines.join() ? [] : [{ good, slip, at }])),
       );
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.noBias(fc.constantFrom(...cases)), ({ good, slip, at }) => checkSlip(good, slip, at)),
       { seed: 31, numRuns: 120, endOnFailure: true },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listSymbols, type SymbolRow } from '../../../src/editor/language/symbols.ts';
 import { deployment } from './pasted-blocks.ts';
@@ -60,7 +60,7 @@ describe('the outline', () => {
       expect(listSymbols(text, 100, cache)).toEqual(listSymbols(text, 100));
   });
 
-  it('has only rows that VS Code accepts: with a name, and inside their parent', () => {
+  it('has only rows that VS Code accepts: with a name, and inside their parent', async () => {
     const piece = fc.constantFrom(
       '\n',
       '\n',
@@ -88,6 +88,9 @@ describe('the outline', () => {
         return name.trim() !== '' && start <= nameEnd && nameEnd <= end && end <= (ends[depth] ?? -1);
       });
     };
-    fc.assert(fc.property(fc.string({ unit: piece, maxLength: 30, size: 'max' }), check), { seed: 54, numRuns: 500 });
+    await fc.assert(fc.property(fc.string({ unit: piece, maxLength: 30, size: 'max' }), check), {
+      seed: 54,
+      numRuns: 500,
+    });
   });
 });

@@ -1,7 +1,7 @@
 // @module-tag rest
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse, parseAllDocuments, parseDocument } from 'yaml';
 import { lessonsFolder, readCourseFile, readLessonAt } from '../../../scripts/lesson/course.ts';
@@ -30,9 +30,9 @@ describe('lesson.yaml keeps the meaning that it has in YAML 1.2', () => {
     '---\na: 1\n...\n',
   ])('%j', (text) => expect(parsePlaces(text).value).toEqual(parse(text)));
 
-  it('for any mix of the characters that YAML cares about', () => {
+  it('for any mix of the characters that YAML cares about', async () => {
     const word = fc.string({ unit: fc.constantFrom(...'0178_xoeb.+-?:# yn~'), maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, word, (a, b, c) => {
         const text = `a: ${a}\nb: [${b}, { c: ${c} }]\n`;
         const document = parseDocument(text, { logLevel: 'silent' });
@@ -111,7 +111,7 @@ describe('a teacher’s lesson', () => {
     for (const [seed, file] of globSync('*/lesson.yaml', { cwd: lessonsFolder }).sort().entries()) {
       const folder = await openTextFolder(path.join(lessonsFolder, path.dirname(file)), decodeTextFile);
       const lesson: unknown = parse(readFileSync(path.join(lessonsFolder, file), 'utf8'));
-      for (const text of withOneValueReplaced(lesson, seed, 6)) {
+      for (const text of await withOneValueReplaced(lesson, seed, 6)) {
         const read = async (name: string) => (name === 'lesson.yaml' ? text : folder.read(name));
         await readLesson({ ...folder, read }, 'en').catch((error: unknown) =>
           expect(error, text).toBeInstanceOf(LessonError),

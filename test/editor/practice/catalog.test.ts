@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readCourse, readPracticeCatalog } from '../../../scripts/lesson/course.ts';
 import { allChecksOf, evaluateExpression } from '../../../src/editor/lessons/index.ts';
@@ -40,12 +40,12 @@ describe('a code', () => {
     fc.record({ task: number, seed }),
   );
 
-  it('is read as it was written, also as the id of a lesson', () => {
+  it('is read as it was written, also as the id of a lesson', async () => {
     const roundTrip = (recipe: Recipe) => {
       expect(parseCode(formatCode(recipe))).toEqual(recipe);
       expect(recipeOfLesson(lessonIdOf(recipe))).toEqual(recipe);
     };
-    fc.assert(fc.property(recipes, roundTrip), { seed: 1 });
+    await fc.assert(fc.property(recipes, roundTrip), { seed: 1 });
     expect(['quiet-shop', 'practice-', 'practice-mine'].map(recipeOfLesson)).toEqual([undefined, undefined, undefined]);
   });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   formatCode,
@@ -10,7 +10,7 @@ import {
 
 const plan = { tasks: [1, 12, 30, 47, 71], minutes: 45, seed: 2026 };
 
-it('reads every exam as it was written, and never as one exercise', () => {
+it('reads every exam as it was written, and never as one exercise', async () => {
   const plans = fc.record({
     tasks: fc.uniqueArray(fc.integer({ min: 1, max: 255 }), { minLength: 1, maxLength: 20, size: 'max' }),
     minutes: fc.integer({ min: 1, max: 240 }),
@@ -22,7 +22,7 @@ it('reads every exam as it was written, and never as one exercise', () => {
     expect(parseExamCode(copied)).toEqual({ ...one, tasks: one.tasks.toSorted((a, b) => a - b) });
     expect(parseCode(copied)).toBeUndefined();
   };
-  fc.assert(fc.property(plans, roundTrip), { seed: 1, examples: [[largest]] });
+  await fc.assert(fc.property(plans, roundTrip), { seed: 1, examples: [[largest]] });
 });
 
 it('names the same tasks, values and order in every release', () =>

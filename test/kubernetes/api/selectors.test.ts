@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   formatLabelSelector,
@@ -82,8 +82,8 @@ describe('label selectors', () => {
   const key = fc.constantFrom('a', 'b', 'in');
   const value = fc.constantFrom('x', 'y', '1', '');
   const labels = fc.dictionary(key, value);
-  it('match what their operators say', () => {
-    fc.assert(
+  it('match what their operators say', async () => {
+    await fc.assert(
       fc.property(key, value, labels, (k, v, set) => {
         const has = Object.hasOwn(set, k);
         const matches = (text: string): boolean => parseLabelSelector(text).matches(set);
@@ -96,8 +96,8 @@ describe('label selectors', () => {
       }),
     );
   });
-  it('of a map match as the same labels written out', () => {
-    fc.assert(
+  it('of a map match as the same labels written out', async () => {
+    await fc.assert(
       fc.property(labels, labels, (map, set) => {
         const text = Object.entries(map)
           .map(([k, v]) => `${k}=${v}`)

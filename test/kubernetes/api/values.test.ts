@@ -1,5 +1,5 @@
 // @module-tag isolated
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatAge, formatDuration, parseDuration } from '../../../src/formats/index.ts';
 import {
@@ -44,8 +44,8 @@ describe('times', () => {
     expect(canonicalTime('2026-01-02T05:04:05.123456789+02:00', 'micro')).toBe('2026-01-02T03:04:05.123456Z');
     expect(canonicalTime('2026-01-02T05:04:05.9+02:00', 'time')).toBe('2026-01-02T03:04:05Z');
   });
-  it('that were written are read back', () => {
-    fc.assert(
+  it('that were written are read back', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 4_000_000_000 }),
         (second) => parseTime(formatTime(second * 1000)) === second * 1000,
@@ -156,8 +156,8 @@ describe('quantities', () => {
       fc.constantFrom('n', 'u', 'm', '', 'k', 'M', 'G', 'Ki', 'Mi', 'Gi', 'e3'),
     )
     .map(([number, suffix]) => `${number}${suffix}`);
-  it('keep their amount in canonical form, which is its own canonical form', () => {
-    fc.assert(
+  it('keep their amount in canonical form, which is its own canonical form', async () => {
+    await fc.assert(
       fc.property(texts, (text) => {
         const canonical = canonicalQuantity(text);
         expect(parseQuantity(canonical).nanos).toBe(parseQuantity(text).nanos);
@@ -165,8 +165,8 @@ describe('quantities', () => {
       }),
     );
   });
-  it('can be added and taken away again', () => {
-    fc.assert(
+  it('can be added and taken away again', async () => {
+    await fc.assert(
       fc.property(texts, texts, (a, b) => {
         const sum = addQuantities(parseQuantity(a), parseQuantity(b));
         expect(compareQuantities(subtractQuantities(sum, parseQuantity(b)), parseQuantity(a))).toBe(0);

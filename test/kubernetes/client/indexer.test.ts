@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../../src/kubernetes/api/index.ts';
 import { Indexer, objectKey } from '../../../src/kubernetes/client/index.ts';
@@ -11,8 +11,8 @@ const step = fc.record({
 });
 const keyOf = ({ metadata: { namespace, name } }: KubernetesObject) => (namespace ? `${namespace}/${name}` : name);
 
-it('an indexer answers like a plain map of its objects, after any changes', () => {
-  fc.assert(
+it('an indexer answers like a plain map of its objects, after any changes', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40, size: 'max' }), (steps) => {
       const indexer = new Indexer<KubernetesObject>();
       indexer.addIndex('all', ({ metadata }) => metadata.finalizers);

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { fileBytes } from '../../../src/linux/kernel/files/inodes.ts';
@@ -193,7 +193,7 @@ it("makes the user's folder equal to the container's, and loses no file while wr
   const step = fc.tuple(verb, name, name).map(([verb, a, b]) => verb.replace('1', a).replace('2', b));
   const round = fc.tuple(fc.array(step, { minLength: 4, maxLength: 12 }), fc.nat(4));
   const firstLines = (tree: Record<string, string>) => Object.values(tree).flatMap((text) => text.match(/^.+\n/) ?? []);
-  const property = fc.asyncProperty(fc.array(round, { minLength: 1, maxLength: 4 }), async (rounds) => {
+  const property = fc.property(fc.array(round, { minLength: 1, maxLength: 4 }), async (rounds) => {
     const { run, save, disk, inside, outside } = await mount('a', 'b', 'd/a', 'd/d/a');
     let count = 0;
     for (const [steps, failingWrite] of rounds) {

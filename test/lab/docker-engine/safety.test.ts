@@ -12,7 +12,7 @@ import {
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import {
   dockerContainers,
@@ -395,7 +395,7 @@ it('answers nonsense with a cause, and never with a 500', async () => {
     fc.dictionary(keys, fc.jsonValue()).map((body) => ({ Image: 'alpine', ...body })),
   );
   await fc.assert(
-    fc.asyncProperty(doors, fc.oneof(fc.string(), fc.json()), bodies, async (door, word, body) => {
+    fc.property(doors, fc.oneof(fc.string(), fc.json()), bodies, async (door, word, body) => {
       const { status = 0, text } = await docker.send(door + encodeURIComponent(word), body);
       expect(status, text).toBeLessThan(500);
       if (status >= 400) expect(text).toMatch(/"message":"[^"]/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeOutput, InputDecoder } from '../../../src/linux/kernel/process/byte-text.ts';
 
@@ -8,9 +8,9 @@ function decode(chunks: readonly Uint8Array[]) {
 }
 
 describe('The text that a program reads', () => {
-  it('gives back any bytes, however they arrive', () => {
+  it('gives back any bytes, however they arrive', async () => {
     const byte = fc.constantFrom(0x41, 0x80, 0x90, 0xa0, 0xbf, 0xc0, 0xc7, 0xe0, 0xed, 0xf0, 0xf4, 0xff);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.array(byte)), (chunks) => {
         expect([...encodeOutput(decode(chunks.map((chunk) => Uint8Array.from(chunk))))]).toEqual(chunks.flat());
       }),

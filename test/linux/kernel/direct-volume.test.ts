@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { computerPathAt, DirectVolume } from '../../../src/linux/kernel/files/direct-volume.ts';
@@ -52,7 +52,7 @@ describe('A folder of the computer as a volume', () => {
     ]);
   });
 
-  it.skipIf(process.platform === 'win32')('behaves like a volume in memory', () => {
+  it.skipIf(process.platform === 'win32')('behaves like a volume in memory', async () => {
     const name = fc.constantFrom('/w/a', '/w/b', '/w/a/c', '/w/a/c/d', '/w/b/../a');
     const step = fc
       .tuple(fc.constantFrom('write', 'folder', 'remove', 'rename', 'link', 'read'), name, name)
@@ -70,7 +70,7 @@ describe('A folder of the computer as a volume', () => {
         child,
         node.kind === 'folder' ? tree(files, `${at}/${child}`) : node.kind === 'file' ? node.lengthBytes : node.kind,
       ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25, size: 'max' }), (steps) => {
         const [direct, memory] = [setUp().files, mounted(new Volume())];
         for (const next of steps) {

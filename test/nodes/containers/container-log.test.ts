@@ -1,5 +1,5 @@
 // @module-tag isolated
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { ContainerLog } from '../../../src/nodes/containers/logs/container-log.ts';
@@ -62,7 +62,7 @@ it('keeps no object for each line of an access log', async () => {
   expect(await readText(tail)).toBe('GET /29000\nGET /29001\n');
 });
 
-it('packed records are the same as those in an array', () => {
+it('packed records are the same as those in an array', async () => {
   const batch = fc.record({ pushes: fc.nat(600), lengthMax: fc.constantFrom(1, 90, 900), shifts: fc.nat(600) });
   const shown = ({ timeMs, stream, bytes }: LogRecord) => `${timeMs} ${stream} ${decodeText(bytes)}`;
   const property = fc.property(fc.array(batch), (batches) => {
@@ -80,5 +80,5 @@ it('packed records are the same as those in an array', () => {
       expect(Array.from({ length: records.length }, (_, n) => shown(records.at(records.start + n)))).toEqual(model);
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });

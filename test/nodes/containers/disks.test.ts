@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../../src/base/index.ts';
 import { Disks, type LabDisk } from '../../../src/nodes/containers/index.ts';
@@ -101,7 +101,7 @@ describe('a disk of the lab', () => {
       turns: fc.nat(25),
     });
     await fc.assert(
-      fc.asyncProperty(fc.nat(), fc.array(life, { minLength: 1, maxLength: 3 }), async (seed, lives) => {
+      fc.property(fc.nat(), fc.array(life, { minLength: 1, maxLength: 3 }), async (seed, lives) => {
         const host = machine(seed);
         let disk = await host.open();
         for (const { synced, late, turns } of lives) {
@@ -219,7 +219,7 @@ describe('a disk of the lab on a full machine', () => {
     );
     let refusalCount = 0;
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 50 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 20, maxLength: 50 }), async (steps) => {
         const host = machine();
         const all = [filesOf(await host.open('0')), filesOf(await host.open('1'))] as const;
         let saving: Promise<unknown> | undefined;

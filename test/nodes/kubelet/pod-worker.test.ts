@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Pod, PodSpec } from '../../../src/kubernetes/api/index.ts';
 import type { PodEffect, PodInput } from '../../../src/nodes/kubelet/pod/effects.ts';
@@ -74,7 +74,7 @@ describe('The pod worker', () => {
     expect(stops({ type: 'woken' }, endMs + 100)).toEqual([]);
   });
 
-  it('never does a thing twice at once, starts nothing after the end, and always ends, whatever happens in whatever order', () => {
+  it('never does a thing twice at once, starts nothing after the end, and always ends, whatever happens in whatever order', async () => {
     const spec = fc.record({
       restartPolicy: fc.constantFrom('Always', 'OnFailure', 'Never'),
       initContainers: fc.constantFrom(
@@ -87,10 +87,10 @@ describe('The pod worker', () => {
       ),
       activeDeadlineSeconds: fc.option(fc.integer({ min: 1, max: 100 }), { nil: undefined }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         spec,
-        fc.infiniteStream(fc.nat(1_000)),
+        fc.iterator(fc.nat(1_000), { minLength: Infinity }),
         fc.integer({ min: 5, max: 60 }),
         (podSpec, chance, stepsBeforeDeletion) => {
           const pod = podOf(podSpec as Partial<PodSpec>);

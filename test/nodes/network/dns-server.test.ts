@@ -1,7 +1,7 @@
 import dgram from 'node:dgram';
 import { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { decodeDns, encodeDns } from '../../../src/linux/kernel/net/dns-message.ts';
 import { defaultCorefile } from '../../../src/formats/index.ts';
@@ -122,7 +122,7 @@ describe('The cluster DNS', () => {
     expect(counts).toEqual([1, 1]);
   });
 
-  it('survives any bytes', () => {
+  it('survives any bytes', async () => {
     const question = encodeDns({
       id: 1,
       isResponse: false,
@@ -134,7 +134,7 @@ describe('The cluster DNS', () => {
     });
     const socket = pod.bindUdp(0, { onDatagram: ({ data }) => expect(decodeDns(data)?.isResponse).toBe(true) });
     const change = fc.tuple(fc.nat(question.length - 1), fc.nat(255));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 3 }), (changes) => {
         const bytes = question.slice();
         for (const [at, byte] of changes) bytes[at] = byte;

@@ -1,5 +1,5 @@
 // @module-tag also-long
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import nodeFs from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
@@ -164,7 +164,7 @@ describe('the file system of the tab', () => {
   const size = fc.constantFrom(0, 5, 32_768, 40_000);
   const step = fc.tuple(fc.constantFrom(...Object.keys(calls)), path, path, size);
 
-  it.skipIf(!isLinux)('answers random calls as Linux does', () => {
+  it.skipIf(!isLinux)('answers random calls as Linux does', async () => {
     const top = temporaryFolder();
     const property = fc.property(fc.array(step, { minLength: 40, maxLength: 60 }), (steps) => {
       const realFolder = nodeFs.mkdtempSync(`${top}/`);
@@ -175,7 +175,7 @@ describe('the file system of the tab', () => {
       }
       ours.rmSync(ownFolder, { recursive: true });
     });
-    fc.assert(property, { numRuns: countOf(15, 500) });
+    await fc.assert(property, { numRuns: countOf(15, 500) });
   });
 
   it('refuses to grow beyond its limit, and counts a deleted file until it is closed', () => {

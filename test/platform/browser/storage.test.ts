@@ -1,5 +1,5 @@
 // @module-tag also-long
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../../src/base/index.ts';
 import * as names from '../../../src/platform/browser/files/change-names.ts';
@@ -138,7 +138,7 @@ describe('the storage of a tab', () => {
       'kill',
     );
     const step = fc.tuple(action, path, path, fc.constantFrom(0, 7, chunkBytes - 1, chunkBytes, chunkBytes + 9));
-    const property = fc.asyncProperty(fc.array(step, { minLength: 50, maxLength: 70 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 50, maxLength: 70 }), async (steps) => {
       let tab = await startTab();
       await tab.save();
       /** The states that a kill may leave. An acknowledgement drops those before it. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from '../../../src/base/index.ts';
 import {
@@ -52,16 +52,16 @@ describe('the supplied values after an apply', () => {
     }),
   })) as { table: fc.Arbitrary<JsonObject> };
 
-  it('are those of a new install, if one file gives them all', () => {
-    fc.assert(
+  it('are those of a new install, if one file gives them all', async () => {
+    await fc.assert(
       fc.property(table, table, (before, after) => {
         expect(applyValuesFiles(installed([dev(before)]), [dev(after)]).config).toEqual(after);
       }),
     );
   });
 
-  it('stay as they are, if no file was edited', () => {
-    fc.assert(
+  it('stay as they are, if no file was edited', async () => {
+    await fc.assert(
       fc.property(table, table, table, (listed, other, set) => {
         const before = installed([dev(listed), prod(other)], set);
         expect(applyValuesFiles(before, [dev(listed)]).config).toEqual(before.config);

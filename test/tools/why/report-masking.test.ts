@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HiddenValue } from '../../../src/tools/why/report/part.ts';
 import { dataPlace } from '../../../src/tools/why/report/values/places.ts';
@@ -52,12 +52,12 @@ const errorsAbout = (part: string): readonly string[] => [
   ...(part.length < 4 ? [] : [`Unable to find image '${part}:latest' locally`, `[1]+ Done ${part} x`]),
 ];
 
-it.each(places)('shows no part of the password in %j, nor in the errors that quote one', (place) => {
+it.each(places)('shows no part of the password in %j, nor in the errors that quote one', async (place) => {
   const law = fc.property(passwords, ({ password, parts }) => {
     const texts = [place.replace('§', () => password), ...parts.flatMap(errorsAbout)];
     expect(mask(...texts).filter((text) => text.includes('Q'))).toEqual([]);
   });
-  fc.assert(law, { seed: 1, numRuns: 25 });
+  await fc.assert(law, { seed: 1, numRuns: 25 });
 });
 
 it('hides a part that is a common word or a number only where an error quotes it', () => {
@@ -205,7 +205,7 @@ const secrets = [
   `${JSON.stringify({ kind: 'Secret', stringData: { word: '§' } }, null, 2)}\n`,
 ];
 
-it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret) => {
+it.each(secrets)('hides the values of %j, wherever it stands in a file', async (secret) => {
   const neighbours = fc.constantFrom(
     '',
     service,
@@ -219,7 +219,7 @@ it.each(secrets)('hides the values of %j, wherever it stands in a file', (secret
     if (before.startsWith('---')) expect(masked).toContain(before);
     if (after.startsWith('---')) expect(masked).toContain(after);
   });
-  fc.assert(law, { seed: 1, numRuns: 15 });
+  await fc.assert(law, { seed: 1, numRuns: 15 });
 });
 
 it.each([

@@ -85,7 +85,7 @@ export async function answers(clinic: Clinic, { urls }: App, limitMs: number = s
   const { lab } = clinic;
   const send = (url: string): Promise<PacketTrace> =>
     createTrace(clinic, { from: isLocal(url) ? {} : { pod: visitor.name, namespace: 'default' }, to: {}, url });
-  for (const endMs = lab.world.clock.nowMs() + limitMs; lab.world.clock.nowMs() < endMs; ) {
+  for (const endMs = lab.world.clock.nowMs() + limitMs; lab.world.clock.nowMs() < endMs;) {
     await lab.advance(15_000);
     const traces = await lab.passUntil(Promise.all(urls.map(send)));
     if (traces.every(({ status }) => status?.request?.status === 200)) return true;

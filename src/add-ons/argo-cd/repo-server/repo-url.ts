@@ -11,7 +11,7 @@ export function isRemoteUrl(url: string): boolean {
  * The folder that a repoURL names: a full path, one that begins with ~, or a file:// URL. Throws for all other places.
  * A share of another computer is one of them: Windows would send the user's credentials there.
  */
-export function folderOfUrl(url: string, paths: path.PlatformPath = path, home = homedir()): string {
+export function folderOfUrl(url: string, paths: typeof path = path, home = homedir()): string {
   const inUrl = /^file:\/\/(?:localhost)?(\/.*|[a-z]:.*)$/i.exec(url)?.[1];
   const written = inUrl === undefined ? url.replace(/^~(?=$|[\\/])/, () => home) : decoded(inUrl);
   const folder = paths.sep === '\\' ? written.replace(/^\/([a-z]:)/i, '$1') : written;

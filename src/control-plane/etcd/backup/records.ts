@@ -71,7 +71,7 @@ function fieldsOf(bytes: Uint8Array) {
   const numbers: Record<number, bigint> = {};
   const strings: Record<number, Uint8Array> = {};
   try {
-    for (const reader = new BinaryReader(bytes); reader.pos < reader.len; ) {
+    for (const reader = new BinaryReader(bytes); reader.pos < reader.len;) {
       const [field, type] = reader.tag();
       if (type === WireType.Varint) numbers[field] = BigInt(reader.int64());
       else if (type === WireType.LengthDelimited) strings[field] = reader.bytes();

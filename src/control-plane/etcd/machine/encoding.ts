@@ -81,7 +81,7 @@ export function decodeCommand(bytes: Uint8Array): Command {
   };
   const text = () => {
     let whole = '';
-    for (let left = count(); left > 0; ) {
+    for (let left = count(); left > 0;) {
       const units: number[] = [];
       for (; left > 0 && units.length < 4096; left--) units.push(count());
       whole += String.fromCharCode(...units);

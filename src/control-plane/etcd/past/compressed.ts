@@ -30,7 +30,7 @@ export function* readPastFile(file: Uint8Array, format: 1 | 2): Generator<FileEn
   const isBlockAt = (offset: number) => offset + headerBytes <= file.length && view.getUint32(offset) === marker;
   if (!isBlockAt(0)) return yield* readFile(file, format);
 
-  for (let offset = 0; isBlockAt(offset); ) {
+  for (let offset = 0; isBlockAt(offset);) {
     const end = offset + headerBytes + view.getUint32(offset + 4);
     const payload = file.subarray(offset + headerBytes, end);
     const isIntact = end <= file.length && payload.length > 0 && crc32(payload) === view.getUint32(offset + 8);

@@ -50,7 +50,7 @@ export class Keys {
 }
 
 function* readInPages(mvcc: Mvcc, revision: number): Generator<KeyValue> {
-  for (let from = ''; ; ) {
+  for (let from = ''; ;) {
     if (mvcc.compactRevision > revision) throw new StoreError('compacted');
     const page: KeyValue[] = [];
     for (const item of mvcc.statesFrom(from, revision)) if (page.push(item) === pageKeys) break;

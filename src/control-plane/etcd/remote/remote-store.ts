@@ -115,7 +115,7 @@ async function probe(endpoint: Endpoint): Promise<bigint | undefined> {
 /** Without this, a watch on a frozen member would be noticed only by the next request. */
 async function keepProbing(endpoints: Endpoints, endpoint: Endpoint, { clock, onHealth }: RemoteStoreOptions) {
   const { signal } = endpoints.closing;
-  for (let wasWell = true; !signal.aborted; ) {
+  for (let wasWell = true; !signal.aborted;) {
     const { failure } = endpoint;
     if (failure !== undefined) endpoints.leave(endpoint, failure);
     if (wasWell !== (failure === undefined)) onHealth?.(wasWell ? explain(endpoint) : `${endpoint.url} is back`);

@@ -10,7 +10,7 @@ import { endOfRecord } from './record.ts';
 export async function readBlocks(disk: Disk, { name, format }: StoreFile) {
   const blocks: Uint8Array[] = [];
   let bytes = 0;
-  for (let wanted = blockBytes; ; ) {
+  for (let wanted = blockBytes; ;) {
     const part = await disk.readPart(name, bytes, wanted);
     const isLast = part.length < wanted;
     const end = isLast ? part.length : format === 2 ? endOfWholeRecords(part) : 0;

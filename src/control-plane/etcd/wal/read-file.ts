@@ -30,7 +30,7 @@ export function* readFile(file: Uint8Array, format: 1 | 2): Generator<FileEntry,
   // A Buffer's parts would be Buffers too.
   let reader = new PayloadReader(new Uint8Array(file.buffer, file.byteOffset, file.length));
   let [blockStart, blockEnd] = [0, file.buffer.byteLength <= blockBytes ? file.length : 0];
-  for (let offset = 0; offset < file.length; ) {
+  for (let offset = 0; offset < file.length;) {
     const frame = frameOf(offset);
     if (frame === undefined) {
       const end = nextStart(offset + 1);

@@ -26,7 +26,7 @@ export function actionsOf(text: string): readonly Action[] {
   /** The position of a word, or the end of the text. */
   const find = (word: string, from: number) => (text.indexOf(word, from) + 1 || text.length + 1) - 1;
   let close = -1;
-  for (let start = find('{{', 0); start < text.length; ) {
+  for (let start = find('{{', 0); start < text.length;) {
     const bodyStart = start + (text[start + 2] === '-' ? 3 : 2);
     const isComment = /^\s*\/\*/.test(text.slice(bodyStart, bodyStart + 8));
     const from = isComment ? find('*/', bodyStart) : bodyStart;

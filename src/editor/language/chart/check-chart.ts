@@ -34,7 +34,7 @@ const errorsMax = 10;
 export function renderForEditor(given: ChartFiles, translate: Translate): Rendering {
   const files = new Map(given);
   const errors: ChartError[] = [];
-  for (let first: Chart | undefined; ; ) {
+  for (let first: Chart | undefined; ;) {
     try {
       const chart = loadChart(files, nodeChartHost);
       first ??= chart;

@@ -32,7 +32,7 @@ export interface Line extends TextRange {
 
 /** The lines of a text that are not blank. */
 export function* linesOf(text: string): Generator<Line> {
-  for (let lineStart = 0; lineStart < text.length; ) {
+  for (let lineStart = 0; lineStart < text.length;) {
     const next = Math.min(text.length, lineEndOf(text, lineStart) + 1);
     const rest = text.slice(lineStart, next).trimStart();
     const [start, content] = [next - rest.length, rest.trimEnd()];

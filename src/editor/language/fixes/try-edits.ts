@@ -69,7 +69,7 @@ function* editsByDocument(
   documents: readonly PlacedDocument[],
 ): Generator<readonly [ManifestDocument, readonly TextEdit[]]> {
   const sorted = edits.toSorted((a, b) => a.range.start - b.range.start);
-  for (let next = 0; next < sorted.length; ) {
+  for (let next = 0; next < sorted.length;) {
     const placed = firstEndingFrom(sorted[next]?.range.start ?? 0, documents);
     if (placed === undefined) return;
     const { document, start, end } = placed;

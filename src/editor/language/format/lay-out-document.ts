@@ -169,7 +169,7 @@ class Layout {
   }
 
   private lastLineOfBrackets(): number {
-    for (let depth = 1; ; ) {
+    for (let depth = 1; ;) {
       const { kind, line } = this.next();
       if (kind === '[' || kind === '{') depth++;
       else if (kind === 'end' || ((kind === ']' || kind === '}') && --depth === 0)) return line;

@@ -51,7 +51,7 @@ export function parseWords(source: string): Words {
   const title = /^# (.+)$/m.exec(head)?.[1];
   if (title === undefined) throw wrong(1, 'the title is missing (# …)');
   const sections = new Map<string, Section>();
-  for (let at = firstSection; at !== -1 && at < lines.length; ) {
+  for (let at = firstSection; at !== -1 && at < lines.length;) {
     const next = lines.findIndex((line, index) => index > at && line.startsWith('## '));
     const end = next === -1 ? lines.length : next;
     const section = parseBothForms(lines.slice(at, end), at + 1);

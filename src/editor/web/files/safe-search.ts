@@ -48,7 +48,7 @@ export function compileQuery({ pattern, isRegExp, isCaseSensitive, isWordMatch }
 
 /** Yields the start and the end of each match that is not empty. */
 export async function* findMatches(text: string, regex: Regex, pace: Pace): AsyncIterable<readonly [number, number]> {
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const search = regex.searchFirst(text, from, true);
     do if (!(await pace())) return;
     while (!search.run(stepsPerRun));

@@ -71,7 +71,7 @@ export function limitMemory(bytesMax: number): void {
   };
   const check = async () => {
     isChecking = true;
-    for (let failures = 0; bufferBytes > roomBytes; ) {
+    for (let failures = 0; bufferBytes > roomBytes;) {
       const allocatedBefore = allocatedBytes;
       await collectGarbage();
       const keptBytes = bufferBytes - (allocatedBytes - allocatedBefore); // newer buffers had no chance to be freed

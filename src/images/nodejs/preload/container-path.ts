@@ -1,4 +1,4 @@
-import type { PlatformPath } from 'node:path';
+import type nodePath from 'node:path';
 
 /**
  * Converts a program's path to an absolute path of the container. Modules are loaded from codeFolder on the machine, so
@@ -6,7 +6,7 @@ import type { PlatformPath } from 'node:path';
  * means the same as /data/a, and a drive means nothing.
  */
 export function toContainerPath(
-  path: Pick<PlatformPath, 'sep'>,
+  path: Pick<typeof nodePath, 'sep'>,
   codeFolder: string,
   workingFolder: string,
   value: string,

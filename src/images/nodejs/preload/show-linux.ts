@@ -31,7 +31,7 @@ function usePosixPaths(): void {
     typeof arg === 'string' && arg.startsWith(place.codeFolder) ? withSlashes(arg) : arg;
   for (const [name, original] of Object.entries(path.posix))
     if (typeof original === 'function')
-      Reflect.set(path.posix, name, (...args: unknown[]) => original(...args.map(shown)));
+      Reflect.set(path.posix, name, (...args: unknown[]) => Reflect.apply(original, undefined, args.map(shown)));
   for (const [owner, name] of [
     [Module, '_load'],
     [process, 'getBuiltinModule'],

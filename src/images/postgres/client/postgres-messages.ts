@@ -30,7 +30,7 @@ export const noticeFields = (body: Uint8Array): Partial<Record<string, string>> 
 /** The values of a DataRow. */
 export function rowValues(body: Uint8Array): (string | null)[] {
   const values: (string | null)[] = [];
-  for (let at = 2; at < body.length && values.length < 2000; ) {
+  for (let at = 2; at < body.length && values.length < 2000;) {
     const length = numberAt(body, at);
     values.push(length < 0 ? null : decodeText(body.subarray(at + 4, at + 4 + length)));
     at += 4 + Math.max(0, length);

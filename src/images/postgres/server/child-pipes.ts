@@ -8,7 +8,7 @@ export const partBytes = 64 * 1024;
 
 /** Writes all bytes to standard output. */
 export function writeToParent(bytes: Uint8Array): void {
-  for (let at = 0; at < bytes.length; ) at += writeSync(1, bytes, at);
+  for (let at = 0; at < bytes.length;) at += writeSync(1, bytes, at);
 }
 
 /** The messages on standard input, until it ends. */

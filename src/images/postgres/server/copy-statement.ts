@@ -36,7 +36,7 @@ function* sqlTokens(sql: string): Generator<string, undefined> {
 function endOfComment(sql: string, start: number): number {
   const marks = /\/\*|\*\//g;
   marks.lastIndex = start;
-  for (let depth = 1; depth > 0; ) {
+  for (let depth = 1; depth > 0;) {
     const mark = marks.exec(sql);
     if (mark === null) return sql.length;
     depth += mark[0] === '/*' ? 1 : -1;

@@ -82,7 +82,7 @@ export class SharedSession {
 
   /** Handles all messages that can be handled now. */
   async work(): Promise<void> {
-    for (let again = true; again; ) {
+    for (let again = true; again;) {
       again = false;
       for (const [id, client] of this.clients) {
         const { isHeld } = this;

@@ -78,7 +78,7 @@ export class Chunk {
         if (byte < 128) return number;
       }
     };
-    for (let timeMs = this.firstMs, intervalMs = 0, value = 0; at < length; ) {
+    for (let timeMs = this.firstMs, intervalMs = 0, value = 0; at < length;) {
       const head = next();
       const kind = head % 4;
       intervalMs += unzigzag((head - kind) / 4);

@@ -99,7 +99,7 @@ export class Storage {
     const { retentionMs, bytesMax, seriesMax } = this.limits;
     let oldestMs = yield* this.removeBefore(nowMs - retentionMs, 'chunks');
     const later = (): number => oldestMs + Math.max(1000, (nowMs - oldestMs) / 8);
-    for (let edgeMs = oldestMs; this.all.size > seriesMax * trimmedShare && edgeMs < nowMs - lookbackMs; ) {
+    for (let edgeMs = oldestMs; this.all.size > seriesMax * trimmedShare && edgeMs < nowMs - lookbackMs;) {
       edgeMs = Math.min(edgeMs + Math.max(lookbackMs, (nowMs - edgeMs) / 4), nowMs - lookbackMs);
       yield* this.removeBefore(edgeMs, 'series');
     }

@@ -22,7 +22,7 @@ export function* sortWork<T>(items: readonly T[], compare: (first: T, second: T)
   yield;
   const right = yield* sortWork(items.slice(left.length), compare);
   const merged: T[] = [];
-  for (let one = 0, other = 0; merged.length < items.length; ) {
+  for (let one = 0, other = 0; merged.length < items.length;) {
     if (merged.length % sortedPerPart === 0) yield;
     const isLeft = other === right.length || (one < left.length && compare(left[one] as T, right[other] as T) <= 0);
     merged.push((isLeft ? left[one++] : right[other++]) as T);

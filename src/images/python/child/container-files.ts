@@ -90,7 +90,7 @@ function fileOperations(module: EmscriptenModule, ask: Call): StreamOperations<F
       const view = viewOf(heap, offset, length);
       if (node.descriptor < firstDescriptor) return readSync(node.descriptor, view, 0, length, position);
       // The loader of libraries reads a whole file at once.
-      for (let filled = 0; ; ) {
+      for (let filled = 0; ;) {
         const bytes = ask('read', node.descriptor, length - filled, position + filled);
         view.set(bytes, filled);
         filled += bytes.length;

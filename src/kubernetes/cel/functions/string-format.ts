@@ -70,7 +70,7 @@ export function interpolate(
 ): string {
   let text = '';
   let next = 0;
-  for (let at = 0; at < format.length; ) {
+  for (let at = 0; at < format.length;) {
     if (format[at] !== '%') {
       text += format[at++];
       continue;

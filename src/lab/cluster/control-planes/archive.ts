@@ -118,7 +118,7 @@ export class Archive {
     if (store === undefined || source === undefined) return;
     const { revision, compactRevision } = source.status();
     const { changes } = this.unsent;
-    for (let next = this.takenRevision + 1; next <= revision; ) {
+    for (let next = this.takenRevision + 1; next <= revision;) {
       const history = source.history(allKeys, next);
       changes.push(...history.changes);
       next = history.nextRevision;

@@ -361,7 +361,7 @@ export class DockerContainer {
     const ended = new AbortController();
     running.add(toDisposable(() => ended.abort()));
     const keepSaving = async ({ save, isBind }: (typeof trees)[number]) => {
-      for (let tookMs = 0; ; ) {
+      for (let tookMs = 0; ;) {
         await clock.sleep(Math.max(isBind ? bindMs : saveMs, 10 * tookMs), ended.signal);
         if (ended.signal.aborted) return;
         const startMs = clock.elapsedMs();

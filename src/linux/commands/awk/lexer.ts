@@ -17,7 +17,7 @@ const operatorPattern = /^(?:&&|\|\||\+\+|--|\*\*|>>|!~|[-+*/%^=<>!]=|[-+*/%^=<>
 export function tokenize(source: string): readonly Token[] {
   const tokens: Token[] = [];
   let line = 1;
-  for (let index = 0; index < source.length; ) {
+  for (let index = 0; index < source.length;) {
     const letter = source[index] as string;
     if (letter === '\n') {
       tokens.push({ kind: 'newline', text: '\n', line });

@@ -101,7 +101,7 @@ class Interpreter {
 
   private async cycle(): Promise<CycleEnd> {
     const { steps } = this.script;
-    for (let at = 0; at < steps.length; ) {
+    for (let at = 0; at < steps.length;) {
       const step = steps[at++] as Step;
       const isJump = 'btT'.includes(step.name);
       const pause = (isJump ? takeStep : giveWay)(this.process); // a loop that only jumps would never pause otherwise

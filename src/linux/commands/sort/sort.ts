@@ -105,7 +105,7 @@ function* mergeRuns(runs: readonly (readonly Row[])[], compare: Compare): Work<r
   const first = yield* mergeRuns(runs.slice(0, runs.length >> 1), compare);
   const second = yield* mergeRuns(runs.slice(runs.length >> 1), compare);
   const merged: Row[] = [];
-  for (let left = 0, right = 0; left < first.length || right < second.length; ) {
+  for (let left = 0, right = 0; left < first.length || right < second.length;) {
     const takesLeft =
       right >= second.length || (left < first.length && compare(first[left] as Row, second[right] as Row) <= 0);
     if (merged.push((takesLeft ? first[left++] : second[right++]) as Row) % 500 === 0) yield;

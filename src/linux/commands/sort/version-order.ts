@@ -9,7 +9,7 @@ function groupOf(name: string): number {
 }
 
 function withoutExtensions(name: string): string {
-  for (let end = name.length; end > 0; ) {
+  for (let end = name.length; end > 0;) {
     const dot = name.lastIndexOf('.', end - 1);
     if (dot < 0 || !/^[A-Za-z~][A-Za-z0-9~]*$/.test(name.slice(dot + 1, end))) return name.slice(0, end);
     end = dot;

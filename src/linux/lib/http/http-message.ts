@@ -88,7 +88,7 @@ export class HttpReader {
       return;
     }
     if (!/^\d{1,15}$/.test(length)) throw new HttpProtocolError(400);
-    for (let left = Number(length); left > 0; ) {
+    for (let left = Number(length); left > 0;) {
       const chunk = await this.take(left);
       if (chunk === undefined) throw new HttpProtocolError(400, `transfer closed with ${left} bytes remaining to read`);
       left -= chunk.length;
@@ -121,7 +121,7 @@ export class HttpReader {
       const size = Number.parseInt((await this.readLine()).split(';', 1)[0] ?? '', 16);
       if (!Number.isSafeInteger(size) || size < 0) throw new HttpProtocolError(400);
       if (size === 0) break;
-      for (let left = size; left > 0; ) {
+      for (let left = size; left > 0;) {
         const chunk = await this.take(left);
         if (chunk === undefined)
           throw new HttpProtocolError(400, 'transfer closed with outstanding read data remaining');

@@ -207,7 +207,7 @@ async function serveConnection(
     const choose = options.tls?.();
     connection = choose === undefined ? kept : await unlessIdle(process, state, kept, acceptTls(process, kept, choose));
     const reader = new HttpReader(connection.reader);
-    for (let again = true; again; ) {
+    for (let again = true; again;) {
       let request: HttpRequest | undefined;
       let response: HttpResponse;
       let keepAlive = false;

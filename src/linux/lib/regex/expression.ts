@@ -285,7 +285,7 @@ class BackReferenceExpression implements Expression {
 /** Calls `use` for each match, from left to right, until it returns false. Matches do not overlap. */
 export function* forEachMatch(expression: Expression, text: string, use: (match: Match) => boolean | void): Work<void> {
   let previousEnd = -1;
-  for (let from = 0; from <= text.length; ) {
+  for (let from = 0; from <= text.length;) {
     const match = yield* expression.find(text, from);
     if (match === undefined) return;
     const [start = 0, end = 0] = match;

@@ -101,7 +101,7 @@ export class PromptOutput {
   }
 
   private async write(text: string): Promise<void> {
-    for (let from = 0; from < text.length; ) {
+    for (let from = 0; from < text.length;) {
       const isInsidePair = (text.codePointAt(from + partLength - 1) ?? 0) > 0xffff;
       const to = from + partLength + (isInsidePair ? 1 : 0);
       this.ownWriteCount = this.terminal.screen.writeCount + 1;

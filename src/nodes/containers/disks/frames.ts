@@ -51,7 +51,7 @@ export function encodeFrame(frame: Frame): Uint8Array {
 /** The frames of a journal, each with the place where it ends, up to the first one that is torn or damaged. */
 export function* decodeFrames(bytes: Uint8Array): Generator<Frame & { readonly end: number }> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (let start = 0; start + headBytes <= bytes.length; ) {
+  for (let start = 0; start + headBytes <= bytes.length;) {
     let at = start + headBytes + view.getUint32(start + 4);
     const end = at + view.getUint32(start + 8);
     if (end > bytes.length || at === start + headBytes) return;

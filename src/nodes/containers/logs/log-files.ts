@@ -75,7 +75,7 @@ function criLines({ timeMs, stream, bytes }: LogRecord): Uint8Array {
   const head = encodeText(`${formatLogTime(timeMs)} ${stream} ${isWhole ? 'F' : 'P'} `);
   if (!isWhole) return concatBytes([head, bytes, Uint8Array.of(newline)]);
   const parts: Uint8Array[] = [];
-  for (let start = 0, size = 0; start < bytes.length && size < fileBytesMax; ) {
+  for (let start = 0, size = 0; start < bytes.length && size < fileBytesMax;) {
     const end = bytes.indexOf(newline, start) + 1;
     parts.push(head, bytes.subarray(start, end));
     size += head.length + end - start;

@@ -1,5 +1,5 @@
 // Keys as JSON Web Keys. RFC 7518, section 6, and RFC 8037.
-import type { JsonWebKey } from 'node:crypto';
+import type { webcrypto } from 'node:crypto';
 import { bigIntToBytes, bytesToBigInt } from './encodings.ts';
 import { cryptoError } from './errors.ts';
 import {
@@ -11,14 +11,14 @@ import {
 } from './key-material.ts';
 
 /** Reads the public half of a key, or all of it. Throws if a member is missing or invalid. */
-export function readJwk(jwk: JsonWebKey, type: 'public' | 'private'): KeyMaterial {
+export function readJwk(jwk: webcrypto.JsonWebKey, type: 'public' | 'private'): KeyMaterial {
   const isPrivate = type === 'private';
-  const bytes = (name: string): Buffer => {
+  const bytes = (name: keyof webcrypto.JsonWebKey): Buffer => {
     const value = jwk[name];
     if (typeof value === 'string') return Buffer.from(value, 'base64url');
     throw cryptoError('ERR_INVALID_ARG_TYPE', `The "key.${name}" property must be of type string`, TypeError);
   };
-  const number = (name: string) => bytesToBigInt(bytes(name));
+  const number = (name: keyof webcrypto.JsonWebKey) => bytesToBigInt(bytes(name));
 
   if (jwk.kty === 'RSA') {
     const secret = isPrivate
@@ -37,7 +37,7 @@ export function readJwk(jwk: JsonWebKey, type: 'public' | 'private'): KeyMateria
 }
 
 /** Writes a public or private key. */
-export function writeJwk(key: KeyMaterial): JsonWebKey {
+export function writeJwk(key: KeyMaterial): webcrypto.JsonWebKey {
   if (key.type === 'rsa') {
     const numbers = Object.entries({ n: key.n, e: key.e, ...key.secret });
     const members = numbers.map(([name, value]) => [name, bigIntToBytes(value).toString('base64url')]);

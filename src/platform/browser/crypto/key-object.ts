@@ -1,4 +1,4 @@
-import type { AsymmetricKeyDetails, JsonWebKey } from 'node:crypto';
+import type { AsymmetricKeyDetails, webcrypto } from 'node:crypto';
 import { readCertificateFields } from './certificate-fields.ts';
 import { type BinaryLike, bitLength, findPemBlock, toBuffer, writePemBlock } from './encodings.ts';
 import { cryptoError, refuseOtherOptions } from './errors.ts';
@@ -11,7 +11,7 @@ type KeyReader = (der: Uint8Array) => KeyMaterial;
 
 /** A key, and how it is encoded. Default: PEM. */
 export interface KeyOptions {
-  readonly key: BinaryLike | KeyObject | JsonWebKey;
+  readonly key: BinaryLike | KeyObject | webcrypto.JsonWebKey;
   readonly format?: 'pem' | 'der' | 'jwk';
   readonly type?: DerType;
   readonly encoding?: BufferEncoding;
@@ -79,10 +79,10 @@ export class KeyObject {
     return this.type === other.type && writeSpki(this.#key).equals(writeSpki(other.#key));
   }
 
-  export(options: { format: 'jwk' }): JsonWebKey;
+  export(options: { format: 'jwk' }): webcrypto.JsonWebKey;
   export(options: { format: 'pem'; type: DerType }): string;
   export(options: { format: 'der'; type: DerType }): Buffer;
-  export(options: { format: string; type?: DerType }): JsonWebKey | string | Buffer {
+  export(options: { format: string; type?: DerType }): webcrypto.JsonWebKey | string | Buffer {
     refuseOtherOptions('KeyObject.export', options, ['format', 'type']);
     if (options.format === 'jwk') return writeJwk(this.#key);
 
@@ -116,7 +116,7 @@ function decodeKey(options: KeyOptions, wanted: 'public' | 'private'): KeyMateri
   refuseOtherOptions('a key', options, ['key', 'format', 'type', 'encoding']);
   const { key, format = 'pem', type, encoding } = options;
   if (key instanceof KeyObject) return KeyObject.materialOf(key);
-  if (format === 'jwk') return readJwk(key as JsonWebKey, wanted);
+  if (format === 'jwk') return readJwk(key as webcrypto.JsonWebKey, wanted);
 
   const bytes = toBuffer(key as BinaryLike, encoding);
   if (format === 'der') {

@@ -45,7 +45,7 @@ export class FileContent {
 
 /** Splits a range at the borders of chunks. `start` counts within the chunk, and `done` within the range. */
 function* piecesOf(position: number, length: number) {
-  for (let done = 0; done < length; ) {
+  for (let done = 0; done < length;) {
     const start = (position + done) % chunkBytes;
     const count = Math.min(chunkBytes - start, length - done);
     yield { index: Math.floor((position + done) / chunkBytes), start, done, count };

@@ -100,7 +100,7 @@ class Pipe {
   private wakeWriter: (() => void) | undefined;
 
   async write(bytes: Uint8Array): Promise<void> {
-    for (let start = 0; start < bytes.length && !this.isAbandoned && this.ending === undefined; ) {
+    for (let start = 0; start < bytes.length && !this.isAbandoned && this.ending === undefined;) {
       const part = Buffer.from(bytes.subarray(start, start + unreadBytesMax - this.unreadBytes));
       start += part.length;
       this.chunks.push(part);

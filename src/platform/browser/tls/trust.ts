@@ -35,7 +35,7 @@ export function findDistrust(shown: Chain, authorities: Chain, role: keyof typeo
 
 function pathFrom(leaf: X509Certificate, candidates: Chain): Chain {
   const path = [leaf];
-  for (let last = leaf; !last.checkIssued(last); ) {
+  for (let last = leaf; !last.checkIssued(last);) {
     const current = last;
     const named = candidates.filter((one) => !path.includes(one) && current.checkIssued(one));
     const issuer = named.find((one) => isSignedBy(current, one)) ?? named[0];

@@ -50,7 +50,7 @@ export class DownloadStatusError extends Error {}
 export async function openDownload(address: URL, settings: DownloadSettings): Promise<Download | undefined> {
   const delaysMs = [...retryDelaysMs];
   let url = address;
-  for (let redirects = 0; redirects <= redirectsMax; ) {
+  for (let redirects = 0; redirects <= redirectsMax;) {
     const proxy = isLoopback(url) ? undefined : findProxy(settings.proxy, url, lowerCaseFirst(settings.environment));
     const lookup = await settings.checkServer?.(url, proxy !== undefined);
     const route = createRoute(url, { proxy, lookup, authorities: () => readAuthorities(settings) });

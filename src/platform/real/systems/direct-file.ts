@@ -35,7 +35,7 @@ export function openDirectFile(file: string, mode: keyof typeof openFlags, isWin
       return bytes.subarray(0, done);
     },
     write(position, bytes) {
-      for (let done = 0; done < bytes.length; )
+      for (let done = 0; done < bytes.length;)
         done += fs.writeSync(
           descriptor(),
           bytes,

@@ -88,7 +88,7 @@ class Parser {
     if (this.text[this.at] !== '{') return reader(this.until(',')[0]);
     this.at++;
     const list: GoValue[] = [];
-    for (let isLast = false; !isLast; ) {
+    for (let isLast = false; !isLast;) {
       const [item, stop] = this.until(',}');
       if (stop === undefined) throw new Error("list must terminate with '}'");
       list.push(reader(item));

@@ -48,7 +48,7 @@ export function fileMark(file: string | undefined, role: OriginRole, text: strin
 export function sliceMark(mark: Mark, start: number, end: number): Mark {
   if (!isComposed(mark)) return mark;
   let low = 0;
-  for (let high = mark.length; low < high; ) {
+  for (let high = mark.length; low < high;) {
     const middle = (low + high) >> 1;
     if ((mark[middle] as Span).end < start) low = middle + 1;
     else high = middle;

@@ -67,7 +67,7 @@ function remoteRegistry(machine: Machine, reference: Reference, access: Registry
 
   async function listTags(): Promise<readonly string[] | undefined> {
     const pages: (readonly string[])[] = [];
-    for (let query: string | undefined = ''; query !== undefined; ) {
+    for (let query: string | undefined = ''; query !== undefined;) {
       if (pages.length === tagPagesMax) fail(`${reference.repository} has more than ${tagPagesMax} pages of tags`);
       const page = await get(`tags/list${query}`);
       if (page === undefined) return undefined;

@@ -55,7 +55,7 @@ export async function readList<T extends KubernetesObject>(
   const place = namespace === undefined || namespace === '' ? {} : { namespace };
   const limit = context.chunkSize > 0 ? { limit: context.chunkSize } : {};
   const items: T[] = [];
-  for (let next: string | undefined; next !== ''; ) {
+  for (let next: string | undefined; next !== '';) {
     const query = { ...selectors, ...limit, ...(next === undefined ? {} : { continue: next }) };
     const list = (await context.transport.request({ verb: 'list', ...resource, ...place, query })) as KubernetesList<T>;
     items.push(...(list.items ?? []));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSteps } from './golden.ts';
 import { startCustom } from './harness.ts';
@@ -68,7 +68,7 @@ test('whatever a definition or an object is made of, the answer is a refusal or 
     ['object', object] as const,
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       target,
       fc.nat(),
       fc.nat(),

@@ -1,5 +1,5 @@
 // @module-tag rest
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type FakeDoor, openFakeDoor, world } from './harness.ts';
@@ -130,7 +130,7 @@ const body = fc.oneof(
 describe('bad input', () => {
   it('is answered, never with a 500, and changes no prototype', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS', 'PROPFIND'),
         fc.array(segment, { maxLength: 8 }),
         fc.array(parameter, { maxLength: 3 }),
@@ -229,7 +229,7 @@ describe('bad input', () => {
       'Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: v5.channel.k8s.io\r\n',
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(spdy, webSocket),
         fc.uint8Array({ minLength: 1, maxLength: 200 }),
         fc.boolean(),

@@ -19,7 +19,7 @@ export async function openRecordCounter(port: number): Promise<RecordCounter> {
   const chunks: Buffer[] = [];
   const proxy = createServer((near) => {
     const far = connect(port, '127.0.0.1');
-    far.on('data', (chunk) => chunks.push(chunk));
+    far.on('data', (chunk: Buffer) => chunks.push(chunk));
     for (const socket of [near, far]) socket.on('error', () => socket.destroy());
     near.pipe(far).pipe(near);
   });
@@ -30,7 +30,7 @@ export async function openRecordCounter(port: number): Promise<RecordCounter> {
     payloads() {
       const bytes = Buffer.concat(chunks);
       const sizes: number[] = [];
-      for (let at = 0; at + headerBytes <= bytes.length; ) {
+      for (let at = 0; at + headerBytes <= bytes.length;) {
         const length = bytes.readUInt16BE(at + 3);
         if (bytes[at] === applicationData) sizes.push(length - overheadBytes);
         at += headerBytes + length;

@@ -140,7 +140,7 @@ describe('list', () => {
     await store.compact(store.status().revision);
     expect(await admin.list('configmaps', exact)).toEqual(live);
     const pages: string[][] = [];
-    for (let query: RequestQuery | undefined = { ...exact, limit: 2 }; query !== undefined; ) {
+    for (let query: RequestQuery | undefined = { ...exact, limit: 2 }; query !== undefined;) {
       const page: Loose = await admin.list('configmaps', query);
       pages.push(names(page) as string[]);
       const token = metadata(page).continue as string | undefined;

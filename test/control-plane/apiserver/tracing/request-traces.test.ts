@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RequestTrace } from '../../../../src/kubernetes/api/index.ts';
 import { applyJsonPatch } from '../../../../src/kubernetes/api/index.ts';
@@ -110,11 +110,11 @@ describe('request traces', () => {
 });
 
 describe('jsonDifference', () => {
-  it('makes the after of the before', () => {
+  it('makes the after of the before', async () => {
     const json = fc.dictionary(fc.constantFrom('a', 'b', 'c/d', '~', 'list'), fc.jsonValue({ maxDepth: 3 }), {
       noNullPrototype: true,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(json, json, (before, after) => {
         expect(applyJsonPatch(before, jsonDifference(before, after))).toEqual(after);
       }),

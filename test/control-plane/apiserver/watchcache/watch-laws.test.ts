@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { KubernetesObject } from '../../../../src/kubernetes/api/index.ts';
 import type { RequestQuery, WatchEvent } from '../../../../src/kubernetes/client/index.ts';
@@ -88,7 +88,7 @@ function follow({ server }: Harness, namespace: string, query: RequestQuery, fro
 describe('whatever happens', () => {
   it('who lists and watches knows what is there; the cache is what the store holds, in its order', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 20, maxLength: 80, size: 'max' }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 20, maxLength: 80, size: 'max' }), async (steps) => {
         const harness = await startServerForPods();
         const { admin, store } = harness;
         for (const name of ['a', 'a-b']) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeMessage, encodeMessage } from '../../../../src/control-plane/etcd/wire/descriptors.ts';
 import { type MessageName, messages, methods } from '../../../../src/control-plane/etcd/wire/messages.ts';

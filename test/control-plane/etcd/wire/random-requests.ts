@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { keyToBytes, type Sent } from '../../../../src/control-plane/etcd/wire/index.ts';
 
 /*
@@ -124,8 +124,8 @@ const request = weighted(
 );
 
 /** The same seed gives the same requests. */
-export function randomRequests(seed: number, count: number): readonly Request[] {
-  return fc.sample(request, { seed, numRuns: count, unbiased: true });
+export function randomRequests(seed: number, count: number): Promise<readonly Request[]> {
+  return fc.sample(fc.noBias(request), { seed, numRuns: count });
 }
 
 /** Turns the distances in a message into revisions. */

@@ -9,7 +9,7 @@ import { serveEtcd } from './served-etcd.ts';
 it('answers random requests as the real etcd did', { timeout: 120_000 }, async () => {
   const digests = readFileSync(recording.file, 'utf8').split(/\s+/);
   const ours = new Peer((await serveEtcd()).connect());
-  for (const [index, request] of randomRequests(recording.seed, recording.count).entries()) {
+  for (const [index, request] of (await randomRequests(recording.seed, recording.count)).entries()) {
     const { sent, answer } = await ours.ask(request);
     expect(digestOf(answer), `request ${index}: ${sent} → ${answer}`).toBe(digests[index]);
   }

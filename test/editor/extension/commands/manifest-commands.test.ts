@@ -1,6 +1,6 @@
 // @module-tag mocks-vscode
 // @module-tag also-long
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as vscode from 'vscode';
 import { stringify } from 'yaml';
@@ -604,7 +604,7 @@ describe('the one question', () => {
       selector: () => store(named('-set', workload('old'))).then(() => [named('-set', workload('new'))]),
     };
     const sets = fc.shuffledSubarray(Object.keys(parts), { minLength: 1, maxLength: 4 });
-    const law = fc.asyncProperty(sets, fc.nat(3), async (names, button) => {
+    const law = fc.property(sets, fc.nat(3), async (names, button) => {
       name = `law-${++count}`;
       const documents: (object | string)[] = [];
       for (const each of names) documents.push(...((await parts[each]?.()) ?? []));

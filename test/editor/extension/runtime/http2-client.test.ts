@@ -1,12 +1,12 @@
 import { once } from 'node:events';
-import { createServer } from 'node:http2';
+import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createHttp2Client } from '../../../../src/editor/extension/runtime/http2-client.ts';
 import type { HttpClient } from '../../../../src/tools/shared/index.ts';
 
 describe("the lab's HTTP/2 client", () => {
-  const server = createServer().on('stream', (stream, headers) => {
+  const server = createServer().on('stream', (stream: ServerHttp2Stream, headers) => {
     stream.on('error', () => undefined).respond({ ':status': 200 });
     if (headers[':path'] === '/cut') stream.write('half', () => stream.destroy(new Error('gone')));
     else if (headers[':path'] === '/silent') stream.write('half');

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type Box,
@@ -295,7 +295,7 @@ describe('the layout', () => {
     },
   );
 
-  it('places each box once and lets no line cross one, whatever owns or names whatever', () => {
+  it('places each box once and lets no line cross one, whatever owns or names whatever', async () => {
     const kinds = [...Object.keys(drawnKinds).slice(1), 'Pod', 'Pod', 'Pod', 'Backup', 'Backup', 'Backup'];
     const spec = fc.record({ kind: fc.constantFrom(...kinds), owner: fc.nat(25), target: fc.nat(25) });
     const check = fc.property(
@@ -322,7 +322,7 @@ describe('the layout', () => {
         expect(flawsOf(layout)).toEqual([]);
       },
     );
-    fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
+    await fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 500 });
   });
 });
 

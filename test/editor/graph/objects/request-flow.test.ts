@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   buildFrames,
@@ -205,7 +205,7 @@ describe('calls', () => {
   });
 });
 
-it('lets no label overlap and no lines merge, whatever routes to or calls whatever', () => {
+it('lets no label overlap and no lines merge, whatever routes to or calls whatever', async () => {
   const name = fc.nat(5).map((index) => `a${index}`);
   const few = <T>(each: fc.Arbitrary<T>, maxLength: number) => fc.array(each, { maxLength, size: 'max' });
   const owners = fc.constantFrom([], ['StatefulSet'], ['Deployment', 'ReplicaSet']);
@@ -240,5 +240,5 @@ it('lets no label overlap and no lines merge, whatever routes to or calls whatev
       expect([...flawsOf(layout), ...mergedLinesOf(layout), ...unlabelled]).toEqual([]);
     },
   );
-  fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 150 });
+  await fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 150 });
 });

@@ -1,6 +1,6 @@
 // @module-tag cpu-bound
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import {
@@ -230,7 +230,7 @@ describe('the overview', () => {
     }
   });
 
-  it('fits its width, and lets no box cover another and no line cross one, whatever names whatever', () => {
+  it('fits its width, and lets no box cover another and no line cross one, whatever names whatever', async () => {
     const targets = fc.array(fc.nat(13), { maxLength: 4 });
     const check = fc.property(
       fc.array(targets, { minLength: 4, maxLength: 14 }),
@@ -248,7 +248,7 @@ describe('the overview', () => {
         expect(flawsOf(layout)).toEqual([]);
       },
     );
-    fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 200 });
+    await fc.assert(check, { seed: Number(process.env['SEED'] ?? 1), numRuns: 200 });
   });
 });
 

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
@@ -45,9 +45,9 @@ describe('protobuf', () => {
     }
   });
 
-  it('gives back any object of any kind', () => {
+  it('gives back any object of any kind', async () => {
     expect(kinds.length).toBeGreaterThan(150);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...kinds),
         fc.integer({ min: 0, max: 2 ** 31 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   applyServerSide,
@@ -320,16 +320,16 @@ describe('server-side apply', () => {
         Object.keys(labels).length === 0 ? {} : { labels },
       ),
     );
-  it('is idempotent: the second time the very same object comes back', () => {
-    fc.assert(
+  it('is idempotent: the second time the very same object comes back', async () => {
+    await fc.assert(
       fc.property(configs, configs, (first, second) => {
         const live = apply(apply(undefined, first, 'other'), second, 'me', { force: true });
         expect(apply(live, second, 'me', { force: true, nowMs: base.nowMs + 60_000 })).toBe(live);
       }),
     );
   });
-  it('by one manager alone leaves what it applied last, and nothing of before', () => {
-    fc.assert(
+  it('by one manager alone leaves what it applied last, and nothing of before', async () => {
+    await fc.assert(
       fc.property(configs, configs, (first, second) => {
         const live = apply(apply(undefined, first, 'me'), second, 'me');
         const fresh = apply(undefined, second, 'me');

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   applyJsonPatch,
@@ -39,8 +39,8 @@ const { object: document } = fc.letrec<{ value: unknown; object: Json }>((tie) =
 }));
 
 describe('patches that were made of two documents', () => {
-  it('turn the first into the second, as JSON patches', () => {
-    fc.assert(
+  it('turn the first into the second, as JSON patches', async () => {
+    await fc.assert(
       fc.property(document, document, (from, to) => {
         const before = JSON.stringify(from);
         expect(applyJsonPatch(from, operationsBetween(from, to, ''))).toEqual(to);
@@ -50,8 +50,8 @@ describe('patches that were made of two documents', () => {
     );
   });
 
-  it('turn the first into the second, as merge patches', () => {
-    fc.assert(
+  it('turn the first into the second, as merge patches', async () => {
+    await fc.assert(
       fc.property(document, document, (from, to) => {
         expect(applyMergePatch(from, createMergePatch(from, to))).toEqual(to);
       }),
@@ -59,8 +59,8 @@ describe('patches that were made of two documents', () => {
     );
   });
 
-  it('do nothing where a JSON patch fails half way', () => {
-    fc.assert(
+  it('do nothing where a JSON patch fails half way', async () => {
+    await fc.assert(
       fc.property(document, document, (from, to) => {
         const before = JSON.stringify(from);
         expect(() =>
@@ -91,8 +91,8 @@ describe('strategic merge patches that were made of objects', () => {
       spec: { strategy, template: { spec: { containers } } },
     }));
 
-  it('turn the first into the second, in its order', () => {
-    fc.assert(
+  it('turn the first into the second, in its order', async () => {
+    await fc.assert(
       fc.property(deployment, deployment, (from, to) => {
         expect(applyStrategicMergePatch(from, createStrategicMergePatch(from, to, schema), schema)).toEqual(to);
       }),
@@ -100,8 +100,8 @@ describe('strategic merge patches that were made of objects', () => {
     );
   });
 
-  it('keep what others have added, and delete what is no longer wanted', () => {
-    fc.assert(
+  it('keep what others have added, and delete what is no longer wanted', async () => {
+    await fc.assert(
       fc.property(deployment, deployment, (original, modified) => {
         const others = { spec: { replicas: 3, template: { spec: { containers: [{ name: 'sidecar', image: 's' }] } } } };
         const current = applyStrategicMergePatch(original, others, schema);
@@ -113,8 +113,8 @@ describe('strategic merge patches that were made of objects', () => {
     );
   });
 
-  it('do so as merge patches, for custom resources', () => {
-    fc.assert(
+  it('do so as merge patches, for custom resources', async () => {
+    await fc.assert(
       fc.property(document, document, (original, modified) => {
         const current = { ...original, other: 1 };
         const patch = createThreeWayMergePatch({ original, modified, current });
@@ -154,8 +154,8 @@ describe('what managers apply', () => {
       'base',
     );
 
-  it('is there only once, however often it is applied', () => {
-    fc.assert(
+  it('is there only once, however often it is applied', async () => {
+    await fc.assert(
       fc.property(share('m'), (config) => {
         const once = apply(base(), config, 'm');
         expect(apply(once, config, 'm')).toBe(once);
@@ -164,8 +164,8 @@ describe('what managers apply', () => {
     );
   });
 
-  it('is the same in any order, where they share nothing', () => {
-    fc.assert(
+  it('is the same in any order, where they share nothing', async () => {
+    await fc.assert(
       fc.property(share('m'), share('n'), (first, second) => {
         expect(unordered(apply(apply(base(), first, 'm'), second, 'n'))).toEqual(
           unordered(apply(apply(base(), second, 'n'), first, 'm')),
@@ -175,8 +175,8 @@ describe('what managers apply', () => {
     );
   });
 
-  it('goes again with the manager, where nobody else has it', () => {
-    fc.assert(
+  it('goes again with the manager, where nobody else has it', async () => {
+    await fc.assert(
       fc.property(share('m'), share('n'), (first, second) => {
         const empty = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' } };
         const both = apply(apply(base(), second, 'n'), first, 'm');
@@ -186,8 +186,8 @@ describe('what managers apply', () => {
     );
   });
 
-  it('conflicts exactly where another value is owned, and force takes it away from there alone', () => {
-    fc.assert(
+  it('conflicts exactly where another value is owned, and force takes it away from there alone', async () => {
+    await fc.assert(
       fc.property(share('s'), share('s'), (first, second) => {
         const live = apply(base(), first, 'm');
         const differing = differingFields(first, second);

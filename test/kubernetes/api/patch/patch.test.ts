@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   applyJsonPatch,
@@ -85,8 +85,8 @@ describe('a merge patch', () => {
       examples.map(([, , result]) => result),
     );
   });
-  it('applied twice does no more, and then gives back the same object', () => {
-    fc.assert(
+  it('applied twice does no more, and then gives back the same object', async () => {
+    await fc.assert(
       fc.property(jsonObject, jsonObject, (object, patch) => {
         const once = applyMergePatch(object, patch);
         expect(applyMergePatch(once, patch)).toEqual(once);
@@ -254,8 +254,8 @@ describe('a strategic merge patch', () => {
     fc.record({ name: fc.constantFrom('a', 'b', 'c', 'd', 'e'), image: fc.constantFrom('x', 'y') }),
     { selector: ({ name }) => name, minLength: 1 },
   );
-  it('applied twice does no more than once; every item of both lists is there once; the patch wins', () => {
-    fc.assert(
+  it('applied twice does no more than once; every item of both lists is there once; the patch wins', async () => {
+    await fc.assert(
       fc.property(containers, containers, (live, change) => {
         const patch = { spec: { containers: change } };
         const once = applyStrategicMergePatch({ spec: { containers: live } }, patch, pods);
@@ -267,8 +267,8 @@ describe('a strategic merge patch', () => {
       }),
     );
   });
-  it('with an order gives the named items in that order', () => {
-    fc.assert(
+  it('with an order gives the named items in that order', async () => {
+    await fc.assert(
       fc.property(containers, containers, (live, change) => {
         const names = change.map(({ name }) => name);
         const patch = { spec: { '$setElementOrder/containers': names.map((name) => ({ name })), containers: change } };

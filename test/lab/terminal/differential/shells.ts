@@ -28,7 +28,7 @@ export function openBash(scratch: string): TestShell {
     root,
     async run(line) {
       bash.stdin.write(`${line}\n`);
-      for (let errors = ''; ; ) {
+      for (let errors = ''; ;) {
         const { value, done } = await answers.next();
         if (done) throw new Error(`bash has ended at: ${line}`);
         if (/^exit \d+$/.test(value)) return { code: Number(value.slice(5)), errors };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { commandLengthMax } from '../../../../src/linux/shell/line-editor.ts';
@@ -60,7 +60,7 @@ describe('a draft that wraps', () => {
     const pieces = ['a', 'bcd ', '한', '글자', 'e\u0301', pasted('\t'), '\x1b\r', left, right, up, down, home, end];
     const edits = fc.array(fc.constantFrom(...pieces, backspace, '\x17', '\x0b', '\x19'), { size: 'medium' });
     const user = await openTerminal({ columns: 11, rows: 60, profile: String.raw`PS1='\[\e[1m\]집\[\e[0m\] '` });
-    const property = fc.asyncProperty(edits, async (typed) => {
+    const property = fc.property(edits, async (typed) => {
       await user.type(`${ctrlC}x\x17\x0c`);
       user.emulator.clear();
       expect(await user.type(...typed)).toEqual(await user.type('\x0c'));

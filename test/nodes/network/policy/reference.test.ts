@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type JudgedPolicy,
@@ -124,9 +124,9 @@ function closedBy(policies: readonly JudgedPolicy[], direction: string, all: rea
   return [...closed].filter((line) => !opened.has(line)).sort();
 }
 
-it('drops exactly the connections that a firewall with every address written out drops', () => {
+it('drops exactly the connections that a firewall with every address written out drops', async () => {
   const direction = fc.constantFrom('Ingress' as const, 'Egress' as const);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(policy, { minLength: 1, maxLength: 4 }), direction, ends, (policies, way, all) => {
       const dropped: string[] = [];
       for (const from of all)

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Endpoint, ServiceSpec } from '../../../../src/kubernetes/api/index.ts';
 import { parseCidr } from '../../../../src/linux/kernel/net/address.ts';
@@ -103,7 +103,7 @@ describe('All modes', () => {
     ),
   });
 
-  it('reach the endpoints that the documentation of Services names', () => {
+  it('reach the endpoints that the documentation of Services names', async () => {
     const check = fc.property(scene, ({ pods: drawn, client, to, protocol, isGuarded, ...policies }) => {
       const pods = drawn.map((pod, index) => ({ ...pod, ip: `10.244.5.${index}` }));
       const endpoints = pods.map(({ ip, node, state, zone }) => ({
@@ -142,7 +142,7 @@ describe('All modes', () => {
         ready.length > 0 ? ready : ['reject'],
       );
     });
-    fc.assert(check, { numRuns: 250, seed: 1 });
+    await fc.assert(check, { numRuns: 250, seed: 1 });
   });
 
   it.each(allModes)('%s hides the source only where the answer would not come back otherwise', (mode) => {
@@ -278,7 +278,7 @@ describe('The table', () => {
     expect(compileService({ ...newService('out', {}), spec: { type: 'ExternalName' } }, [])).toEqual([]);
   });
 
-  it('knows the newest ports after many changes, and old tables stay as they were', () => {
+  it('knows the newest ports after many changes, and old tables stay as they were', async () => {
     const changes = fc.array(fc.tuple(fc.nat(30), fc.nat(3)), { minLength: 100, maxLength: 200 });
     const check = fc.property(changes, (steps) => {
       const ports = new Map<string, number>();
@@ -300,7 +300,7 @@ describe('The table', () => {
             .join(),
         ).toBe(expected);
     });
-    fc.assert(check, { numRuns: 10, seed: 1 });
+    await fc.assert(check, { numRuns: 10, seed: 1 });
   });
 
   it('is new after a change, and keeps an address that another Service still has', () => {

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { toYaml } from '../../../../src/formats/index.ts';
 import { createNodeMachine } from '../../../../src/tools/shared/index.ts';
@@ -68,7 +68,7 @@ it.for(scenarios)(
       for (const each of all) answers.push(await realAccepts(realKubectl, args, textsWith(each.document)));
     const recording = path.join(import.meta.dirname, 'testdata', `${name}.txt`);
     const isAccepted = realVerdicts(recording, all, realKubectl ? () => answers.shift() === true : undefined);
-    const [sample = []] = fc.sample(fc.subarray(all, { minLength: 25, maxLength: 25 }), 1);
+    const [sample = []] = await fc.sample(fc.subarray(all, { minLength: 25, maxLength: 25 }), { numRuns: 1 });
     const faults: string[] = [];
     expect(await runOurs(args, files)).toMatchObject({ exitCode: 0 });
     for (const mutant of isLong ? all : sample) {

@@ -1,4 +1,4 @@
-import { constants, createPublicKey, type JsonWebKey as NodeJsonWebKey, verify } from 'node:crypto';
+import { constants, createPublicKey, verify, type webcrypto } from 'node:crypto';
 import { ownValue } from '../../../../base/index.ts';
 import type { JsonWebSignatures } from '../../authentication/index.ts';
 
@@ -33,7 +33,7 @@ export const jsonWebSignatures: JsonWebSignatures = {
     const { alg } = jsonWebKey;
     if (algorithm === undefined || (typeof alg === 'string' && alg !== '' && alg !== name)) return false;
     try {
-      const key = createPublicKey({ key: jsonWebKey as NodeJsonWebKey, format: 'jwk' });
+      const key = createPublicKey({ key: jsonWebKey as webcrypto.JsonWebKey, format: 'jwk' });
       const { key: type, hash, curve, pss } = algorithm;
       if (key.asymmetricKeyType !== type || (curve !== undefined && key.asymmetricKeyDetails?.namedCurve !== curve))
         return false;

@@ -53,7 +53,7 @@ function lines(bytes: Uint8Array): readonly string[] {
 /** For protobuf, messages are bytes, without the length of the frame. */
 function* frames(bytes: Uint8Array): Generator<Uint8Array, void> {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 4 + view.getUint32(at);
     yield bytes.subarray(at + 4, end);
     at = end;

@@ -42,7 +42,7 @@ export function damaged(member: string, file: string, offset?: number): StoreErr
 function split(payload: Uint8Array): Uint8Array[] {
   const view = new DataView(payload.buffer);
   const parts: Uint8Array[] = [];
-  for (let offset = 0; offset < payload.length; ) {
+  for (let offset = 0; offset < payload.length;) {
     const end = offset + 4 + view.getUint32(offset);
     parts.push(payload.subarray(offset + 4, end));
     offset = end;

@@ -50,7 +50,7 @@ export class ChangeCheck {
     this.latest = compared;
     if (this.isRunning) return;
     this.isRunning = true;
-    for (let done: Compared | undefined; done !== this.latest; ) {
+    for (let done: Compared | undefined; done !== this.latest;) {
       done = this.latest;
       // The user may not be allowed to get the object. Then the line shows only its state.
       const hasChanges = await this.compare(done).catch((error: unknown) => {

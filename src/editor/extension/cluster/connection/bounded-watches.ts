@@ -97,7 +97,7 @@ export function boundWatches(transport: HttpsTransport, options: BoundedOptions)
     const { resourceVersion: _, ...query } = request.query ?? {};
     const limit = resource.kind === 'CustomResourceDefinition' ? definitionsPageSize : bounds.pageSize;
     const items: KubernetesObject[] = [];
-    for (let next = ''; ; ) {
+    for (let next = ''; ;) {
       const page = (await transport.request(
         { ...scopeOf(request, resource), verb: 'list', query: { ...query, limit, ...(next && { continue: next }) } },
         isSecret(resource) ? onlyMetadata('PartialObjectMetadataList') : undefined,

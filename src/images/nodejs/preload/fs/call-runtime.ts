@@ -76,7 +76,7 @@ export function unless<T>(codes: readonly string[], work: () => T): T | undefine
 }
 
 function exchange(request: Buffer): Buffer {
-  for (let sent = 0; sent < request.length; ) sent += move(writeSync, request, sent);
+  for (let sent = 0; sent < request.length;) sent += move(writeSync, request, sent);
   let filled = 0;
   while (filled < frameHeadBytes) filled += move(readSync, firstPart, filled);
   const frame = Buffer.allocUnsafe(frameLength(firstPart));

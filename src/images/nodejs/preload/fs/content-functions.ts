@@ -114,7 +114,7 @@ function writeFile(file: unknown, data: unknown, options?: unknown): void {
   const { encoding, flag = 'w', mode, flush } = optionsOf(options);
   const bytes = bytesOf(data, encoding);
   withFile(file, flag, mode, (descriptor) => {
-    for (let done = 0; done < bytes.length; ) done += write(descriptor, bytes, done);
+    for (let done = 0; done < bytes.length;) done += write(descriptor, bytes, done);
     if (flush === true) fsync(descriptor);
   });
 }

@@ -48,7 +48,7 @@ function mergeItems(live: readonly unknown[], applied: readonly unknown[], list:
     merged.add(element);
     result.push(mergeValues(liveItems.get(element), appliedItems.get(element), list.items, undefined));
   };
-  for (let left = 0, right = 0; left < live.length || right < applied.length; ) {
+  for (let left = 0, right = 0; left < live.length || right < applied.length;) {
     const leftElement = liveElements[left];
     const rightElement = appliedElements[right];
     if (leftElement !== undefined && rightElement !== undefined) {

@@ -1,4 +1,4 @@
-import { createPrivateKey, createPublicKey, type JsonWebKey } from 'node:crypto';
+import { createPrivateKey, createPublicKey, type webcrypto } from 'node:crypto';
 import { PublicKey } from '@peculiar/x509';
 import { serverText } from '../../../../base/index.ts';
 import { OpensslError } from '../errors.ts';
@@ -35,7 +35,7 @@ export async function importSigningKey(pem: string, path: string, hash: string):
 }
 
 /** The numbers of a public key. Empty for an algorithm that JSON Web Keys lack. */
-export function publicKeyNumbers({ rawData }: PublicKey): JsonWebKey {
+export function publicKeyNumbers({ rawData }: PublicKey): webcrypto.JsonWebKey {
   try {
     return createPublicKey({ key: Buffer.from(rawData), type: 'spki', format: 'der' }).export({ format: 'jwk' });
   } catch {

@@ -74,7 +74,7 @@ export function usePattern(vi: ViState, typed: string, ignoresCase?: boolean): M
 /** Splits `pattern/rest` at the delimiter. The rest is undefined if there is none, as after an unclosed `[`. */
 export function splitPattern(text: string, delimiter: string): [string, string | undefined] {
   let pattern = '';
-  for (let index = 0; index < text.length; ) {
+  for (let index = 0; index < text.length;) {
     if (text[index] === delimiter) return [pattern, text.slice(index + 1)];
     const token =
       text[index] === '['

@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { connectSession, type LabSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
 import { fieldsOf } from '../../../../../src/tools/project/apply/send/refused-fields.ts';
@@ -99,12 +99,12 @@ export function describeApply({ home, admin }: AnyServer, numRuns: number, realK
 
     it('and its dry run end as if kubectl had applied all edits', async () => {
       const edits = editsBy(['editor', 'editor', 'ours', ...(realKubectl === undefined ? [] : ['real'])]);
-      await fc.assert(fc.asyncProperty(edits, compareWithKubectl), { numRuns, endOnFailure: true });
+      await fc.assert(fc.property(edits, compareWithKubectl), { numRuns, endOnFailure: true });
     });
 
     it('takes over an object that a release has applied on the server, and so does our kubectl', async () => {
       const edits = editsBy(['editor', 'ours']).map((all) => all.with(0, { ...all[0]!, by: 'asReleased' }));
-      await fc.assert(fc.asyncProperty(edits, compareWithKubectl), { numRuns, endOnFailure: true });
+      await fc.assert(fc.property(edits, compareWithKubectl), { numRuns, endOnFailure: true });
     });
 
     it.each([

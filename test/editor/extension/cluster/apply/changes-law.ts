@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { hasUnappliedChanges } from '../../../../../src/editor/extension/cluster/apply/unapplied-changes.ts';
 import { editsBy } from './manifest-edits.ts';
@@ -83,7 +83,7 @@ export function itFindsChanges({ kubectl, fileOf, read, comparable }: Tools, num
   };
 
   it('finds changes if, and only if, the server makes another object of the edited manifest', async () => {
-    const property = fc.asyncProperty(editsBy(Object.keys(ways)), async (edits) => {
+    const property = fc.property(editsBy(Object.keys(ways)), async (edits) => {
       const name = `edited-${++count}`;
       const all = edits.map(({ manifest }) => ({ ...manifest, metadata: { ...manifest.metadata, name } }));
       const stored = [];

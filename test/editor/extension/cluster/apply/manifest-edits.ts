@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /* Versions of one manifest, as a learner edits it. Some are invalid, alone or after the one before. */
 

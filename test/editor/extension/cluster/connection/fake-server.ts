@@ -43,7 +43,7 @@ export async function startFakeServer(handle: (request: FakeRequest) => void): P
     session.on('close', () => sessions.delete(session));
     session.on('error', () => undefined);
   });
-  server.on('stream', (stream, headers) => {
+  server.on('stream', (stream: http2.ServerHttp2Stream, headers) => {
     let body = '';
     stream.setEncoding('utf8');
     stream.on('error', () => undefined);

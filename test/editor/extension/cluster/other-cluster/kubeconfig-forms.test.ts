@@ -52,7 +52,7 @@ it('refuses a kubeconfig in CP949', async () => {
 });
 
 it('gives no JavaScript error if one value is null, a string, a list or a map', async () => {
-  for (const text of new Set(withOneValueReplaced(config, 1, 400))) {
+  for (const text of new Set(await withOneValueReplaced(config, 1, 400))) {
     writeFileSync(file, text);
     const readers: readonly (() => unknown)[] = [
       () => parseCredentials(text),

@@ -1,6 +1,6 @@
 // @module-tag also-long
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countOf } from '../../../../support/gate-sample.ts';
 import { durations, SimulatedComputer, type SimulatedWindow, stepIds } from './simulated-windows.ts';
@@ -87,7 +87,7 @@ it('keeps its rules with any actions in two windows, and comes to rest', { timeo
     expect([...new Set(computer.violations)]).toEqual([]);
     expect(clock.pendingCount).toBe(0);
   };
-  await fc.assert(fc.asyncProperty(fc.array(move, { maxLength: 30, size: 'max' }), play), {
+  await fc.assert(fc.property(fc.array(move, { maxLength: 30, size: 'max' }), play), {
     numRuns: countOf(300, 20_000),
   });
   expect([...phases].sort()).toEqual([

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rowPixels, rowPixelsMax } from '../../../../../src/editor/extension/views/lenses/fit-links.ts';
 import { manifestLinks } from '../../../../../src/editor/extension/views/lenses/manifest-links.ts';
@@ -33,7 +33,7 @@ it.each([
   expect(titles.join(' | ').replaceAll('\u00a0', ' ')).toBe(expected);
 });
 
-it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach: %#', (t) => {
+it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach: %#', async (t) => {
   const oneOf = (...values: unknown[]) => fc.constantFrom(...values);
   const facts = fc.record({
     manifestCount: oneOf(1, 3, 120),
@@ -67,7 +67,7 @@ it.each([inEnglish, inKorean])('every row fits, and keeps its commands in reach:
     ];
     expect(names.filter((name) => !reachable.includes(`drydock.${name}`))).toEqual([]);
   });
-  fc.assert(property, { seed: 1, numRuns: 400 });
+  await fc.assert(property, { seed: 1, numRuns: 400 });
 });
 
 it.each([
