@@ -72,3 +72,7 @@ export function describeWrongName(hostname: string, certificate: PeerCertificate
   if (dnsNames.length === 0) return `${head}certificate is not valid for any names, but wanted to match ${hostname}`;
   return `${head}certificate is valid for ${dnsNames.join(', ')}, not ${hostname}`;
 }
+
+/** True if the server has closed a kept connection just before a call. Kubernetes: net/http, shouldRetryRequest. */
+export const hasMetClosedConnection = ({ reusedSocket }: { readonly reusedSocket: boolean }, error: Error): boolean =>
+  reusedSocket && /ECONNRESET|EPIPE|hang up/.test(`${codeOf(error)} ${error.message}`);

@@ -1,13 +1,13 @@
 import { labAddressKind, embeddedIpv4 } from '../../../../formats/index.ts';
 import type { ClientRequest, IncomingMessage, OutgoingHttpHeaders } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { codeOf, type Disposable } from '../../../../base/index.ts';
+import type { Disposable } from '../../../../base/index.ts';
 import type { ClusterDialer } from '../../../../kubernetes/client/index.ts';
 import type { Clock } from '../../../../platform/index.ts';
 import type { Outbound, OutboundRequest, OutboundResult } from '../../outbound-types.ts';
 import type { KeyPair } from '../crypto/certificates.ts';
 import { ClusterAgent, type ClusterRequestOptions } from './cluster-agent.ts';
-import { describeFailure } from './failure.ts';
+import { describeFailure, hasMetClosedConnection } from './failure.ts';
 
 export interface OutboundOptions {
   readonly clock: Clock;
@@ -93,15 +93,7 @@ function sendOnce(
     const fail = (error: Error) => {
       timeout.dispose();
       const leftMs = request.timeoutMs - (clock.nowMs() - startMs);
-      // The server has closed a kept connection just before this call, so it has not seen the call. Kubernetes:
-      // net/http, shouldRetryRequest.
-      if (
-        outgoing.reusedSocket &&
-        !answering &&
-        retries > 0 &&
-        leftMs > 0 &&
-        /ECONNRESET|EPIPE|hang up/.test(`${codeOf(error)} ${error.message}`)
-      ) {
+      if (!answering && retries > 0 && leftMs > 0 && hasMetClosedConnection(outgoing, error)) {
         void sendOnce(open, clock, { ...request, timeoutMs: leftMs }, retries - 1).then(resolve);
         return;
       }

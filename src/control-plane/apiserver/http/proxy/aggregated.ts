@@ -6,7 +6,7 @@ import { authorizeOrThrow } from '../authorization.ts';
 import type { HttpDeps } from '../deps.ts';
 import { methodNotAllowed } from '../http-errors.ts';
 import type { HttpCall } from '../http-call.ts';
-import { describeFailure } from '../outbound/failure.ts';
+import { describeFailure, hasMetClosedConnection } from '../outbound/failure.ts';
 import type { HttpOutbound } from '../outbound/outbound.ts';
 import { textParameter } from '../query.ts';
 import { respondObject, respondText } from '../respond.ts';
@@ -79,7 +79,9 @@ function forward(deps: HttpDeps, outbound: HttpOutbound, call: HttpCall, target:
     const timeout = isDiscovery
       ? deps.world.clock.schedule(discoveryTimeoutMs, () => outgoing.destroy(new Error('context deadline exceeded')))
       : undefined;
+    let canRepeat = exchange.method === 'GET' || exchange.method === 'HEAD';
     exchange.onClose(() => {
+      canRepeat = false;
       timeout?.dispose();
       outgoing.destroy();
       resolve();
@@ -90,7 +92,11 @@ function forward(deps: HttpDeps, outbound: HttpOutbound, call: HttpCall, target:
       else refuse(error);
       resolve();
     };
-    outgoing.on('error', fail);
+    outgoing.on('error', (error) => {
+      if (!canRepeat || exchange.answered || !hasMetClosedConnection(outgoing, error)) return fail(error);
+      timeout?.dispose();
+      resolve(forward(deps, outbound, call, target));
+    });
     outgoing.on('response', (response) => {
       passAnswer(exchange, response, responseHeaders(response)).catch(fail); // Node.js refuses some codes and headers
       response.once('close', () => {
