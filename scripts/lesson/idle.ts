@@ -13,7 +13,10 @@ export interface IdleDetector extends Disposable {
   untilIdle(): Promise<number>;
 }
 
-/** Node.js' own handle of a job in its thread pool. Crypto has `ondone` if it is asynchronous, zlib `buffer` while it works. */
+/**
+ * Node.js' own handle of a job in its thread pool. That of readFile, writeFile or asynchronous crypto has `ondone`, and
+ * is not listed as an active resource. That of zlib has `buffer` while it works.
+ */
 interface Job {
   readonly ondone?: unknown;
   readonly buffer?: unknown;
@@ -28,7 +31,7 @@ const deliveryPollsMax = 30_000;
 /** Follows the work that starts from now on. */
 export function createIdleDetector(): IdleDetector {
   const loopback = watchLoopback();
-  const cryptoJobs = new Map<number, Job>();
+  const poolJobs = new Map<number, Job>();
   const zlibJobs: Job[] = [];
   let callbackCount = 0;
   let onCallback: (() => void) | undefined;
@@ -37,11 +40,11 @@ export function createIdleDetector(): IdleDetector {
     init(id, type, _, job: Job) {
       if (type === 'ZLIB') zlibJobs.push(job);
       else if (type === 'TLSWRAP') loopback.addTlsHandle(job);
-      else if (type.endsWith('REQUEST')) cryptoJobs.set(id, job);
+      else if (type.endsWith('REQUEST') || type === 'FSREQCALLBACK') poolJobs.set(id, job);
     },
     before(id) {
       callbackCount++;
-      cryptoJobs.delete(id);
+      poolJobs.delete(id);
       onCallback?.();
       onCallback = undefined;
     },
@@ -53,9 +56,9 @@ export function createIdleDetector(): IdleDetector {
         const countBefore = callbackCount;
         await nextTurn();
         if (callbackCount > countBefore + 1) continue; // one is our own
-        for (const [id, { ondone }] of cryptoJobs) if (ondone === undefined) cryptoJobs.delete(id);
+        for (const [id, { ondone }] of poolJobs) if (ondone === undefined) poolJobs.delete(id);
         const active = process.getActiveResourcesInfo();
-        if (cryptoJobs.size > 0 || active.some((name) => requests.has(name))) {
+        if (poolJobs.size > 0 || active.some((name) => requests.has(name))) {
           await new Promise<void>((resolve) => (onCallback = resolve));
         } else {
           const connection = loopback.findInFlight();

@@ -95,7 +95,7 @@ describe.each([
     const gzip = zlib.createGzip();
     gzip.write('so far');
     await new Promise<void>((resolve) => gzip.flush(resolve));
-    expect(String(nodeZlib.gunzipSync(gzip.read(), { finishFlush }))).toBe('so far');
+    expect(String(nodeZlib.gunzipSync(gzip.read(gzip.readableLength), { finishFlush }))).toBe('so far');
   });
 
   it('needs the right dictionary', () => {

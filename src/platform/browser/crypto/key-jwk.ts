@@ -32,7 +32,7 @@ export function readJwk(jwk: webcrypto.JsonWebKey, type: 'public' | 'private'): 
   const curve = curves.find(({ nistName }) => nistName === jwk.crv);
   if (jwk.kty !== 'EC' || curve === undefined)
     throw cryptoError('ERR_INVALID_ARG_VALUE', "The property 'key.kty' or 'key.crv' is invalid", TypeError);
-  const coordinates = ['x', 'y'].map((name) => bigIntToBytes(number(name), Math.ceil(curve.bits / 8)));
+  const coordinates = (['x', 'y'] as const).map((name) => bigIntToBytes(number(name), Math.ceil(curve.bits / 8)));
   return createEcKey(curve, Buffer.concat([Buffer.of(4), ...coordinates]), isPrivate ? bytes('d') : undefined);
 }
 
