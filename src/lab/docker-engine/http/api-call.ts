@@ -71,8 +71,8 @@ export class ApiCall {
   }
 
   async bytes(): Promise<Uint8Array> {
-    const { socket } = this;
-    // After an upgrade, the body is the beginning of the connection.
+    // Before Node.js 26, a request for an upgrade ends empty, and its body is the beginning of the connection.
+    const socket = this.request.complete && this.request.readableLength === 0 ? this.socket : undefined;
     const wanted = socket === undefined ? Infinity : Number(this.request.headers['content-length'] ?? 0);
     const parts: Uint8Array[] = [];
     let length = 0;
