@@ -1,4 +1,4 @@
-import { setMaxListeners } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import type { Agent } from 'node:http';
 import type { LookupFunction, Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
@@ -28,42 +28,53 @@ export function createRoute(server: URL, options: RouteOptions): Route {
   const isSecure = server.protocol === 'https:';
   const library = process.getBuiltinModule(isSecure ? 'node:https' : 'node:http') as typeof import('node:https');
   const agent = new library.Agent({ keepAlive: true, timeout: idleMsMax, ...(lookup && { lookup }) });
+  const disposed = new AbortController();
+  setMaxListeners(Infinity, disposed.signal); // one for each connection that is being opened
+  const dispose = (): void => {
+    disposed.abort();
+    agent.destroy();
+  };
   if (proxy === undefined) {
-    if (dial !== undefined) connectWith(agent, isSecure, () => dial(...hostAndPort(server)));
+    if (dial !== undefined) connectWith(agent, isSecure, disposed.signal, () => dial(...hostAndPort(server)));
     return {
       agent,
       via: '',
       targetPrefix: '',
       headers: {},
       checkStatus: () => undefined,
-      dispose: () => agent.destroy(),
+      dispose,
     };
   }
-  const disposed = new AbortController();
-  setMaxListeners(Infinity, disposed.signal); // one for each connection that is being opened
-  connectWith(agent, isSecure, () => connectThroughProxy(proxy, server, options, disposed.signal));
+  connectWith(agent, isSecure, disposed.signal, () => connectThroughProxy(proxy, server, options, disposed.signal));
   return {
     ...proxyRequestParts(proxy, server, options),
     agent,
     via: ` (through the proxy ${proxy.host})`,
-    dispose() {
-      disposed.abort();
-      agent.destroy();
-    },
+    dispose,
   };
 }
 
-function connectWith(agent: Agent, isSecure: boolean, connect: () => Promise<Socket>): void {
+function connectWith(agent: Agent, isSecure: boolean, signal: AbortSignal, connect: () => Promise<Socket>): void {
   type Connect = (options: ConnectionOptions, done: (error: Error | null, socket?: Socket) => void) => void;
   (agent as unknown as { createConnection: Connect }).createConnection = (options, done) => {
-    connect().then((socket) => {
-      if (!isSecure) return done(null, socket);
-      try {
-        done(null, process.getBuiltinModule('node:tls').connect({ ...options, socket }));
-      } catch (error) {
-        socket.destroy();
-        done(error as Error); // a key or a certificate is broken
-      }
-    }, done);
+    connect()
+      .then((socket) => (isSecure ? shakeHands(socket, options, signal) : socket))
+      .then((socket) => done(null, socket), done);
   };
+}
+
+/** A request must not get the socket earlier: Node.js 26 takes a quick server's hello for stray data, and hangs up. */
+async function shakeHands(socket: Socket, options: ConnectionOptions, signal: AbortSignal): Promise<Socket> {
+  try {
+    const secured = process.getBuiltinModule('node:tls').connect({ ...options, socket }); // a broken key throws
+    await once(
+      secured.on('error', () => undefined),
+      'secureConnect',
+      { signal },
+    );
+    return secured;
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
 }
