@@ -63,12 +63,15 @@ export function encodeSubject(fields: readonly SubjectField[]): Name {
 export function formatSubject(name: Name, separator = ', '): string {
   const shortNames = Object.fromEntries(attributeTypes.map(({ oid, short }) => [oid, short]));
   const formatGroup = (group: Record<string, string[]>) =>
-    Object.entries(group).flatMap(([type, values]) => values.map((value) => `${type}=${quote(value)}`));
+    Object.entries(group).flatMap(([type, values]) => values.map((value) => `${type}=${quote(unescaped(value))}`));
   return new Name(name.toArrayBuffer(), shortNames)
     .toJSON()
     .map((group) => formatGroup(group).join(' + '))
     .join(separator);
 }
+
+/** The library escapes a backslash, and a leading # or quote. */
+const unescaped = (value: string): string => value.replace(/\\(.)/gs, '$1');
 
 function quote(value: string): string {
   const escaped = value
