@@ -75,4 +75,4 @@ export function describeWrongName(hostname: string, certificate: PeerCertificate
 
 /** True if the server has closed a kept connection just before a call. Kubernetes: net/http, shouldRetryRequest. */
 export const hasMetClosedConnection = ({ reusedSocket }: { readonly reusedSocket: boolean }, error: Error): boolean =>
-  reusedSocket && /ECONNRESET|EPIPE|hang up/.test(`${codeOf(error)} ${error.message}`);
+  reusedSocket && /ECONNRESET|EPIPE|hang up|stream closed/.test(`${codeOf(error)} ${error.message}`);
