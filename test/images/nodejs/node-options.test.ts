@@ -39,7 +39,9 @@ describe('the options of node', () => {
     // The table was recorded on Linux x64, like the images.
     const isRecorded = process.platform === 'linux' && process.arch === 'x64';
     expect(
-      (isRecorded ? names : [...process.allowedNodeEnvironmentFlags]).filter((name) => 'errors' in check([name])),
+      (isRecorded ? names : [...process.allowedNodeEnvironmentFlags]).filter(
+        (name) => 'errors' in check([name], { NODE_VERSION: process.versions.node }),
+      ),
     ).toEqual([]);
   });
 
