@@ -120,9 +120,12 @@ export function toByteStream(socket: net.Socket): ByteStream {
     write: (data) => writeAndDrain(socket, data),
     async *chunks() {
       try {
-        yield* socket as AsyncIterable<Uint8Array>;
+        // The other side may still wait for the answer after it has ended its own.
+        yield* socket.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>;
       } catch {
         // A broken connection is treated like a closed one.
+      } finally {
+        if (!socket.readableEnded) socket.destroy();
       }
     },
     // Not while TLS hands over what has arrived: it would drop the rest of it.
