@@ -28,7 +28,7 @@ export function Notice(props: NoticeProps): JSX.Element {
       {problem !== undefined && <p class="error">{problem}</p>}
       {obstacle && <Offer {...obstacle} type="setScene" />}
       {wait && <Offer {...wait} type="setScene" />}
-      {labWarning && <Offer {...labWarning} />}
+      {labWarning && ('type' in labWarning ? <Offer {...labWarning} /> : <p>{labWarning.text}</p>)}
       {cluster === 'stopped' ? (
         <Offer
           text={translate('The cluster is stopped. Start it to check your steps.')}

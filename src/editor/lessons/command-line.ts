@@ -4,6 +4,24 @@ import { readTypedLine, type TypedCommand } from '../../formats/index.ts';
 /** A prompt, such as that of `exec -it web -- sh`. A program with arguments, such as `ls /data`, usually ends by itself. */
 const prompt = /^(?:\S*|\S*sh(?: -[il]+| --login)+)$/;
 
+/** Such as `-it`. */
+const stdinFlag = /^(?:-t?it?|--stdin|--interactive)(?:=|$)/;
+/** Editors, pagers and remote shells. */
+const keyboardPrograms: readonly string[] = [
+  'vi',
+  'vim',
+  'nano',
+  'less',
+  'more',
+  'man',
+  'top',
+  'ssh',
+  'psql',
+  'redis-cli',
+];
+/** They open a prompt if they get no arguments. */
+const interpreters: readonly string[] = ['sh', 'bash', 'node', 'python', 'python3'];
+
 /** True if the line's exit code may be that of a kubectl command, such as `kubectl get`. */
 export function endsWithCommand(line: string, command: string): boolean {
   return lastCommandsOf(line).some(({ words }) => words.includes(command.split(' ')[1] ?? command));
@@ -18,8 +36,18 @@ export function isEndless(line: string): boolean {
 export function isInteractive(line: string): boolean {
   const commands = readTypedLine(line);
   const takesKeys = ({ words }: TypedCommand): boolean =>
-    hasFlagAfter(ownWords(words), ['exec', 'run', 'attach', 'debug'], /^(?:-t?it?|--stdin|--interactive)(?:=|$)/);
+    hasFlagAfter(ownWords(words), ['exec', 'run', 'attach', 'debug'], stdinFlag);
   return ['kubectl', 'docker'].includes(commands[0]?.words[0] ?? '') && commands.some(takesKeys);
+}
+
+/** True if a line starts a program in which the learner goes on typing, such as an editor or a container's shell. */
+export function readsKeys(line: string): boolean {
+  const takesKeys = ({ words }: TypedCommand): boolean =>
+    keyboardPrograms.includes(words[0] ?? '') ||
+    (words.length === 1 && interpreters.includes(words[0] ?? '')) ||
+    hasSubcommand(words, ['edit', 'ssh']) ||
+    hasFlagAfter(ownWords(words), ['exec', 'run', 'attach', 'debug', 'start'], stdinFlag);
+  return readTypedLine(line).some(takesKeys);
 }
 
 function runsUntilStopped({ words, redirections }: TypedCommand): boolean {

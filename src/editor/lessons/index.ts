@@ -102,6 +102,7 @@ export {
 } from './progress/step-goals.ts';
 export { isAboutGraph, layoutOf, type StepLayout, viewAt } from './step-layout.ts';
 export { areQuestionsWaiting } from './question-timing.ts';
+export { findTerminalHold, holdAfterMs } from './held-terminal.ts';
 export { examplesOf } from './examples.ts';
 export { commandsAfterRestart } from './session/restart-commands.ts';
 export { commandsBeforeResult } from './quoted-commands.ts';

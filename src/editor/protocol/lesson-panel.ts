@@ -241,8 +241,9 @@ export interface LessonView {
   readonly wayOut?: 'replay' | 'startOver';
   readonly replay?: ReplayView | undefined;
   readonly damage?: readonly DamageView[];
-  /** Another lab is in the way. The button sends `type`. */
+  /** Another lab is in the way, or a command that holds the terminal. The button sends `type`. */
   readonly labWarning?:
+    | { readonly text: string }
     | { readonly text: string; readonly button: string; readonly type: 'stopOtherLab' | 'openTerminal' }
     | undefined;
 }

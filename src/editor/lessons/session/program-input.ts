@@ -1,6 +1,6 @@
 import { readTypedLine } from '../../../formats/index.ts';
 import { isInteractive } from '../command-line.ts';
-import type { Lesson, LessonCommand } from '../lesson.ts';
+import type { Lesson, LessonCommand, LessonStep } from '../lesson.ts';
 
 const nodeLogin = /^(?:drydock )?ssh (\S+)$/;
 const labTool = /^(?:kubectl|docker|docker-compose|helm|etcdctl|drydock|git)(?: |$)/;
@@ -32,6 +32,10 @@ export function keepsRunningIn({ steps }: Pick<Lesson, 'steps'>, running: string
     .flatMap(({ commands }) => commands)
     .some(({ run, keepsRunning }) => normalize(run) === line && (keepsRunning || isInteractive(running)));
 }
+
+/** True if a line is one of a step's commands, word for word. */
+export const isCommandOf = ({ commands }: LessonStep, line: string): boolean =>
+  commands.some(({ run }) => normalize(run) === normalize(line));
 
 function linesBefore(steps: Lesson['steps'], command: LessonCommand): readonly string[] {
   const all = steps.flatMap(({ commands }) => commands);

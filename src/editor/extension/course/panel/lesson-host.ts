@@ -323,7 +323,7 @@ export class LessonHost {
       isInLessonLab: isLessonLab(labId),
       canReplay: library.canReplay(lesson),
       replay: replayView,
-      labWarning: live?.warnings.view,
+      labWarning: live?.warnings.view ?? live?.heldTerminal.warningFor(state),
       missingPackages: this.opening.missingPackages,
     });
     const { exam } = practiceStore.get();

@@ -12,6 +12,7 @@ import { readLessonStartMs } from '../workplace/lesson-graph.ts';
 import { withOwnPages } from '../workplace/lesson-ports.ts';
 import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { markSetUp } from '../workplace/set-up-marker.ts';
+import { HeldTerminal } from './held-terminal.ts';
 import { LabWarnings } from './lab-warnings.ts';
 import { UnappliedFiles } from './unapplied-files.ts';
 import { FileGuard } from '../scene/file-guard.ts';
@@ -22,6 +23,7 @@ export class LiveLesson implements LiveSession {
   readonly scene: ReturnType<LessonLibrary['sceneOf']>;
   readonly session: LessonSession;
   readonly warnings: LabWarnings;
+  readonly heldTerminal: HeldTerminal;
   readonly unappliedFiles: UnappliedFiles;
   readonly files: FileGuard;
   private readonly disposables = new DisposableStore();
@@ -36,6 +38,14 @@ export class LiveLesson implements LiveSession {
     const reach = createLessonReach(lab, folder);
     this.scene = library.sceneOf(lesson, lab, labId !== undefined);
     this.warnings = disposables.add(new LabWarnings(tools, () => this.changed.fire()));
+    this.heldTerminal = disposables.add(
+      new HeldTerminal({
+        lessonId: lesson.id,
+        terminal: tools.terminal,
+        clock: lab.clock,
+        onChange: () => this.changed.fire(),
+      }),
+    );
     this.session = disposables.add(
       startLessonSession({
         lesson,

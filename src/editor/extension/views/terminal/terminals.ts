@@ -43,6 +43,8 @@ export class Terminals implements Disposable {
   private readonly toolsInOtherLab = this.disposables.add(new Emitter<void>());
   /** Fires when kubectl, docker or helm starts in a Drydock shell of another lab than the window shows. */
   readonly onToolInOtherLab: Listen<void> = this.toolsInOtherLab.event;
+  /** Fires when another terminal has come to the front. */
+  readonly onDidChangeFront: Listen<unknown> = (listener) => vscode.window.onDidChangeActiveTerminal(listener);
   private readonly cluster: WindowLabs;
   private readonly lab: LabTerminals;
   private readonly system: UserTerminal;
@@ -193,10 +195,9 @@ export class Terminals implements Disposable {
    */
   leaveClosedLesson(isClosed: () => boolean, undocked: Promise<void>): void {
     for (const tab of this.tabs) {
-      const { place, queue, terminal } = tab;
+      const { place, queue } = tab;
       if (place.lesson === undefined) continue;
-      const reportsCommands = tab.kind === 'lab' || terminal.shellIntegration !== undefined;
-      const isIdle = (): boolean => reportsCommands && tab.lastCommand() === undefined && !queue.mayHaveJobs;
+      const isIdle = (): boolean => reportsCommands(tab) && tab.lastCommand() === undefined && !queue.mayHaveJobs;
       if (isIdle() && tab !== this.companion) void undocked.then(() => isClosed() && isIdle() && this.close(tab));
       else queue.whenIdle(() => isClosed() && tab.moveTo?.({ ...workspacePlace, closedLesson: place.lesson }));
     }
@@ -223,8 +224,13 @@ export class Terminals implements Disposable {
 
   /** The working folder of a lesson's terminal, or of one outside of lessons. The active terminal comes first. */
   workingFolderIn(lessonId: string | undefined): string | undefined {
-    const tabs = this.tabs.filter(({ place }) => place.lesson?.id === lessonId);
-    return (tabs.find(({ terminal }) => terminal === vscode.window.activeTerminal) ?? tabs[0])?.workingFolder?.();
+    return this.frontTabIn(lessonId)?.workingFolder?.();
+  }
+
+  /** The command that runs in a lesson's terminal. The active terminal comes first. */
+  frontCommandIn(lessonId: string): string | undefined {
+    const tab = this.frontTabIn(lessonId);
+    return tab !== undefined && reportsCommands(tab) ? tab.queue.running : undefined;
   }
 
   /** True if there is a terminal that `follow` would move. */
@@ -259,6 +265,11 @@ export class Terminals implements Disposable {
   private usesShownLab(terminal: vscode.Terminal): boolean {
     const { exerciseId, folderOf } = this.cluster;
     return 'pty' in terminal.creationOptions || (labFolderOf(terminal) ?? folderOf(undefined)) === folderOf(exerciseId);
+  }
+
+  private frontTabIn(lessonId: string | undefined): TerminalTab | undefined {
+    const tabs = this.tabs.filter(({ place }) => place.lesson?.id === lessonId);
+    return tabs.find(({ terminal }) => terminal === vscode.window.activeTerminal) ?? tabs[0];
   }
 
   private get follower(): TerminalTab | undefined {
@@ -360,6 +371,10 @@ export class Terminals implements Disposable {
     if (this.companion?.terminal === terminal) this.companion = undefined;
   }
 }
+
+/** A system shell tells the end of a command only with VS Code's shell integration. */
+const reportsCommands = ({ kind, terminal }: TerminalTab): boolean =>
+  kind === 'lab' || terminal.shellIntegration !== undefined;
 
 /** The lab that a Drydock system shell was opened for. */
 const labFolderOf = ({ creationOptions }: vscode.Terminal): string | undefined =>
