@@ -118,6 +118,35 @@ docker: [why-containers, docker-build, docker-build-python, docker-push, many-co
 ways:
   - { docker-build: Node.js, docker-build-python: Python }
   - { web-service: Node.js, web-service-python: Python }
+# The earlier lessons whose ideas a lesson uses without explaining them. Its first step names those that are not done.
+# A core lesson builds only on core lessons.
+buildsOn:
+  docker-push: [docker-build]
+  heal-and-scale: [first-app]
+  quiet-shop: [expose]
+  dockerfile: [docker-build]
+  one-in-four: [labels]
+  project-1: [manifest]
+  wrong-address: [namespaces]
+  project-2: [configuration]
+  service-types: [expose]
+  half-a-release: [rollout, probes]
+  restless: [requests]
+  project-3: [ingress]
+  statefulset: [volumes]
+  project-4: [volumes]
+  project-5: [rollout, probes]
+  project-6: [network-policy]
+  autoscaling: [requests]
+  project-7: [autoscaling]
+  no-room: [scheduler]
+  project-8: [node-down]
+  locked-out: [rbac]
+  etcd-backup: [etcd-keys]
+  quorum: [raft]
+  frozen-cluster: [behind-the-scenes]
+  release-strategies: [rollout]
+  gateway-api: [ingress]
 # The question that a recap repeats, as earlier-lesson/question. Learners have stored answers to it, so never change one.
 # If a core lesson recalls one outside the core that the learner has not done, it asks the question that this one recalls.
 # real-clusters has none, because its stored answers are about a lesson that now comes later.

@@ -21,7 +21,7 @@ import {
 } from './footer.tsx';
 import { Header } from './header.tsx';
 import { Advice, Damage } from './help.tsx';
-import { Notice, type Surroundings } from './notice.tsx';
+import { MissedLessons, Notice, type Surroundings } from './notice.tsx';
 import { Outcome } from './outcome.tsx';
 import { usePinning } from './pinning.ts';
 import { type Post, PostButton, PostContext } from './post.tsx';
@@ -140,6 +140,7 @@ function StepPage({ lesson, state, send }: PageProps & { readonly lesson: Lesson
                 {translate('New since you finished: {0}', newStep.title)}
               </PostButton>
             )}
+            <MissedLessons {...lesson} />
             {obstacle !== undefined && notice}
             <VariantChoice lesson={lesson} />
             {showsStep && <ReplayNote lesson={lesson} />}

@@ -46,6 +46,19 @@ export function Notice(props: NoticeProps): JSX.Element {
   );
 }
 
+/** Leads to the unfinished lessons that this one builds on. The learner may go on without them. */
+export const MissedLessons = ({ missedLessons = [] }: Pick<LessonView, 'missedLessons'>): JSX.Element | null =>
+  missedLessons.length === 0 ? null : (
+    <p class="missed-lessons">
+      {translate('This lesson builds on what you have not finished yet:')}
+      {missedLessons.map(({ id, title }) => (
+        <PostButton key={id} look="link" message={{ type: 'openLesson', lessonId: id }}>
+          {title}
+        </PostButton>
+      ))}
+    </p>
+  );
+
 interface OfferProps {
   readonly text: string;
   readonly button?: string | undefined;

@@ -222,7 +222,9 @@ footer .primary { margin-left: auto; }
 .number { display: inline-grid; place-items: center; width: 18px; height: 18px; margin: 0 1px; border-radius: 50%; color: var(--vscode-editor-background); background: var(--vscode-foreground); font-size: 11px; font-weight: 700; line-height: 1; vertical-align: 1px; }
 header .code { color: var(--vscode-foreground); font-family: var(--vscode-editor-font-family); user-select: all; }
 .facts .clock { color: var(--vscode-foreground); font-weight: 600; }
-.own-lab { margin: 2px 0 4px; padding-left: 6px; border-left: 3px solid var(--vscode-focusBorder); font-size: 12px; }
+.missed-lessons { display: flex; flex-wrap: wrap; gap: 0 8px; }
+.missed-lessons .link { font-size: inherit; text-align: left; }
+.own-lab, .missed-lessons { margin: 2px 0 4px; padding-left: 6px; border-left: 3px solid var(--vscode-focusBorder); font-size: 12px; }
 .exam-tasks { display: flex; gap: 1px; margin: 0 0 2px; padding: 0; list-style: none; }
 .exam-tasks li { flex: 0 1 40px; min-width: 0; }
 .exam-tasks .solved { position: absolute; top: -6px; right: -1px; background: var(--vscode-editor-background); font-size: 11px; line-height: 1; }

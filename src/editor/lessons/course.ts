@@ -12,6 +12,8 @@ export interface Course {
   readonly docker: readonly string[];
   /** For each lesson that can be taken in several variants: those variants. Path and chapters list only one of them. */
   readonly variants: readonly (readonly Variant[])[];
+  /** The earlier lessons whose ideas a lesson uses without explaining them. All are usual variants. */
+  readonly buildsOn: ReadonlyMap<string, readonly string[]>;
   /** The question that each lesson's recap repeats, as `lesson/question`. Both lessons are usual variants. */
   readonly recalls: ReadonlyMap<string, string>;
   /** Lessons that do not exist yet, by id. */
@@ -48,7 +50,7 @@ export interface ComingLesson {
 /** Reads course.yaml in one language. Throws LessonError, which says where the mistake is. */
 export function parseCourse(source: string, language: 'en' | 'ko'): Course {
   const course = parsePlaces(source, 'course.yaml');
-  course.onlyHas(['chapters', 'path', 'core', 'docker', 'ways', 'recalls', 'coming']);
+  course.onlyHas(['chapters', 'path', 'core', 'docker', 'ways', 'buildsOn', 'recalls', 'coming']);
   const textAt = (place: Place) => {
     place.onlyHas(['en', 'ko']);
     return place.at(language).text();
@@ -67,6 +69,7 @@ export function parseCourse(source: string, language: 'en' | 'ko'): Course {
     };
   };
   const coming = course.at('coming');
+  const buildsOn = course.at('buildsOn');
   const recalls = course.at('recalls');
   return {
     chapters: groupsAt(course.at('chapters')),
@@ -74,6 +77,7 @@ export function parseCourse(source: string, language: 'en' | 'ko'): Course {
     core: course.at('core').texts(),
     docker: course.at('docker').texts(),
     variants: course.at('ways').map((variants) => variants.keys().map((id) => ({ id, name: variants.at(id).text() }))),
+    buildsOn: new Map(buildsOn.keys().map((id) => [id, buildsOn.at(id).texts()])),
     recalls: new Map(recalls.keys().map((id) => [id, recalls.at(id).text()])),
     coming: new Map(coming.keys().map((id) => [id, comingAt(coming.at(id))])),
   };

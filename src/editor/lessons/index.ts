@@ -84,7 +84,7 @@ export { isFinished, isLookingBack, newStepsOf } from './progress/new-steps.ts';
 export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './progress/optional-steps.ts';
 export { isRecalled, withRecall } from './progress/recap.ts';
 export { fillIn, fillInKnown, placeholder } from './fill-in.ts';
-export { areTasksDone, isCoreLesson, isRecapOpen, lessonToContinue, withFinishTime } from './progress/next-lesson.ts';
+export { areTasksDone, findMissedLessons, isCoreLesson, isRecapOpen, lessonToContinue, withFinishTime } from './progress/next-lesson.ts';
 export { type LessonSession, startLessonSession } from './session/lesson-session.ts';
 export type { LessonScene, LessonSessionOptions } from './session/session-options.ts';
 export { type LessonState, stateWithoutCluster } from './session/session-state.ts';

@@ -241,6 +241,8 @@ export interface LessonView {
   readonly wayOut?: 'replay' | 'startOver';
   readonly replay?: ReplayView | undefined;
   readonly damage?: readonly DamageView[];
+  /** The unfinished lessons that this one builds on. */
+  readonly missedLessons?: readonly LessonLink[];
   /** Another lab is in the way, or a command that holds the terminal. The button sends `type`. */
   readonly labWarning?:
     | { readonly text: string }

@@ -23,6 +23,20 @@ export function isRecapOpen(lesson: Lesson, progress: LessonProgress): boolean {
 export const areTasksDone = (lesson: Lesson, progress: LessonProgress): boolean =>
   isFinished(lesson, progress) || isRecapOpen(lesson, progress);
 
+/** The lessons that this one builds on, and that the learner has neither done nor skipped in any variant. */
+export function findMissedLessons(
+  lessonId: string,
+  { buildsOn, variants }: Course,
+  lessons: readonly Lesson[],
+  progressOf: (lessonId: string) => LessonProgress,
+): readonly Lesson[] {
+  const isCovered = (lesson: Lesson) => progressOf(lesson.id).isSkipped || areTasksDone(lesson, progressOf(lesson.id));
+  return (buildsOn.get(usualVariantOf(variants, lessonId)) ?? []).flatMap((neededId) => {
+    const all = lessons.filter(({ id }) => usualVariantOf(variants, id) === neededId);
+    return all.some(isCovered) ? [] : all.slice(0, 1);
+  });
+}
+
 /** Notes the time if the change from `before` finishes the lesson. A lesson that stays finished keeps its time. */
 export function withFinishTime(
   lesson: Lesson,

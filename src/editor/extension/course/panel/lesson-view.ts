@@ -2,6 +2,7 @@ import { say } from '../../../../base/index.ts';
 import {
   commandsAfterRestart,
   areQuestionsWaiting,
+  areTasksDone,
   drawPicture,
   examplesOf,
   type LessonPicture,
@@ -15,6 +16,7 @@ import {
   isRecalled,
   type Term,
   fileButtonsOf,
+  findMissedLessons,
   termsIn,
   choiceOf,
   commandsBeforeResult,
@@ -39,6 +41,7 @@ import {
 } from '../../../lessons/index.ts';
 import type {
   LessonCheckView,
+  LessonLink,
   LessonQuestionView,
   LessonStepView,
   LessonView,
@@ -115,6 +118,7 @@ export function toLessonView(state: LessonState, options: LessonViewOptions): Le
       body,
       figures: figures.map(toPictureView),
     })),
+    missedLessons: missedLessonsOf(state, options),
     isCleanedUp: progress.isCleanedUp,
     ...(lesson.emptyMachines && { hasOwnLab: true }),
     newStep: isAtEnd ? newStepsOf(lesson, progress).map(({ id, title }) => ({ id, title }))[0] : undefined,
@@ -148,6 +152,16 @@ export function findLessonsAfter(
   // One who knows Docker is not led back to its lessons, unless they are taking one after all.
   const offered = ahead.filter(({ id }) => progress.isSkipped || !progressOf?.(id).isSkipped);
   return { next: offered[0], nextCore: course && offered.find(({ id }) => isCoreLesson(course, id)) };
+}
+
+/** Only the first step names them. A lesson of one step does so until it is solved. */
+function missedLessonsOf(
+  { lesson, step, progress }: LessonState,
+  { course, lessons, progressOf }: LessonViewOptions,
+): readonly LessonLink[] {
+  const isAtStart = step.id === lesson.steps[0]?.id && !areTasksDone(lesson, progress);
+  if (!isAtStart || course === undefined || progressOf === undefined) return [];
+  return findMissedLessons(lesson.id, course, lessons, progressOf).map(({ id, title }) => ({ id, title }));
 }
 
 function waitOf({ scene, step, progress, wait }: LessonState): LessonView['wait'] {
