@@ -93,11 +93,14 @@ it.each([
 
 it.each([
   ['pods/a, equals: { spec.requests.cpu: 1000m }', true],
-  ['pods/a, equals: { spec.requests.cpu: 100m }', 'In the object a, the request for cpu is 1. It should be 100m.'],
-  ['pods/a, equals: { data.version: "1.0" }', 'In the object a, the key “version” is 1. It should be 1.0.'],
+  [
+    'pods/a, equals: { spec.requests.cpu: 100m }',
+    'In the object a, the request for cpu is set to 1, but the goal is 100m.',
+  ],
+  ['pods/a, equals: { data.version: "1.0" }', 'In the object a, the key “version” is set to 1, but the goal is 1.0.'],
   [
     'pods/a, equals: { status.availableReplicas: 2 }',
-    'In the object a, the number of available pods is 0. It should be 2.',
+    'In the object a, the number of available pods is 0, and not yet 2.',
   ],
   ['pods/a, equals: { status.differences.0.path: x }', 'The object a has not reached this state yet.'],
   ['pods -l app=report', 'There are no pods with the label app=report yet.'],

@@ -272,16 +272,19 @@ it.each([
 });
 
 it.each([
-  ["object.spec.size == 2 && object.spec.type == 'B'", 'spec.type is A. It should be B.'],
-  ["object.spec.ports.exists(p, p.name == 'b' && p.port == 81)", 'port is 443. It should be 81.'],
-  ['object.spec.ports.all(p, p.port <= 100)', 'port is 443. It should be at most 100.'],
-  ['object.spec.ports[0].probe.port == 80', 'ports.probe.port is missing. It should be 80.'],
-  ["object.spec.ports.exists(p, p.tls.name == 'db')", 'tls.name is api. It should be db.'],
+  ["object.spec.size == 2 && object.spec.type == 'B'", 'The field “spec.type” is set to A, but the goal is B.'],
+  ["object.spec.ports.exists(p, p.name == 'b' && p.port == 81)", 'The field “port” is set to 443, but the goal is 81.'],
+  ['object.spec.ports.all(p, p.port <= 100)', 'The field “port” is set to 443, but the goal is at most 100.'],
+  ['object.spec.ports[0].probe.port == 80', 'The field “ports.probe.port” is not set yet. The goal is 80.'],
+  ["object.spec.ports.exists(p, p.tls.name == 'db')", 'The field “tls.name” is set to api, but the goal is db.'],
   ['object.spec.rules.exists(r, r.a == 1)', 'The field spec.rules is missing.'],
-  ["object.spec.?type.orValue('') in ['B', 'C']", 'spec.type is A. It should be one of [B, C].'],
-  ["quantity(object.spec.disk).compareTo(quantity('2Gi')) == 0", 'spec.disk is 1Gi. It should be 2Gi.'],
-  ["object.spec.size == '2'", 'spec.size is 2. It should be "2".'],
-  ["'c' in object.spec.ports[0]", 'spec.ports should contain c.'],
+  ["object.spec.?type.orValue('') in ['B', 'C']", 'The field “spec.type” is set to A, but the goal is one of [B, C].'],
+  [
+    "quantity(object.spec.disk).compareTo(quantity('2Gi')) == 0",
+    'The field “spec.disk” is set to 1Gi, but the goal is 2Gi.',
+  ],
+  ["object.spec.size == '2'", 'The field “spec.size” is set to 2, but the goal is "2".'],
+  ["'c' in object.spec.ports[0]", 'The field “spec.ports” does not contain c yet.'],
   ['object.status.ready == 1', undefined],
 ])('tells a near miss of %s what differs, but not in a repair', async (expression, said) => {
   await loadCel();

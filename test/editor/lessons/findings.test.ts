@@ -21,6 +21,18 @@ const objects: Readonly<Record<string, readonly object[]>> = {
     podOf('web', { image: 'docker.io/me/web:latest' }),
     podOf('pay', { envFrom: [{ secretRef: { name: 'pay' } }] }),
   ],
+  nodes: [
+    { kind: 'Node', metadata: { name: 'a' }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } },
+    { kind: 'Node', metadata: { name: 'b' }, spec: { unschedulable: true } },
+  ],
+  applications: [
+    {
+      kind: 'Application',
+      metadata: { name: 'board' },
+      spec: { syncPolicy: { automated: { enabled: false, prune: true } } },
+      status: { sync: { status: 'OutOfSync' } },
+    },
+  ],
   secrets: [{ kind: 'Secret', metadata: { name: 'pay' }, data: { TOKEN: btoa('new'), OLD: btoa('old') } }],
   services: targetPorts.map(([name]) => ({ metadata: { name }, spec: { ports: [{ port: 80, protocol: 'TCP' }] } })),
   endpointslices: targetPorts.map(([name, port]) => ({
@@ -56,7 +68,7 @@ it('accepts each spelling of an image, and says how to replace a pod with anothe
     findingOf('do', `object: pods/web, equals: { spec.containers.0.image: "${image}" }`);
   expect(await findingFor('me/web')).toBe('passed');
   expect(await findingFor('me/web:2')).toBe(
-    'In the pod web, the image is docker.io/me/web:latest. It should be me/web:2. Before you create it again: kubectl delete pod web -n default',
+    'In the pod web, the image is set to docker.io/me/web:latest, but the goal is me/web:2. Before you create it again: kubectl delete pod web -n default',
   );
 });
 
@@ -81,6 +93,38 @@ it.each([
   ['do', 'object: pods/web, after: first', 'This goal is checked after goal 1.'],
 ])('in a %s step, { %s } says: %s', async (type, check, finding) => {
   expect(await findingOf(type, check)).toBe(finding);
+});
+
+const board = 'applications.argoproj.io/board';
+
+it.each([
+  [
+    `object: ${board}, equals: { spec.syncPolicy.automated.enabled: true }`,
+    'In the Application board, automatic sync is still turned off.',
+  ],
+  [
+    `object: ${board}, equals: { spec.syncPolicy.automated.selfHeal: true }`,
+    'In the Application board, the field “selfHeal” is still turned off.',
+  ],
+  [
+    `object: ${board}, equals: { spec.syncPolicy.automated.prune: false }`,
+    'In the Application board, the field “prune” is still turned on.',
+  ],
+  [
+    `object: ${board}, equals: { status.sync.status: Synced }`,
+    'In the Application board, the state is OutOfSync, and not yet Synced.',
+  ],
+  [
+    `cel: object.spec.syncPolicy.automated.enabled, of: ${board}`,
+    'The field “syncPolicy.automated.enabled” is still turned off.',
+  ],
+  ['object: nodes/a, equals: { spec.unschedulable: true }', 'The node a still takes new pods.'],
+  ['object: nodes/b, equals: { spec.unschedulable: false }', 'The node b is still cordoned.'],
+  ['condition: Ready, of: nodes/a, status: Unknown', 'The node a does not count as unreachable yet.'],
+  ['condition: Ready, of: nodes/a, status: "False"', 'The node a still reports “Ready”.'],
+  ['condition: DiskPressure, of: nodes/a', 'The node a does not report “DiskPressure” yet.'],
+])('{ %s } says what is so, and not true or false', async (check, finding) => {
+  expect(await findingOf('do', check)).toBe(finding);
 });
 
 it.each([

@@ -43,7 +43,7 @@ function labWithPodsOf(...owners: readonly string[]): Objects {
 
 it.each([
   [['front', 'front', 'web', 'web'], true],
-  [['front', 'web'], 'The number of ready pods is 1. It should be 2.'],
+  [['front', 'web'], 'The number of ready pods is 1, but the goal is 2.'],
   [['front', 'front'], 'There is no Deployment web in the namespace guestbook yet.'],
 ])('counts only the pods of web among those of %j', async (owners, verdict) => {
   const step = stepOf(await readLessonAt('project-1', 'en'), 'pods');
@@ -58,9 +58,9 @@ it('does not tick while a workload passes the right count on its way to another'
       deployments: [{ metadata: { name: 'web', uid: 'web' }, spec: { replicas } }],
     });
   expect([1, 2, 3].map(verdictWith)).toEqual([
-    'spec.replicas is 1. It should be 2.',
+    'In the object web, the number of replicas is set to 1, but the goal is 2.',
     true,
-    'spec.replicas is 3. It should be 2.',
+    'In the object web, the number of replicas is set to 3, but the goal is 2.',
   ]);
 });
 

@@ -259,10 +259,10 @@ describe('checks', () => {
     expect(saidOf(['status.hostIPs.0.ip'])).toBe('The pod a has not reached this state yet.');
     expect(saidOf(['spec.tolerations'])).toBe('The pod a does not have the field “tolerations” yet.');
     expect(saidOf([], new Map([['spec.template.spec.containers.0.image', 'nginx']]))).toBe(
-      'The pod a does not have the image yet. It should be nginx. Before you create it again: kubectl delete pod a -n default',
+      'The pod a does not have the image yet. The goal is nginx. Before you create it again: kubectl delete pod a -n default',
     );
     expect(saidOf([], new Map([['metadata.labels.app', 'web']]))).toBe(
-      'In the pod a, the label “app” is kubia. It should be web.',
+      'In the pod a, the label “app” is set to kubia, but the goal is web.',
     );
     expect(saidOf([], new Map([['data.conf', 'mode: ipvs\n']]))).toBe('The pod a does not have the new content yet.');
   });
@@ -328,7 +328,7 @@ describe('checks', () => {
       'namespaces/same-name/b',
       [],
       ['services/web/default', 'services/web/team-b'],
-      'The number of ready endpoints of the Service web is 0. It should be 1.',
+      'The number of ready pods behind the Service web is 0, but the goal is 1.',
     ],
     ['expose/create/service', [], ['services/kubia-htp/expose'], 'There is “kubia-htp”'],
     ['why-containers/two-systems/debian', [], ['dockercontainers/frist'], 'There is “frist”'],

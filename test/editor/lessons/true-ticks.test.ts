@@ -119,7 +119,7 @@ it('waits for the rollout in each step that reads a template and counts its pods
 
 it.each([
   [[], 'The node node-9 does not meet this goal yet.'],
-  [[{ key: 'teem', value: 'ml', effect: 'NoSchedule' }], 'key is teem. It should be team.'],
+  [[{ key: 'teem', value: 'ml', effect: 'NoSchedule' }], 'The field “key” is set to teem, but the goal is team.'],
   [[{ key: 'team', value: 'ml', effect: 'NoSchedule' }], undefined],
 ])('blames only a taint that the learner has set: %j', async (own, reason) => {
   const taints = [{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }, ...own];

@@ -1,8 +1,9 @@
+import type { Message } from '../../../base/index.ts';
 import { resourceAt } from './shared/check-fields.ts';
 import type { CheckKind } from './shared/check-kind.ts';
 import { missing, notThere, passed } from './shared/check-result.ts';
 import { nameReader, objectsOf, valueAt } from './shared/cluster-view.ts';
-import type { BaseCheck, LessonResource } from '../lesson-check.ts';
+import type { BaseCheck, CheckResult, LessonResource } from '../lesson-check.ts';
 import { describeObject } from './shared/object-words.ts';
 
 /** A condition in the object's status has this status. */
@@ -11,6 +12,16 @@ export interface ConditionCheck extends BaseCheck {
   readonly condition: string;
   readonly status: string;
 }
+
+/** What it means that an object lacks a well-known condition, by its type and the wanted status. */
+const awaitedStates: ReadonlyMap<string, (subject: Message) => CheckResult> = new Map([
+  ['Ready=True', (subject: Message) => missing('The {0} is not ready yet.', subject)],
+  ['Ready=Unknown', (subject: Message) => missing('The {0} does not count as unreachable yet.', subject)],
+  ['Available=True', (subject: Message) => missing('The {0} does not have enough available pods yet.', subject)],
+  ['Complete=True', (subject: Message) => missing('The {0} has not completed yet.', subject)],
+  ['Failed=True', (subject: Message) => missing('The {0} has not failed yet.', subject)],
+  ['PodScheduled=False', (subject: Message) => missing('The {0} is not waiting for a node.', subject)],
+]);
 
 export const conditionCheck: CheckKind<ConditionCheck> = {
   fields: ['of', 'status'],
@@ -30,18 +41,13 @@ export const conditionCheck: CheckKind<ConditionCheck> = {
       | readonly { readonly type: string; readonly status: string }[]
       | undefined;
     const status = conditions?.find(({ type }) => type === check.condition)?.status;
-    if (check.condition === 'Ready' && check.status === 'True' && status !== 'True')
-      return missing('The {0} is not ready yet.', describeObject(object));
-    if (status === undefined)
-      return missing('The {0} has no condition {1} yet.', describeObject(object), check.condition);
-    return status === check.status
-      ? passed
-      : missing(
-          'The condition {1} of the {0} is {2}. It should be {3}.',
-          describeObject(object),
-          check.condition,
-          status,
-          check.status,
-        );
+    if (status === check.status) return passed;
+    const subject = describeObject(object);
+    const known = awaitedStates.get(`${check.condition}=${check.status}`);
+    if (known !== undefined) return known(subject);
+    if (check.status === 'True') return missing('The {0} does not report “{1}” yet.', subject, check.condition);
+    return status === 'True'
+      ? missing('The {0} still reports “{1}”.', subject, check.condition)
+      : missing('The {0} has not reached this state yet.', subject);
   },
 };

@@ -80,7 +80,7 @@ function evaluateEndpoints(check: EndpointsCheck, view: ClusterView, { tellsAnsw
   if (service === undefined) return notThere(serviceNamed(name), namespace);
   if (!hasCount || port === undefined)
     return missing(
-      'The number of ready endpoints of the Service {0} is {1}. It should be {2}.',
+      'The number of ready pods behind the Service {0} is {1}, but the goal is {2}.',
       name,
       backends.length,
       ready,

@@ -76,7 +76,8 @@ function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: 
     if (isCount && String(value ?? 0) === String(wanted)) continue;
     if (value === undefined && !isCount && path.startsWith('status.')) return awaitedStatus(object, path);
     const found = value === undefined && !isCount ? undefined : String(value ?? 0);
-    return { passed: false, missing: describeDifference(object, path, found, String(wanted)) };
+    const goal = typeof wanted === 'boolean' ? wanted : String(wanted);
+    return { passed: false, missing: describeDifference(object, path, found, goal) };
   }
   for (const path of [...check.has, ...check.atMost.keys()])
     if (valueAt(object, path) === undefined)
@@ -87,7 +88,7 @@ function evaluateObject(check: ObjectCheck, view: ClusterView, { tellsAnswer }: 
     const value = String(valueAt(object, path));
     if (!isQuantity(value) || compareQuantities(parseQuantity(value), parseQuantity(String(limit))) > 0)
       return missing(
-        'In the {0}, {1} is {2}. It should be at most {3}.',
+        'In the {0}, {1} is set to {2}, but the goal is at most {3}.',
         describeObject(object),
         describeField(path),
         value,
@@ -125,7 +126,7 @@ function otherControlPlanes(object: KubernetesObject, path: string, wanted: stri
   if (path === 'status.hasQuorum')
     return wanted === 'true' ? missing('etcd has no quorum yet.') : missing('etcd still has a quorum.');
   const ready = Number(valueAt(object, 'status.readyReplicas') ?? 0);
-  return missing('The number of ready control planes is {0}. It should be {1}.', ready, wanted);
+  return missing('The number of ready control planes is {0}, but the goal is {1}.', ready, wanted);
 }
 
 function otherMember(member: KubernetesObject, path: string, wanted: string): CheckResult {

@@ -74,7 +74,8 @@ function evaluatePods(check: PodsCheck, view: ClusterView, { seen }: StepContext
   const ready = alive.filter(isPodReady).length;
   if (ready === Number(check.ready)) return check.node === undefined ? evaluateReplicas(check, view, ready) : passed;
   const waiting = alive.find((pod) => !isPodReady(pod));
-  if (waiting === undefined) return missing('The number of ready pods is {0}. It should be {1}.', ready, check.ready);
+  if (waiting === undefined)
+    return missing('The number of ready pods is {0}, but the goal is {1}.', ready, check.ready);
   const { name } = waiting.metadata;
   return missing(
     'The number of ready pods is {0}, not {1}. The pod {2} has the status {3}.',

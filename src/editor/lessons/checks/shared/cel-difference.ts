@@ -24,11 +24,17 @@ const limits = { parts: 300, cost: 10_000, quotedLength: 80, quotedItems: 8 } as
 
 /** By operator: says that a field has one value, and what it should have. */
 const comparisons: Readonly<Record<string, (...values: readonly string[]) => Message>> = {
-  '_==_': (...values) => message('{0} is {1}. It should be {2}.', ...values),
-  '_<=_': (...values) => message('{0} is {1}. It should be at most {2}.', ...values),
-  '_>=_': (...values) => message('{0} is {1}. It should be at least {2}.', ...values),
-  '@in': (...values) => message('{0} is {1}. It should be one of {2}.', ...values),
+  '_==_': (...values) => message('The field “{0}” is set to {1}, but the goal is {2}.', ...values),
+  '_<=_': (...values) => message('The field “{0}” is set to {1}, but the goal is at most {2}.', ...values),
+  '_>=_': (...values) => message('The field “{0}” is set to {1}, but the goal is at least {2}.', ...values),
+  '@in': (...values) => message('The field “{0}” is set to {1}, but the goal is one of {2}.', ...values),
 };
+
+/** Says that a switch is off, or on. */
+const switchStates = {
+  off: (...values: readonly string[]): Message => message('The field “{0}” is still turned off.', ...values),
+  on: (...values: readonly string[]): Message => message('The field “{0}” is still turned on.', ...values),
+} as const;
 
 /** Names the first field that keeps an expression from being true. In a list, it looks at the closest item. */
 export function describeDifference(checked: Checked, variables: Activation): Message | undefined {
@@ -55,7 +61,7 @@ function differences(node: Expression, scope: Scope): Differences {
   if (left === undefined || right === undefined) return [undefined];
   if (node.function === '@in' && left.kind === 'literal') {
     const [field, item] = [fieldName(right), quote(left.value)];
-    return [field && item ? message('{0} should contain {1}.', field, item) : undefined];
+    return [field && item ? message('The field “{0}” does not contain {1} yet.', field, item) : undefined];
   }
   const isCompareTo =
     left.kind === 'call' && left.function === 'compareTo' && right.kind === 'literal' && right.value === 0n;
@@ -86,7 +92,8 @@ function loopDifferences(
 }
 
 const countWrongValues = (found: Differences): number =>
-  found.filter((one) => Object.values(comparisons).some((say) => say().text === one?.text)).length;
+  found.filter((one) => Object.values({ ...comparisons, ...switchStates }).some((say) => say().text === one?.text))
+    .length;
 
 function closest(choices: readonly Differences[]): Differences {
   return choices.filter((one) => one.length > 0).toSorted((a, b) => a.length - b.length)[0] ?? [undefined];
@@ -97,7 +104,11 @@ function compare(operator: string, node: Expression, wanted: Value, scope: Scope
   if (field === undefined || goal === undefined) return undefined;
   const value = scope.evaluate(node, scope.variables);
   if (value instanceof CelError)
-    return operator === '_==_' ? message('{0} is missing. It should be {1}.', field, goal) : absence(node);
+    return operator === '_==_'
+      ? message('The field “{0}” is not set yet. The goal is {1}.', field, goal)
+      : absence(node);
+  if (operator === '_==_' && typeof value === 'boolean' && wanted === !value)
+    return switchStates[value ? 'on' : 'off'](field);
   const actual = quote(value);
   if (actual === goal) return comparisons[operator]?.(field, withType(value), withType(wanted));
   return actual === undefined ? undefined : comparisons[operator]?.(field, actual, goal);

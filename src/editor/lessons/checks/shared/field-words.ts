@@ -47,14 +47,28 @@ export function describeDifference(
   { kind, metadata: { name, namespace = 'default', ownerReferences } }: KubernetesObject,
   path: string,
   found: string | undefined,
-  wanted: string,
+  wanted: string | boolean,
 ): Message {
-  const subject = nameWithKind(kind ?? '', name);
-  const difference =
-    found === undefined
-      ? message('The {0} does not have {1} yet. It should be {2}.', subject, describeField(path), wanted)
-      : message('In the {0}, {1} is {2}. It should be {3}.', subject, describeField(path), found, wanted);
+  const difference = describeValue(nameWithKind(kind ?? '', name), path, found, wanted);
   const isOwnPodSpec = kind === 'Pod' && ownerReferences === undefined && path.startsWith('spec.');
   if (!isOwnPodSpec) return difference;
   return message('{0} Before you create it again: {1}', difference, `kubectl delete pod ${name} -n ${namespace}`);
+}
+
+/** A switch is on or off. The learner writes the spec, but can only wait for the status. */
+function describeValue(subject: Message, path: string, found: string | undefined, wanted: string | boolean): Message {
+  const field = describeField(path);
+  const isSwitch = typeof wanted === 'boolean' && (found ?? 'false') === String(!wanted);
+  if (isSwitch && path === 'spec.unschedulable')
+    return wanted ? message('The {0} still takes new pods.', subject) : message('The {0} is still cordoned.', subject);
+  if (isSwitch)
+    return wanted
+      ? message('In the {0}, {1} is still turned off.', subject, field)
+      : message('In the {0}, {1} is still turned on.', subject, field);
+
+  const goal = String(wanted);
+  if (found === undefined) return message('The {0} does not have {1} yet. The goal is {2}.', subject, field, goal);
+  return path.startsWith('status.')
+    ? message('In the {0}, {1} is {2}, and not yet {3}.', subject, field, found, goal)
+    : message('In the {0}, {1} is set to {2}, but the goal is {3}.', subject, field, found, goal);
 }

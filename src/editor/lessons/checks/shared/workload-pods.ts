@@ -1,6 +1,7 @@
 import { controllerOf, type OwnerReference, type Pod } from '../../../../kubernetes/api/index.ts';
 import { missing, passed } from './check-result.ts';
 import { type ClusterView, objectsOf, podKind, valueAt } from './cluster-view.ts';
+import { describeDifference } from './field-words.ts';
 import type { CheckResult, LessonKind, LessonResource } from '../../lesson-check.ts';
 import type { Place } from '../../place.ts';
 import { describeObject } from './object-words.ts';
@@ -25,7 +26,8 @@ export function evaluateReplicas(
 ): CheckResult {
   const [object] = workload ? objectsOf(view, workload, namespace) : [];
   const replicas = Number((object && valueAt(object, 'spec.replicas')) ?? count);
-  return replicas === count ? passed : missing('{0} is {1}. It should be {2}.', 'spec.replicas', replicas, count);
+  if (object === undefined || replicas === count) return passed;
+  return { passed: false, missing: describeDifference(object, 'spec.replicas', String(replicas), String(count)) };
 }
 
 /** The field `updated` of a check that names a workload. */
