@@ -70,6 +70,14 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await toast(t('If you teach in one language, delete {0}.', 'en.md')).waitFor();
     await focusFirstGroup(teacher);
     await replaceAll(teacher, readTemplate('en.md'));
+    await teacher.locator('.squiggly-warning').waitFor();
+    await command(teacher, 'saveLessons');
+    await toast(
+      t('This is still the text of the sample lesson. Translate your lesson here, or delete {0}.', 'en.md'),
+    ).waitFor();
+    await picture('site-teacher-left-behind');
+    await focusFirstGroup(teacher);
+    await replaceAll(teacher, readTemplate('en.md').replace('My lesson', 'Week 1'));
   });
   await step('the teacher saves it as one file, and puts that beside index.html', async () => {
     const file = await download(teacher, scratch, () => command(teacher, 'saveLessons'));

@@ -5,7 +5,7 @@
 import * as vscode from 'vscode';
 import { commandIds } from './command-ids.ts';
 import { ownLayoutKey } from './course/layout/layout-key.ts';
-import { setProgressContext, setTeacherContext } from './course/library/course-context.ts';
+import { ownLessonsPath, setProgressContext, setTeacherContext } from './course/library/course-context.ts';
 import type { LessonEntry } from './course/map/lesson-tree.ts';
 import type { DrydockApi, Main } from './main.ts';
 import { looksLikeManifest } from './editing/documents/looks-like-manifest.ts';
@@ -78,6 +78,7 @@ export function activate(context: vscode.ExtensionContext): DrydockApi {
     ['yaml', 'dockercompose', 'github-actions-workflow', 'helm'].includes(languageId) ||
     fileName.endsWith('_helpers.tpl');
   const startHelpFor = (document: vscode.TextDocument): void => {
+    if (document.uri.path.includes(`/${ownLessonsPath.join('/')}/`)) load(); // it checks a lesson at each save
     if (isYaml(document)) load().startLanguage();
     if (isYaml(document) || document.languageId === 'dockerfile') load().startImageNotes();
   };

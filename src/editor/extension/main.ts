@@ -6,6 +6,7 @@ import { createCommands } from './commands/commands.ts';
 import { createReportTool, followExam } from './commands/help-commands.ts';
 import type { LabSession } from './cluster/connection/session.ts';
 import { hasProgress, setProgressContext, setTeacherContext } from './course/library/course-context.ts';
+import { followOwnMistakes } from './course/library/own-mistakes.ts';
 import { globalStateOf } from './global-state.ts';
 import { applyPlanesSetting } from './cluster/lab/control-planes-setting.ts';
 import { offerUndoOfNodeRestores } from './cluster/lab/undo-restore.ts';
@@ -119,6 +120,7 @@ function startWatchers(parts: Parts): void {
       registered.lessonsChanged.fire(undefined);
     }),
   );
+  keep(followOwnMistakes(context.extensionPath, library.onDidChangeLessons, parts.log));
   keep(createGlossaryHover(library));
   keep(followExam(parts));
   keep(createWorkflowLenses());

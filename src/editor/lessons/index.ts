@@ -30,6 +30,7 @@ export { type LessonNeed, lessonNeeds, missingNeedsOf } from './needs.ts';
 export { fieldsAt } from './parse/lesson-fields.ts';
 export { parseGlossary, type Term, termsIn, withTerms } from './glossary.ts';
 export { readLesson, type LessonFolder } from './parse/read-lesson.ts';
+export { findLessonMistakes, type LessonMistake } from './lesson-mistakes.ts';
 export { readTeachersLesson } from './teachers-lesson.ts';
 export { parseLesson } from './parse/parse-lesson.ts';
 export { LessonError, parsePlaces, type Place } from './place.ts';
@@ -84,7 +85,14 @@ export { isFinished, isLookingBack, newStepsOf } from './progress/new-steps.ts';
 export { countedStepsOf, needsEarlierLab, prerequisitesOf } from './progress/optional-steps.ts';
 export { isRecalled, withRecall } from './progress/recap.ts';
 export { fillIn, fillInKnown, placeholder } from './fill-in.ts';
-export { areTasksDone, findMissedLessons, isCoreLesson, isRecapOpen, lessonToContinue, withFinishTime } from './progress/next-lesson.ts';
+export {
+  areTasksDone,
+  findMissedLessons,
+  isCoreLesson,
+  isRecapOpen,
+  lessonToContinue,
+  withFinishTime,
+} from './progress/next-lesson.ts';
 export { type LessonSession, startLessonSession } from './session/lesson-session.ts';
 export type { LessonScene, LessonSessionOptions } from './session/session-options.ts';
 export { type LessonState, stateWithoutCluster } from './session/session-state.ts';

@@ -122,7 +122,8 @@ export function lessonCommands({
       await lessonPanel.close();
       await lessonPanel.preview(teacherLessonId(id));
     },
-    'drydock.saveLessons': async () => (await import('../course/map/save-lessons.ts')).saveLessonsForSite(library),
+    'drydock.saveLessons': async () =>
+      (await import('../course/map/save-lessons.ts')).saveLessonsForSite(library, context.extensionPath),
     'drydock.resetLesson': async ([entry]) => {
       const lessonId =
         typeof entry === 'string'

@@ -43,7 +43,7 @@ export const envCheck: CheckKind<EnvCheck> = {
   parse(place) {
     const variable = place.at('env').text();
     const sameAs = place.has('sameAs') ? resourceAt(place.at('sameAs')) : undefined;
-    if (sameAs !== undefined && !/^(?:secrets|configmaps)\//.test(place.at('sameAs').text()))
+    if (sameAs !== undefined && !(['secrets', 'configmaps'].includes(sameAs.resource) && sameAs.name))
       place.at('sameAs').fail('sameAs has to be like "secrets/db" or "configmaps/app"');
     if (sameAs !== undefined && place.has('is')) place.fail('write either is or sameAs');
     return {

@@ -2,6 +2,7 @@ import { ownersCheck } from '../../../base/index.ts';
 import { type RequestTrace, resourceRefs } from '../../../kubernetes/api/index.ts';
 import type { Client } from '../../../kubernetes/client/index.ts';
 import { numberAt } from './shared/check-fields.ts';
+import { toPlural } from './shared/kind-names.ts';
 import type { CheckKind, StepContext } from './shared/check-kind.ts';
 import { missing, passed } from './shared/check-result.ts';
 import type { ClusterView } from './shared/cluster-view.ts';
@@ -55,7 +56,7 @@ export const requestCheck: CheckKind<RequestCheck> = {
     return {
       user: request.at('user').optionalText(),
       verb: request.at('verb').optionalText(),
-      resource: request.at('resource').optionalText(),
+      resource: request.has('resource') ? toPlural(request.at('resource').text()) : undefined,
       inNamespace: request.at('namespace').optionalText(),
       name: request.at('name').optionalText(),
       labelSelector: request.at('labelSelector').optionalText(),

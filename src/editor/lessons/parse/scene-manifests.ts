@@ -37,7 +37,7 @@ export function readSceneManifests(text: string, file: string): readonly SceneMa
 }
 
 /** The items of a List, or the document itself. An empty document has none. */
-function objectsIn(value: unknown, file: string): readonly KubernetesObject[] {
+export function objectsIn(value: unknown, file: string): readonly KubernetesObject[] {
   if (value === null) return [];
   const { kind, metadata, items } = isYamlMap(value) ? value : ({} as Readonly<Record<string, undefined>>);
   if (kind === 'List' && Array.isArray(items)) return items.flatMap((item) => objectsIn(item, file));

@@ -16,6 +16,9 @@ import { ownLessonsPath } from './course-context.ts';
 const quietMs = 150;
 const templateName = 'my-lesson';
 
+/** The folder of the small lesson that a new one is copied from. */
+export const templateFolderIn = (extensionPath: string): string => path.join(extensionPath, 'media', templateName);
+
 /** The folders that may have a folder for each lesson. */
 export function workspaceLessonFolders(): readonly string[] {
   const folders = vscode.workspace.isTrusted ? (vscode.workspace.workspaceFolders ?? []) : [];
@@ -67,7 +70,7 @@ export async function createWorkspaceLesson(
     },
   });
   if (id === undefined) return undefined;
-  const model = published.get(id) ?? path.join(extensionPath, 'media', templateName);
+  const model = published.get(id) ?? templateFolderIn(extensionPath);
   await cp(model, path.join(parent, id), { recursive: true });
   const structure = path.join(parent, id, 'lesson.yaml');
   if (!published.has(id)) await writeFile(structure, (await readFile(structure, 'utf8')).replaceAll(templateName, id));

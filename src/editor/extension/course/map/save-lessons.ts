@@ -9,31 +9,30 @@ import {
   formatLessonsFile,
   isHiddenName,
   isPortablePath,
-  type LessonFolder,
   lessonsFileBytesMax,
   lessonsFileName,
   parseLessonsFile,
-  readTeachersLesson,
 } from '../../../lessons/index.ts';
 import { runtime } from '../../runtime/runtime.ts';
 import { agrees, ask } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
 import { showInformation } from '../../ui/notifications.ts';
-import { sayReadError } from '../../ui/user-text.ts';
 import { saveAs } from '../../ui/save-as.ts';
 import type { LessonLibrary } from '../library/lesson-library.ts';
+import { findOwnMistakes, type OwnMistake, sayMistakeWithPlace } from '../library/own-mistakes.ts';
 
 /** The files of each lesson, by its name. */
 type LessonFiles = ReadonlyMap<string, readonly ExportedFile[]>;
 
 /** Saves the teacher's lessons as the one file that a site gives to its visitors. Throws if one has a mistake. */
-export async function saveLessonsForSite(library: LessonLibrary): Promise<void> {
+export async function saveLessonsForSite(library: LessonLibrary, extensionPath: string): Promise<void> {
   if (!(await vscode.workspace.saveAll())) return;
   library.forget();
   const { own, problems } = await library.teachersLessons();
   for (const [name, problem] of problems)
     throw new Error(t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, problem));
-  for (const lesson of own) await checkBothLanguages(await library.openSource(lesson));
+  const [mistake] = await findOwnMistakes(extensionPath);
+  if (mistake !== undefined) throw new Error(sayRefusal(mistake));
   const written = await readLessons(own.map((lesson) => library.sourceOf(lesson)));
   const lessons = await mergeWithSite(written);
   if (lessons === undefined) return;
@@ -62,17 +61,12 @@ export async function saveLessonsForSite(library: LessonLibrary): Promise<void> 
   );
 }
 
-/** The teacher sees only one language, and the template's other text is easily left behind. */
-async function checkBothLanguages(folder: LessonFolder): Promise<void> {
-  for (const language of ['en', 'ko'] as const)
-    await readTeachersLesson(folder, language).catch((error: unknown) => {
-      const mistake = t(
-        'Nothing was saved, because the lesson {0} has a mistake: {1}',
-        folder.name,
-        sayReadError(error),
-      );
-      throw new Error(`${mistake} · ${t('If you teach in one language, delete {0}.', `${language}.md`)}`);
-    });
+function sayRefusal(mistake: OwnMistake): string {
+  const name = path.basename(mistake.folder);
+  const refusal = t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, sayMistakeWithPlace(mistake));
+  // The teacher sees only one language, and the other one no longer fits the steps.
+  const isInTexts = mistake.type === 'unreadable' && ['en.md', 'ko.md'].includes(mistake.file);
+  return isInTexts ? `${refusal} · ${t('If you teach in one language, delete {0}.', mistake.file)}` : refusal;
 }
 
 /** The new file replaces the site's, so it asks before a published lesson is changed or lost. Undefined if cancelled. */

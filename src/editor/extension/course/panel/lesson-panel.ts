@@ -14,7 +14,7 @@ import type { LessonTools } from '../workplace/lesson-tools.ts';
 import { closeLessonFiles, terminalPlaceOf } from '../workplace/lesson-workplace.ts';
 import { forgetLesson, mayStartOver } from '../workplace/start-over.ts';
 import { WindowLayout } from '../layout/window-layout.ts';
-import { hideErrorToasts, showError, showInformation } from '../../ui/notifications.ts';
+import { showError, showInformation } from '../../ui/notifications.ts';
 import { LessonRuns } from '../run/lesson-runs.ts';
 import { createRunTools } from './window-run-tools.ts';
 import { pointNowhere } from '../scene/lesson-pointer.ts';
@@ -67,7 +67,6 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
     deleteUnusedLabs(tools).catch((error: unknown) => tools.log.warn(messageOf(error))),
   );
   let host: LessonHost | undefined;
-  let shownMistake: string | undefined;
   const openings = new Emitter<void>();
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
@@ -178,13 +177,6 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       mutex(async () => {
         const lesson = await find(host?.lesson.id);
         if (lesson !== undefined && lesson.id === host?.lesson.id && lesson !== host.lesson) host.change(lesson);
-        // The page keeps the last version that could be read, so its author would notice nothing.
-        const mistake =
-          lesson === undefined && host !== undefined ? await sayMistake(library, host.lesson.id) : undefined;
-        if (mistake === shownMistake) return;
-        if (shownMistake !== undefined) hideErrorToasts();
-        if (mistake !== undefined) void showError(mistake, t('Close'));
-        shownMistake = mistake;
       }),
     async reset(lessonId) {
       const lesson = await find(lessonId);

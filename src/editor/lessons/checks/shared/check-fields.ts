@@ -3,11 +3,18 @@ import { messageOf } from '../../../../base/index.ts';
 import { parseLabelSelector } from '../../../../kubernetes/api/index.ts';
 import { placeholder } from '../../fill-in.ts';
 import type { LessonNumber, LessonResource } from '../../lesson-check.ts';
+import { findBuiltinKind } from './kind-names.ts';
 import type { Place } from '../../place.ts';
 
-/** The start of a workload's name, such as `deployments.apps/web`. */
-const workloadPrefix =
-  /^(?:(?:deployments|replicasets|statefulsets|daemonsets)\.apps|jobs\.batch|replicationcontrollers)\//;
+/** The kinds that control pods. */
+const workloads: readonly string[] = [
+  'deployments',
+  'replicasets',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+  'replicationcontrollers',
+];
 
 /** Reads `deployments.apps/web`, `services/web`, `pods -l app=web` or `pods`. */
 export function resourceAt(place: Place): LessonResource {
@@ -23,7 +30,9 @@ export function resourceIn(check: Place, field: string): LessonResource {
 
 /** Reads a resource that controls pods. */
 export function workloadAt(place: Place): LessonResource {
-  if (!workloadPrefix.test(place.text()))
+  const { resource = '', group, name } = toResource(place.text()) ?? {};
+  const isWorkload = workloads.includes(resource) && findBuiltinKind(resource, group) !== undefined;
+  if (!isWorkload || name === undefined)
     place.fail(`"${place.text()}" is not a workload such as "deployments.apps/web"`);
   return resourceAt(place);
 }
@@ -38,12 +47,16 @@ export function selectorAt(place: Place, selector = place.text()): string {
   }
 }
 
-/** Parses a resource. Undefined if the text is none. */
+/** Parses a resource. A built-in kind may be written as for kubectl, such as `svc`. Undefined if the text is none. */
 export function toResource(source: string): LessonResource | undefined {
-  const match = /^([a-z]+)(?:\.([a-z0-9.]+))?(?:\/([a-z0-9.:~{}-]+)| -l (\S+))?$/.exec(source);
-  return match === null
-    ? undefined
-    : { group: match[2] ?? '', resource: match[1] as string, name: match[3], labelSelector: match[4] };
+  const match = /^([A-Za-z]+)(?:\.([a-z0-9.]+))?(?:\/([a-z0-9.:~{}-]+)| -l (\S+))?$/.exec(source);
+  if (match === null) return undefined;
+  const [, word = '', writtenGroup, name, labelSelector] = match;
+  const { group = '', resource } = findBuiltinKind(word, writtenGroup) ?? {
+    group: writtenGroup,
+    resource: word.toLowerCase(),
+  };
+  return { group, resource, name, labelSelector };
 }
 
 /** Reads a number, or the name of a value of the learner. */

@@ -8,6 +8,7 @@ import {
 import type { BaseCheck, LessonKind, LessonResource } from '../../lesson-check.ts';
 import { matchText, slot } from '../../match-command.ts';
 import type { Project } from '../../project.ts';
+import { findBuiltinKind } from './kind-names.ts';
 
 /** What checks can ask about the cluster. All answers are known already, so that checks send no requests. */
 export interface ClusterView {
@@ -102,7 +103,7 @@ export const eventKey = ({ metadata }: KubernetesObject): string => `${metadata.
 function isAbout({ involvedObject: { kind = '', name = '' } }: Event, about: string): boolean {
   const [resource = '', wanted = ''] = about.split('/');
   const isWanted = wanted.endsWith('-') ? name.startsWith(wanted) : name === wanted;
-  return `${kind.toLowerCase()}s` === resource && isWanted;
+  return isWanted && (`${kind.toLowerCase()}s` === resource || findBuiltinKind(resource)?.kind === kind);
 }
 
 function selected<T extends KubernetesObject>(objects: readonly T[], labelSelector: string): readonly T[] {

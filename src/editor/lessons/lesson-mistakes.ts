@@ -1,0 +1,170 @@
+/** Finds what keeps a teacher's lesson from being played, without a cluster. */
+import { type Message, message, messageOf } from '../../base/index.ts';
+import { type LocatedYaml, locateManifestDocuments } from '../../formats/index.ts';
+import { builtinResources, type KubernetesObject, splitApiVersion } from '../../kubernetes/api/index.ts';
+import { kindsWatchedBy } from './check-table.ts';
+import { evaluateExpression, loadCel } from './checks/shared/cel-expression.ts';
+import { findBuiltinKind } from './checks/shared/kind-names.ts';
+import { placeholder } from './fill-in.ts';
+import type { LessonKind } from './lesson-check.ts';
+import { allChecksOf, type Lesson } from './lesson.ts';
+import type { LessonFolder } from './parse/read-lesson.ts';
+import { objectsIn, readSceneManifests } from './parse/scene-manifests.ts';
+import { readSummary } from './parse/summary.ts';
+import { LessonError, parsePlaces, type Place } from './place.ts';
+import { readTeachersLesson } from './teachers-lesson.ts';
+
+/** A mistake at a line of one of a lesson's files. */
+export interface LessonMistake {
+  /** unreadable: the lesson does not open. unplayable: it opens, and fails later. leftBehind: the template's text. */
+  readonly type: 'unreadable' | 'unplayable' | 'leftBehind';
+  readonly file: string;
+  /** The first line is 1. */
+  readonly line: number;
+  readonly problem: Message;
+}
+
+const languages = ['en', 'ko'] as const;
+
+/** All mistakes that can be found, the worst first. template: the lesson that a new one is copied from. */
+export async function findLessonMistakes(
+  folder: LessonFolder,
+  template: LessonFolder,
+): Promise<readonly LessonMistake[]> {
+  const written = languages.filter((language) => folder.paths.includes(`${language}.md`));
+  const mistakes: LessonMistake[] = [];
+  let lesson: Lesson | undefined;
+  for (const language of written.length === 0 ? languages : written) {
+    try {
+      lesson = await readTeachersLesson(folder, language);
+      await readSummary(folder, language);
+    } catch (error) {
+      mistakes.push(toMistake('unreadable', error, 'lesson.yaml'));
+    }
+  }
+
+  if (lesson !== undefined) {
+    await loadCel();
+    mistakes.push(...findInStructure(lesson, parsePlaces(await folder.read('lesson.yaml'))));
+    for (const file of [...lesson.start, ...lesson.broken])
+      mistakes.push(...findInScene(await folder.read(file), file));
+  }
+  if (written.length > 1) mistakes.push(...(await findLeftBehind(folder, template)));
+  return [...new Map(mistakes.map((mistake) => [JSON.stringify(mistake), mistake])).values()];
+}
+
+function toMistake(type: LessonMistake['type'], error: unknown, file: string, line = 1): LessonMistake {
+  return error instanceof LessonError
+    ? { type, file: error.file, line: error.line, problem: message('{0}', error.problem) }
+    : { type, file, line, problem: message('{0}', messageOf(error).replace(`${file}: `, '')) };
+}
+
+function findInStructure({ steps, resources }: Lesson, structure: Place): readonly LessonMistake[] {
+  const mistakesAt = (place: Place, problems: readonly (Message | undefined)[]): readonly LessonMistake[] =>
+    problems.flatMap((problem) =>
+      problem ? { type: 'unplayable', file: 'lesson.yaml', line: place.line(), problem } : [],
+    );
+
+  const ofSteps = steps.flatMap((step, index) => {
+    const place = structure.at('steps').at(index);
+    const checkPlaces = ['checks', 'keeps', 'mistakes'].flatMap((list) => place.at(list).items());
+    const ofChecks = allChecksOf(step).flatMap((check) => {
+      const at = checkPlaces.find((one) => one.at('id').value === check.id) ?? place;
+      return [
+        ...kindsWatchedBy(check).flatMap((kind) => mistakesAt(placeOfKind(at, kind), [checkKind(kind)])),
+        ...(check.kind === 'cel' ? mistakesAt(at.at('cel'), [checkExpression(check.expression)]) : []),
+      ];
+    });
+    const ofObjects = step.objects.flatMap(({ resource, prefer }, objectIndex) => {
+      const at = place.at('objects').at(objectIndex);
+      return [
+        ...mistakesAt(placeOfKind(at, resource), [checkKind(resource)]),
+        ...(prefer === undefined ? [] : mistakesAt(at.at('prefer'), [checkExpression(prefer)])),
+      ];
+    });
+    return [...ofChecks, ...ofObjects];
+  });
+  return [
+    ...resources.flatMap((kind, index) => mistakesAt(structure.at('resources').at(index), [checkKind(kind)])),
+    ...ofSteps,
+  ];
+}
+
+/** The field of a mapping that names a kind. */
+function placeOfKind(mapping: Place, { resource }: LessonKind): Place {
+  const fields = mapping
+    .keys()
+    .filter((key) => key !== 'id')
+    .map((key) => mapping.at(key));
+  return fields.find(({ value }) => typeof value === 'string' && value.toLowerCase().startsWith(resource)) ?? mapping;
+}
+
+/** A definition's group must have a dot. Its kinds may come during the lesson, so they can't be judged here. */
+const mayBeCustom = (group: string): boolean =>
+  group.includes('.') && !builtinResources.some((kind) => kind.group === group);
+
+function checkKind({ group, resource }: LessonKind): Message | undefined {
+  if (mayBeCustom(group) || findBuiltinKind(resource, group) !== undefined) return undefined;
+  return message(
+    'The cluster has no kind “{0}”. Check its spelling. A custom kind needs its plural and its group, as in backups.example.com.',
+    group === '' ? resource : `${resource}.${group}`,
+  );
+}
+
+/** A learner's value may stand for a number or for a name, so one of the two has to compile. */
+function checkExpression(source: string): Message | undefined {
+  const [asNumber, asName] = ['1', 'object'].map((value) => evaluateExpression(source.replace(placeholder, value), []));
+  return typeof asNumber === 'string' && typeof asName === 'string'
+    ? message('This is not valid CEL: {0}', asNumber)
+    : undefined;
+}
+
+function findInScene(text: string, file: string): readonly LessonMistake[] {
+  const inDocument = (read: () => readonly KubernetesObject[], line: number): readonly LessonMistake[] => {
+    try {
+      return read().flatMap((object) => {
+        const problem = checkManifestKind(object);
+        return problem === undefined ? [] : { type: 'unplayable', file, line, problem };
+      });
+    } catch (error) {
+      return [toMistake('unplayable', error, file, line)];
+    }
+  };
+
+  let documents: readonly LocatedYaml[];
+  try {
+    documents = [...locateManifestDocuments(text)];
+  } catch {
+    // A scene allows more than kubectl does, so its reader has the last word.
+    return inDocument(() => readSceneManifests(text, file).map(({ body }) => body), 1);
+  }
+  return documents.flatMap(({ value, fieldAt }) => {
+    const field = fieldAt(['kind']) ?? fieldAt([]);
+    return inDocument(() => objectsIn(value, file), field?.line ?? 1);
+  });
+}
+
+function checkManifestKind({ apiVersion = 'v1', kind = '' }: KubernetesObject): Message | undefined {
+  const { group, version } = splitApiVersion(String(apiVersion));
+  const namesakes = builtinResources.filter((one) => one.kind === kind);
+  if (mayBeCustom(group) || namesakes.some((one) => one.group === group && one.version === version)) return undefined;
+  const [meant] = namesakes;
+  return meant === undefined
+    ? message('The cluster has no kind “{0}” in {1}. Check the spelling of both.', kind, apiVersion)
+    : message('The kind {0} needs “apiVersion: {1}”.', kind, [meant.group, meant.version].filter(Boolean).join('/'));
+}
+
+/** A teacher sees only one language, so the other one easily stays as the template has it. */
+async function findLeftBehind(folder: LessonFolder, template: LessonFolder): Promise<readonly LessonMistake[]> {
+  const wordsOf = async ({ read }: LessonFolder, file: string) => (await read(file)).replace(/\s+/g, ' ').trim();
+  const unchanged: string[] = [];
+  for (const file of languages.map((language) => `${language}.md`))
+    if ((await wordsOf(folder, file)) === (await wordsOf(template, file))) unchanged.push(file);
+  if (unchanged.length === languages.length) return [];
+  return unchanged.map((file) => ({
+    type: 'leftBehind',
+    file,
+    line: 1,
+    problem: message('This is still the text of the sample lesson. Translate your lesson here, or delete {0}.', file),
+  }));
+}
