@@ -83,6 +83,9 @@ function PupilDetails({ pupil, lessons }: Pick<ClassView, 'lessons'> & { readonl
       tasks.join('\n'),
     ],
   );
+  const running: readonly Pair[] = pupil.runningExam
+    ? [[`${pupil.runningExam.time}\n${pupil.runningExam.code ?? ''}`, translate('under way')]]
+    : [];
   const overview: readonly Pair[] = [
     [translate('Stopped at'), pupil.stops.join('\n')],
     [translate('Needed help'), pupil.skills.join('\n')],
@@ -92,7 +95,7 @@ function PupilDetails({ pupil, lessons }: Pick<ClassView, 'lessons'> & { readonl
     <>
       <p class="muted">{translate('Lessons done: {0}', pupil.doneCount)}</p>
       <Pairs pairs={overview} />
-      <Pairs title={translate('Mock exam')} pairs={exams} />
+      <Pairs title={translate('Mock exam')} pairs={[...running, ...exams]} />
       <Pairs title={translate('Written answers')} pairs={answers} />
     </>
   );

@@ -118,14 +118,14 @@ function Rows({ view: { lessons, pupils, code } }: Pick<Props, 'view'>): JSX.Ele
 }
 
 function PupilRow({ pupil, columns }: { readonly pupil: PupilView; readonly columns: readonly Column[] }): JSX.Element {
-  const { name, doneCount, exams, standings, codeResult, mainStop } = pupil;
+  const { name, doneCount, exams, runningExam, standings, codeResult, mainStop } = pupil;
   return (
     <tr>
       <th scope="row" title={name}>
         <bdi>{name}</bdi>
       </th>
       <td class="count">{doneCount}</td>
-      <td class="count">{exams[0] && `${exams[0].percent}%`}</td>
+      <td class="count">{runningExam ? translate('under way') : exams[0] && `${exams[0].percent}%`}</td>
       {codeResult && (
         <td class="result part" data-state={stateOfResult[codeResult.state]} aria-label={codeResult.text}>
           {classStates[stateOfResult[codeResult.state]].sign} {codeResult.text}

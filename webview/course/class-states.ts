@@ -15,6 +15,7 @@ export const classStates: Readonly<Record<StandingView['state'], { readonly sign
 export const stateOfResult: Readonly<Record<CodeResult['state'], StandingView['state']>> = {
   solved: 'done',
   unsolved: 'begun',
+  running: 'begun',
   none: 'new',
 };
 

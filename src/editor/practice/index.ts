@@ -36,7 +36,7 @@ export {
 export { archiveFileName, exportFileName, pupilNameOf } from './export-name.ts';
 export { kindOfTask, taskResultOf, taskTextOf, withoutEarlierRepair } from './task.ts';
 export { nextUnlock, type Offer, offerOf } from './offer.ts';
-export { type Pupil, toPupil, type Standing, type Stop } from './pupil.ts';
+export { type Pupil, toExportedPractice, toPupil, type Standing, type Stop } from './pupil.ts';
 export {
   type ExamResult,
   mergeRecords,

@@ -1,3 +1,4 @@
+import { fieldsOf } from '../../base/index.ts';
 import {
   countedStepsOf,
   doneStepsOf,
@@ -13,6 +14,7 @@ import {
   type ProgressFile,
   usualVariantOf,
 } from '../lessons/index.ts';
+import { type Exam, parseExam } from './exam.ts';
 import { type PracticeRecord, parseRecord } from './record.ts';
 
 /** The first step of a lesson that a pupil has not done. */
@@ -47,7 +49,15 @@ export interface Pupil {
   /** The names of begun lessons that the teacher's Drydock does not have. */
   readonly unknownLessons: readonly string[];
   readonly record: PracticeRecord;
+  /** The exam that was running at the export. It has no result yet. */
+  readonly runningExam: Exam | undefined;
 }
+
+/** The field `practice` of an export. An import takes only the record from it. */
+export const toExportedPractice = (record: PracticeRecord, runningExam: Exam | undefined): object => ({
+  ...record,
+  runningExam,
+});
 
 const unknownLessonsMax = 100;
 const idLengthMax = 100;
@@ -74,6 +84,7 @@ export function toPupil(
       .slice(0, unknownLessonsMax)
       .map(([id]) => lessonNameOf(id).slice(0, idLengthMax)),
     record: parseRecord(practice),
+    runningExam: parseExam(fieldsOf(practice)['runningExam']),
   };
 }
 

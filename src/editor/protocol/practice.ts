@@ -127,6 +127,8 @@ export interface PupilView {
   readonly codeResult: CodeResult | undefined;
   readonly skills: readonly string[];
   readonly codes: readonly string[];
+  /** The exam that was running at the export, and when it began. */
+  readonly runningExam?: { readonly code: string | undefined; readonly time: string } | undefined;
   /** The latest first. */
   readonly exams: readonly {
     readonly code: string | undefined;
@@ -139,7 +141,7 @@ export interface PupilView {
 /** How a pupil did with the code that the teacher has entered. Of an exam, the first try counts. */
 export interface CodeResult {
   /** An exam is solved if all its tasks are. */
-  readonly state: 'solved' | 'unsolved' | 'none';
+  readonly state: 'solved' | 'unsolved' | 'running' | 'none';
   readonly text: string;
 }
 

@@ -6,6 +6,7 @@ import {
   parseCode,
   parseExamCode,
   type PracticeRecord,
+  type Pupil,
   type Recipe,
   recipesOfExam,
   scoreOf,
@@ -18,7 +19,7 @@ export interface ClassCode {
   /** In the form that records have. */
   readonly text: string;
   readonly titles: readonly string[];
-  resultOf(record: PracticeRecord): CodeResult;
+  resultOf(pupil: Pupil): CodeResult;
 }
 
 /** Reads a code as people type it. Undefined if the text is no code. */
@@ -31,8 +32,11 @@ export function parseClassCode(typed: string, catalog: Catalog): ClassCode | und
   return {
     text,
     titles: (isExam ? recipesOfExam(named) : [named]).flatMap((recipe) => titlesOfRecipe(recipe, catalog)),
-    resultOf: (record) =>
-      (isExam ? resultOfExam(record, text) : resultOfExercise(record, text)) ?? { state: 'none', text: t('no result') },
+    resultOf: (pupil) =>
+      (isExam ? resultOfExam(pupil, text) : resultOfExercise(pupil.record, text)) ?? {
+        state: 'none',
+        text: t('no result'),
+      },
   };
 }
 
@@ -63,9 +67,9 @@ function resultOfExercise(
 }
 
 /** The first try counts, because the solutions are shown after it. */
-function resultOfExam({ exams }: PracticeRecord, code: string): CodeResult | undefined {
-  const exam = exams.find((one) => one.code === code);
-  if (exam === undefined) return undefined;
+function resultOfExam({ record, runningExam }: Pupil, code: string): CodeResult | undefined {
+  const exam = record.exams.find((one) => one.code === code);
+  if (exam === undefined) return runningExam?.code === code ? { state: 'running', text: t('under way') } : undefined;
   const solvedCount = exam.tasks.filter(({ isSolved }) => isSolved).length;
   return {
     state: solvedCount > 0 && solvedCount === exam.tasks.length ? 'solved' : 'unsolved',

@@ -6,19 +6,29 @@ type Column = readonly [heading: string, cellOf: (pupil: PupilView) => Cell];
 
 /** A row for each pupil. It has a byte order mark, without which Korean Excel reads UTF-8 as CP949. */
 export function formatClassCsv({ lessons, pupils, code: entered }: ClassView): string {
-  const examCodes = new Set(pupils.flatMap(({ exams }) => exams.toReversed().flatMap(({ code }) => code ?? [])));
+  const examCodes = new Set(
+    pupils.flatMap(({ exams, runningExam }) =>
+      [...exams.toReversed(), runningExam].flatMap((exam) => exam?.code ?? []),
+    ),
+  );
+  const progressColumns = (areUntouched: boolean): readonly Column[] =>
+    lessons.flatMap(({ title, isUntouched }, index): Column[] =>
+      isUntouched === areUntouched ? [[`${title} (%)`, ({ standings }) => progressCell(standings[index])]] : [],
+    );
   const columns: readonly Column[] = [
     [t('Pupil'), ({ name }) => name],
     [t('Lessons done'), ({ doneCount }) => doneCount],
-    [`${t('Latest exam')} (%)`, ({ exams }) => exams[0]?.percent],
+    [`${t('Latest exam')} (%)`, ({ exams, runningExam }) => (runningExam ? t('under way') : exams[0]?.percent)],
     // The first try counts, because the solutions are shown after it.
     ...[...examCodes].map(
       (code): Column => [
         `${t('Exam {0}, first try', code)} (%)`,
-        ({ exams }) => exams.findLast((exam) => exam.code === code)?.percent,
+        ({ exams, runningExam }) =>
+          exams.findLast((exam) => exam.code === code)?.percent ??
+          (runningExam?.code === code ? t('under way') : undefined),
       ],
     ),
-    ...lessons.map(({ title }, index): Column => [`${title} (%)`, ({ standings }) => progressCell(standings[index])]),
+    ...progressColumns(false),
     ...lessons.flatMap(({ title, questions }, index) =>
       questions.map(
         (question, at): Column => [`${title} · ${question.title}`, ({ standings }) => standings[index]?.answers[at]],
@@ -29,10 +39,10 @@ export function formatClassCsv({ lessons, pupils, code: entered }: ClassView): s
         ? [[`${title} · ${t('Shown steps')}`, ({ standings }) => standings[index]?.shownSteps]]
         : [],
     ),
-    // Teachers' sheets refer to the columns above by position, so new ones go here.
     [t('Stopped at'), ({ mainStop }) => mainStop?.place],
     [t('Failing goal'), ({ mainStop }) => mainStop?.failingGoal],
     ...(entered ? [[t('Code {0}', entered.text), ({ codeResult }) => codeResult?.text] satisfies Column] : []),
+    ...progressColumns(true),
   ];
   const rows = [
     columns.map(([heading]) => heading),

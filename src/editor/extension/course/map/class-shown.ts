@@ -5,6 +5,7 @@ import type { LessonLibrary } from '../library/lesson-library.ts';
 import type { Practice } from '../practice/practice.ts';
 import { formatClassCsv } from './class-csv.ts';
 import { readClassExports } from './class-exports.ts';
+import { readClassLessons } from './class-lessons.ts';
 import type { ClassSource } from './class-source.ts';
 import { toClassView } from './class-view.ts';
 import { saveAs } from '../../ui/save-as.ts';
@@ -26,11 +27,7 @@ interface Tools {
 
 /** Reads the exports of a class. `code` is the one that the teacher had entered before. */
 export async function loadClass(source: ClassSource, { library, practice }: Tools, code?: string): Promise<ShownClass> {
-  const [course, lessons, catalog] = await Promise.all([
-    library.course(),
-    library.lessons(),
-    library.exercises.catalog(),
-  ]);
+  const [{ course, lessons }, catalog] = await Promise.all([readClassLessons(library), library.exercises.catalog()]);
   const { pupils, skipped } = await readClassExports(source, lessons, course);
   const folder = 'folder' in source ? source.folder : undefined;
   const viewWith = (codeText: string | undefined): ClassView => ({

@@ -59,7 +59,8 @@ export function toClassView(
         ...pupil.unknownLessons.map((id) => t('{0} (a lesson that is not here)', id)),
       ],
       mainStop: mainStopOf(pupil, listed),
-      codeResult: code?.resultOf(pupil.record),
+      codeResult: code?.resultOf(pupil),
+      runningExam: pupil.runningExam && { code: pupil.runningExam.code, time: sayTime(pupil.runningExam.startedAtMs) },
       ...describePractice(pupil, catalog),
     })),
   };

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import * as vscode from 'vscode';
 import { formatProgressFile, forTeacher } from '../../../lessons/index.ts';
-import { archiveFileName, exportFileName } from '../../../practice/index.ts';
+import { archiveFileName, exportFileName, toExportedPractice } from '../../../practice/index.ts';
 import { isAvailable } from '../../runtime/runtime.ts';
 import { ask, askText } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
@@ -52,7 +52,8 @@ export async function exportForTeacher({ library, practiceStore }: TransferTools
   practiceStore.update({ pupilName });
 
   const progress = new Map([...(await library.allProgress())].map(([id, own]) => [id, forTeacher(own)]));
-  await saveAs(exportFileName(pupilName), formatProgressFile(progress, practiceStore.get().record));
+  const { record, exam } = practiceStore.get();
+  await saveAs(exportFileName(pupilName), formatProgressFile(progress, toExportedPractice(record, exam)));
 }
 
 async function exportArchive(tools: TransferTools): Promise<void> {

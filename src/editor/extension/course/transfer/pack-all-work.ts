@@ -4,6 +4,7 @@ import { readdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { formatProgressFile, type LessonProgress } from '../../../lessons/index.ts';
+import { toExportedPractice } from '../../../practice/index.ts';
 import { isExercise } from '../library/exercise-shelf.ts';
 import type { PracticeState } from '../library/practice-store.ts';
 import { collectFiles } from './collect-files.ts';
@@ -41,7 +42,7 @@ export async function packAllWork(
 
   const exerciseIds = folders.flatMap(({ name }) => lessonIdOfFolder(name) ?? []).filter(isExercise);
   const work = {
-    progress: formatProgressFile(state.progress, state.practice.record),
+    progress: formatProgressFile(state.progress, toExportedPractice(state.practice.record, state.practice.exam)),
     exercises: formatProgressFile(new Map(exerciseIds.map((id) => [id, state.progressOf(id)]))),
     latestExercise: state.practice.latest?.lessonId,
     files: collected.files,

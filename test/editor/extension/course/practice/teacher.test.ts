@@ -16,8 +16,10 @@ import {
 import {
   formatCode,
   formatExamCode,
+  noRecord,
   parseCode,
   parseExamCode,
+  toExportedPractice,
   toPupil,
 } from '../../../../../src/editor/practice/index.ts';
 import { recordedFile } from '../../../../releases/releases.ts';
@@ -159,10 +161,28 @@ describe('a failing goal', () => {
   });
 });
 
-it('marks the lessons that nobody has touched, and the CSV keeps them', () => {
+it('marks the lessons that nobody has touched, and the CSV has them last', () => {
   const view = classOf({ 가: exportOf({ b: { doneSteps: ['why'] } }), 나: exportOf({}) });
   expect(view.lessons.map(({ isUntouched }) => isUntouched)).toEqual([true, false]);
-  expect(formatClassCsv(view)).toContain('"A (%)","B (%)"');
+  expect(formatClassCsv(view)).toContain('"Latest exam (%)","B (%)","Stopped at","Failing goal","A (%)"\r\n');
+});
+
+it('shows an exam that was running at the export as running, unless an earlier try counts', () => {
+  const code = formatExamCode({ tasks: [1, 2], minutes: 10, seed: 1 });
+  const exam = { code, startedAtMs: 1, endsAtMs: 2, tasks: [{ lessonId: 'a', domain: 'design', namespace: 'a' }] };
+  const earlier = { code, startedAtMs: 0, tasks: [{ code: '', domain: 'design', isSolved: true }] };
+  const view = classOf(
+    {
+      가: exportOf({}, toExportedPractice(noRecord, exam)),
+      나: exportOf({}, toExportedPractice({ ...noRecord, exams: [earlier] }, exam)),
+    },
+    code,
+  );
+  expect(view.pupils.map(({ codeResult }) => codeResult?.state)).toEqual(['running', 'solved']);
+  expect(formatClassCsv(view).split('\r\n').slice(1, 3)).toEqual([
+    '"가",0,"under way","under way",,,"under way",,',
+    '"나",0,"under way",100,,,"1 of 1 solved (100%)",,',
+  ]);
 });
 
 describe('a code that the teacher enters', () => {
