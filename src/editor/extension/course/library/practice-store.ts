@@ -1,6 +1,13 @@
 import type * as vscode from 'vscode';
 import { type Disposable, Emitter, type Listen } from '../../../../base/index.ts';
-import { type Exam, parseExam, parseRecord, type PracticeRecord, type Wish } from '../../../practice/index.ts';
+import {
+  type Exam,
+  minutesLeftOf,
+  parseExam,
+  parseRecord,
+  type PracticeRecord,
+  type Wish,
+} from '../../../practice/index.ts';
 
 /** What is kept of practice, beside the progress of the open exercises. */
 export interface PracticeState {
@@ -31,6 +38,12 @@ export interface PracticeStore extends Disposable {
   /** Also tells the listeners if there is nothing to change, as when the exam's clock moves on. */
   update(change: Partial<PracticeState>): void;
   readonly onDidChange: Listen<void>;
+}
+
+/** True for the latest exercise, and for a task of an exam that has time left. Any other is about to be cleaned up. */
+export function isCurrentExercise({ exam, latest }: PracticeState, lessonId: string, nowMs: number): boolean {
+  const running = exam !== undefined && minutesLeftOf(exam, nowMs) > 0 ? exam.tasks : [];
+  return [latest, ...running].some((one) => one?.lessonId === lessonId);
 }
 
 const keyPrefix = 'practice.';

@@ -4,6 +4,7 @@ import type { Clock } from '../../../../platform/index.ts';
 import { type Lesson, lessonNameOf, lessonReferenceOf, withNextHint } from '../../../lessons/index.ts';
 import { labIdOf, ownLabIdOf } from '../../cluster/lab/lab-ids.ts';
 import { isExercise } from '../library/exercise-shelf.ts';
+import { isCurrentExercise } from '../library/practice-store.ts';
 import type { TerminalPlace } from '../../views/terminal/terminal-tab.ts';
 import { columnBeside, showDocument } from '../../ui/editor-column.ts';
 import { t } from '../../ui/l10n.ts';
@@ -150,7 +151,9 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       // Another window may have cleaned the exercise up.
       const isGone = isExercise(lessonId) && !(await library.exercises.stored()).includes(lessonId);
       const lesson = isGone ? undefined : await find(lessonId);
-      if (lesson === undefined || host !== undefined) return void panel.dispose();
+      // An exam may have ended while the window was closed, or since: its end closes only a panel that is restored.
+      const isOver = isExercise(lessonId) && !isCurrentExercise(tools.practiceStore.get(), lessonId, clock.nowMs());
+      if (lesson === undefined || isOver || host !== undefined) return void panel.dispose();
       if (vscode.workspace.isTrusted) return adopt(restorePanel(tools, panel), lesson);
       panel.dispose();
       void offerTrustedWindow(context, { lessonId });
