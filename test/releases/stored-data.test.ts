@@ -5,7 +5,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { parseProgress } from '../../src/editor/lessons/index.ts';
+import { isFinished, mayOpen, noProgress, parseProgress } from '../../src/editor/lessons/index.ts';
 import { buildProgram } from '../support/program.ts';
 import { checkNodeConfig, checkObjects, checkPastAndBackup, checkPod, checkTools } from './check-lab.ts';
 import { hasNodeConfig, type Release, recordedFile, releasesSince } from './releases.ts';
@@ -72,5 +72,21 @@ describe('progress', () => {
       gone.push(...doneSteps.filter((done) => !steps.some((step) => step.id === done)).map((done) => `${id}/${done}`));
     }
     expect(gone).toEqual([]);
+  });
+
+  // The recorded progress has every step done. So a task that replaces a step has to take over its id.
+  it.each(releasesSince('b1c1bcab'))('of %s keeps a lesson finished, and goes on from each step', async (release) => {
+    const stored: Record<string, { doneSteps: string[] }> = JSON.parse(read(release, 'progress.json'));
+    const locked: string[] = [];
+    for (const [id, { doneSteps }] of Object.entries(stored)) {
+      const lesson = await readLessonAt(id, 'en');
+      expect(isFinished(lesson, { ...noProgress, doneSteps }), id).toBe(true);
+      for (const [count, next] of doneSteps.slice(0, -1).entries())
+        if (!mayOpen(lesson, next, { ...noProgress, doneSteps: doneSteps.slice(0, count) }))
+          locked.push(`${id}/${next}`);
+    }
+    expect(Object.keys(stored)).toContain('first-app');
+    // This lesson has got another order since. Its learner first gets the step that has moved up.
+    expect(locked).toEqual(release === 'b1c1bcab' ? ['kube-proxy/rules'] : []);
   });
 });
