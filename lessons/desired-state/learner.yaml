@@ -7,5 +7,6 @@ too-few:
     - { do: [kubectl delete pod other], meets: created }
 new-wish:
   wrong:
+    - { do: ["kubectl delete pod {{fresh}}"], meets: wanted }
     - { do: [kubectl scale rs/kubia --replicas=4], meets: wanted }
   values: { copies: "2" }

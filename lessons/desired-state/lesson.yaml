@@ -47,14 +47,14 @@ steps:
     view: inside
     about: { object: pods/kube-controller-manager-node-1, namespace: kube-system }
     commands:
-      - { run: "kubectl scale rs/kubia --replicas={{copies}}", shown: kubectl scale rs/kubia --replicas=___ }
+      - { run: "kubectl scale rs/kubia --replicas={{copies}}", shown: "" }
     ask:
       - { id: copies, pattern: "[12]" }
     objects:
       - { id: removed, gone: pods -l app=kubia }
     checks:
       - { id: wanted, object: replicasets.apps/kubia, equals: { spec.replicas: "{{copies}}" } }
-      - { id: ready, pods: app=kubia, ready: "{{copies}}" }
+      - { id: ready, after: wanted, pods: app=kubia, ready: "{{copies}}" }
   - id: loop
     type: explain
     about: { object: pods/kube-controller-manager-node-1, namespace: kube-system }

@@ -25,6 +25,13 @@ again:
   wrong:
     - { do: [docker build -t hello files], meets: answers }
 typo:
+  wrong:
+    - { do: ["docker run --name oops -p {{second}}:8080 -d hello"], meets: answers, undo: [docker rm -f oops] }
+  also:
+    - do:
+        - docker build -t theirs files/typo
+        - docker run --name oops -p {{second}}:8080 -d --entrypoint python theirs app.py
+      undo: [docker rm -f oops, docker rmi theirs]
   more:
     - { run: docker logs oops, until: No such file or directory }
     - { file: files/typo/Dockerfile, replace: '"ap.py', with: '"app.py' }

@@ -71,12 +71,12 @@ steps:
     ports:
       - { id: second, default: 4400, of: dockercontainers.lab.drydock.dev/oops, to: 8080 }
     commands:
-      - docker build -t oops files/typo
-      - docker run --name oops -p {{second}}:8080 -d oops
-      - docker logs oops
+      - { run: docker build -t oops files/typo, shown: "" }
+      - { run: "docker run --name oops -p {{second}}:8080 -d oops", shown: "" }
+      - { run: docker logs oops, shown: "" }
     checks:
-      - { id: runs, object: dockercontainers.lab.drydock.dev/oops, equals: { status.image: oops, status.state: running } }
-      - { id: answers, after: runs, http: "http://localhost:{{second}}" }
+      - { id: runs, object: dockercontainers.lab.drydock.dev/oops, equals: { status.state: running } }
+      - { id: answers, after: runs, http: "http://localhost:{{second}}", contains: It works }
   - id: recap
     type: recap
     questions:

@@ -20,6 +20,13 @@ again:
   wrong:
     - { do: [docker build -t kubia files], meets: answers }
 typo:
+  wrong:
+    - { do: ["docker run --name typo -p {{second}}:8080 -d kubia"], meets: answers, undo: [docker rm -f typo] }
+  also:
+    - do:
+        - docker build -t theirs files/typo
+        - docker run --name typo -p {{second}}:8080 -d --entrypoint node theirs app.js
+      undo: [docker rm -f typo, docker rmi theirs]
   more:
     - { run: docker logs typo, until: Cannot find module }
     - { file: files/typo/Dockerfile, replace: '"ap.js', with: '"app.js' }

@@ -72,12 +72,12 @@ steps:
     ports:
       - { id: second, default: 4200, of: dockercontainers.lab.drydock.dev/typo, to: 8080 }
     commands:
-      - docker build -t typo files/typo
-      - docker run --name typo -p {{second}}:8080 -d typo
-      - docker logs typo
+      - { run: docker build -t typo files/typo, shown: "" }
+      - { run: "docker run --name typo -p {{second}}:8080 -d typo", shown: "" }
+      - { run: docker logs typo, shown: "" }
     checks:
-      - { id: runs, object: dockercontainers.lab.drydock.dev/typo, equals: { status.image: typo, status.state: running } }
-      - { id: answers, after: runs, http: "http://localhost:{{second}}" }
+      - { id: runs, object: dockercontainers.lab.drydock.dev/typo, equals: { status.state: running } }
+      - { id: answers, after: runs, http: "http://localhost:{{second}}", contains: It works }
   - id: recap
     type: recap
     questions:

@@ -12,6 +12,13 @@ push:
     - { do: [docker push postcard], meets: pushed }
   sees: [Pushed]
 cluster:
+  wrong:
+    - { do: ["kubectl run try --image={{user}}/postcard"], meets: version, undo: [kubectl delete pod try] }
+    - do:
+        - docker tag postcard {{user}}/postcard:v1
+        - kubectl run try --image={{user}}/postcard:v1
+      meets: released
+      undo: [kubectl delete pod try]
   more:
     - { run: kubectl exec try -- curl -sS localhost, until: Greetings }
     - { speed: 20 }

@@ -67,14 +67,17 @@ steps:
   - id: cluster
     type: do
     problems: [image-pushed-since]
-    about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:latest"
+    about: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:v1"
     commands:
-      - { run: "kubectl run try --image={{user}}/postcard", shown: kubectl run try ___ }
+      - { run: "docker tag postcard {{user}}/postcard:v1", shown: "" }
+      - { run: "docker push {{user}}/postcard:v1", shown: "" }
+      - { run: "kubectl run try --image={{user}}/postcard:v1", shown: "" }
     objects:
       - { id: pod, object: pods/try }
     checks:
-      - { id: image, object: pods/try, equals: { spec.containers.0.image: "{{user}}/postcard" } }
-      - { id: ready, condition: Ready, of: pods/try }
+      - { id: released, object: "dockerimages.lab.drydock.dev/registry:{{user}}~postcard:v1" }
+      - { id: version, object: pods/try, equals: { spec.containers.0.image: "{{user}}/postcard:v1" } }
+      - { id: ready, after: version, condition: Ready, of: pods/try }
     covers: [image-pushed]
   - id: recap
     type: recap

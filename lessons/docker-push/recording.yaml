@@ -9,15 +9,15 @@ steps:
       rule: ab90da
       output: |
         ~
-        | Successfully built c26bf360f955
+        | Successfully built a454d43a2d65
         | Successfully tagged postcard:latest
     - run: docker tag postcard {{user}}/postcard
     - run: docker image ls
       rule: b3b9bf
       output: |
         | REPOSITORY        TAG       IMAGE ID       CREATED         SIZE
-        > postcard          latest    c26bf360f955   6 seconds ago   168kB
-        > sailor/postcard   latest    c26bf360f955   6 seconds ago   168kB
+        > postcard          latest    a454d43a2d65   6 seconds ago   168kB
+        > sailor/postcard   latest    a454d43a2d65   6 seconds ago   168kB
         | nginx             latest    1881f2170130   12 months ago   164kB
   too-early:
     - run: kubectl run early --image={{user}}/postcard
@@ -46,7 +46,7 @@ steps:
       output: |
         | Using default tag: latest
         | The push refers to repository [docker.io/library/postcard]
-        | d06255e90dbc: Preparing
+        | 88324e813e40: Preparing
         | d35e329dc1d6: Preparing
         | bd8a4da933c7: Preparing
         | 5fb46c0a389b: Preparing
@@ -60,19 +60,31 @@ steps:
       output: |
         | Using default tag: latest
         | The push refers to repository [docker.io/sailor/postcard]
-        > d06255e90dbc: Pushed
+        > 88324e813e40: Pushed
         > d35e329dc1d6: Pushed
         > bd8a4da933c7: Pushed
         > 5fb46c0a389b: Pushed
         > 229a04253b51: Pushed
         > d73cbef0af7b: Pushed
         > 106fa4a9371a: Pushed
-        | latest: digest: sha256:d1da1bd8c8d54b7404169017b58ac63db21e8b327cb0c7895b999dd6ef9e33f9 size: 1301
+        | latest: digest: sha256:3dfdee5fc0bf93df66040608e6a189316061edef75751fd9f28152dfc5ed1122 size: 1301
     - run: docker search {{user}}
       output: |
         | NAME              DESCRIPTION    STARS     OFFICIAL
         | sailor/postcard   Tags: latest   0
   cluster:
-    - run: kubectl run try --image={{user}}/postcard
+    - run: docker tag postcard {{user}}/postcard:v1
+    - run: docker push {{user}}/postcard:v1
+      output: |
+        | The push refers to repository [docker.io/sailor/postcard]
+        | 88324e813e40: Layer already exists
+        | d35e329dc1d6: Layer already exists
+        | bd8a4da933c7: Layer already exists
+        | 5fb46c0a389b: Layer already exists
+        | 229a04253b51: Layer already exists
+        | d73cbef0af7b: Layer already exists
+        | 106fa4a9371a: Layer already exists
+        | v1: digest: sha256:3dfdee5fc0bf93df66040608e6a189316061edef75751fd9f28152dfc5ed1122 size: 1301
+    - run: kubectl run try --image={{user}}/postcard:v1
       output: |
         | pod/try created

@@ -9,14 +9,29 @@ balance:
   sees: [" You've hit kubia-"]
 replace:
   wrong:
-    - { do: ["kubectl delete pod {{pod}}"], meets: replaced }
-    - { do: [kubectl delete pod -l app=kubia], meets: answers }
+    - { do: [kubectl expose deployment kubia --name web], meets: port, undo: [kubectl delete service web] }
+    - { do: [kubectl expose deployment kubia --name web --port=80], meets: target, undo: [kubectl delete service web] }
+    - do:
+        - kubectl expose deployment kubia --name web --port=80 --target-port=8080
+        - kubectl delete pod {{pod}}
+      meets: replaced
+    - { do: [kubectl delete pod -l app=kubia], meets: answers, undo: [kubectl delete service web] }
     - do:
         - kubectl delete pod client --now
       meets: client
       undo:
         - kubectl run client --image=curlimages/curl --command -- sleep infinity
+  also:
+    - do:
+        - kubectl create service clusterip web --tcp=80:8080
+        - kubectl set selector service web app=kubia
+        - kubectl rollout restart deployment/kubia
+        - kubectl rollout status deployment/kubia
+        - { passed: replaced }
+        - kubectl exec client -- curl -sS http://web
+      undo: [kubectl delete service web]
   instead:
+    - kubectl expose deployment kubia --name web --port=80 --target-port=8080
     - kubectl delete pod -l app=kubia
     - { passed: replaced }
-    - kubectl exec client -- curl -sS http://kubia-http:8080
+    - kubectl exec client -- curl -sS http://web

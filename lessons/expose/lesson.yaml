@@ -62,16 +62,19 @@ steps:
   - id: replace
     type: do
     view: objects
-    about: service
+    about: services/web
     commands:
-      - { run: kubectl delete pod -l app=kubia, shown: kubectl delete pod -l ___ }
-      - { run: "kubectl exec client -- curl -sS http://kubia-http:8080", shown: "" }
+      - { run: kubectl expose deployment kubia --name web --port=80 --target-port=8080, shown: "" }
+      - { run: kubectl delete pod -l app=kubia, shown: "" }
+      - { run: "kubectl exec client -- curl -sS http://web", shown: "" }
     checks:
-      - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
-      - { id: endpoints, endpoints: kubia-http, ready: 3, port: 8080, after: replaced }
+      - { id: web, endpoints: web, ready: 3, port: 80, of: deployments.apps/kubia }
+      - { id: replaced, pods: app=kubia, ready: 3, replaced: true, after: web }
       - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: replaced }
     mistakes:
       - { id: client, absent: pods/client }
+      - { id: port, cel: "!object.spec.ports.exists(p, p.port == 80)", of: services/web }
+      - { id: target, cel: "object.spec.ports.exists(p, p.port == 80 && string(p.targetPort) != '8080')", of: services/web }
   - id: no-answer
     type: read
   - id: recap
