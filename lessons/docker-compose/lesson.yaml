@@ -115,8 +115,8 @@ steps:
         of: dockercontainers.lab.drydock.dev -l com.docker.compose.project=diary,com.docker.compose.service=web
         to: 80
     commands:
-      - docker compose -f files/compose.yaml up -d
-      - docker compose -f files/compose.yaml down
+      - { run: docker compose -f files/compose.yaml up -d, shown: "" }
+      - { run: docker compose -f files/compose.yaml down, shown: "" }
     checks:
       - id: app
         object: dockercontainers.lab.drydock.dev -l com.docker.compose.project=diary,com.docker.compose.service=app

@@ -90,8 +90,8 @@ steps:
     ports:
       - { id: port, default: 4500, of: dockercontainers.lab.drydock.dev/minisite, to: 8080 }
     commands:
-      - { run: docker build -t minisite files/site, hasButton: true }
-      - "docker run --name minisite -p {{port}}:8080 -d minisite"
+      - { run: docker build -t minisite files/site, shown: "" }
+      - { run: "docker run --name minisite -p {{port}}:8080 -d minisite", shown: "" }
     checks:
       - { id: page, http: "http://localhost:{{port}}", contains: "page: built" }
       - { id: lean, after: page, http: "http://localhost:{{port}}", contains: "build tools: none" }

@@ -113,8 +113,8 @@ steps:
     solution: [solutions/templates/app.yaml]
     examples: [files/greeter/templates/deployment.yaml, template-language]
     commands:
-      - helm upgrade --install day ./files/mine
-      - helm upgrade --install night ./files/mine -f files/night.yaml
+      - { run: helm upgrade --install day ./files/mine, shown: "" }
+      - { run: helm upgrade --install night ./files/mine -f files/night.yaml, shown: "" }
     checks:
       - id: releases
         cel: >-
