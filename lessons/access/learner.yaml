@@ -9,3 +9,5 @@ why:
   wrong:
     - { do: [kubectl auth can-i list pods], meets: asked }
   sees: ["no\n", no role is bound to]
+gates:
+  sees: ["no\n", "yes\n"]

@@ -45,8 +45,13 @@ steps:
     checks:
       - { id: asked, request: { user: "{{name}}", resource: selfsubjectaccessreviews } }
   - id: gates
-    type: explain
+    type: observe
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
+    commands:
+      - { run: "kubectl auth can-i create pods --as=system:kube-scheduler", shown: "" }
+      - { run: "kubectl auth can-i delete pods --as=system:kube-scheduler", shown: "" }
+    checks:
+      - { id: verb, answer: pods/web, is: delete }
   - id: stages
     type: read
     covers: [refuses-without-rights, authorization, authentication-authorization]

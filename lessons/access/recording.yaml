@@ -29,3 +29,10 @@ steps:
         | [
         |     "\"intern\" may not list pods in the namespace \"access\": no role is bound to \"intern\" here, and what no role allows is forbidden."
         | ]
+  gates:
+    - run: kubectl auth can-i create pods --as=system:kube-scheduler
+      output: |
+        | no
+    - run: kubectl auth can-i delete pods --as=system:kube-scheduler
+      output: |
+        | yes

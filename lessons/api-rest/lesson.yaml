@@ -73,7 +73,7 @@ steps:
     about: { object: pods/kube-apiserver-node-1, namespace: kube-system }
     commands:
       - { run: 'curl -N "localhost:{{port}}/api/v1/namespaces/api-rest/pods?watch=1&labelSelector=via&includeObject=None" -H "Accept: application/json;as=Table;g=meta.k8s.io;v=v1"', keepsRunning: true, hasButton: true }
-      - { run: "curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}", shown: "curl -X DELETE ___" }
+      - { run: "curl -X DELETE localhost:{{port}}/api/v1/namespaces/api-rest/pods/{{name}}", shown: "" }
     options: [again, told]
     right: told
     checks:

@@ -35,3 +35,7 @@ ttl:
     - { run: "etcdctl lease timetolive {{lease}}", until: already expired }
     - { passed: tied }
     - etcdctl get note
+only-door:
+  wrong:
+    - { do: [etcdctl del menu], meets: direct }
+    - { do: [kubectl delete configmap menu], meets: api, undo: [kubectl create configmap menu] }

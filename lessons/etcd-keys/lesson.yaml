@@ -68,8 +68,16 @@ steps:
       - { id: forever, etcd: put note }
     covers: [ttl]
   - id: only-door
-    type: explain
+    type: do
     about: { object: pods/etcd-node-1, namespace: kube-system }
+    commands:
+      - { run: etcdctl del /registry/configmaps/bakery/menu, shown: "" }
+      - { run: kubectl get configmaps, shown: "" }
+    checks:
+      - { id: direct, etcd: del /registry/configmaps/bakery/menu }
+      - { id: gone, after: direct, absent: configmaps/menu }
+    mistakes:
+      - { id: api, request: { verb: delete, resource: configmaps, name: menu, code: 200 } }
   - id: depends
     type: read
     covers: [alone-talks-etcd]

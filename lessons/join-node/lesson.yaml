@@ -100,11 +100,10 @@ steps:
     type: do
     rows: 14
     commands:
-      - drydock ssh node-9
-      - run: kubeadm join 172.18.0.2:6443 --token {{token}} --discovery-token-ca-cert-hash {{hash}}
-        hasButton: true
-      - exit
-      - { run: kubectl get nodes, hasButton: true }
+      - { run: drydock ssh node-9, shown: "" }
+      - { run: "kubeadm join 172.18.0.2:6443 --token {{token}} --discovery-token-ca-cert-hash {{hash}}", shown: "" }
+      - { run: exit, shown: "" }
+      - { run: kubectl get nodes, shown: "" }
     checks:
       - { id: ready, condition: Ready, of: nodes/node-9 }
     covers: [joining-nodes]
