@@ -16,6 +16,11 @@ describe('a term of the glossary', () => {
       '`pod` [pod](files/pod) tripod node-1',
       '`pod` [pod](files/pod) tripod node-1',
     ],
+    [
+      'as a whole if it is a namespace of Linux',
+      'user namespaces, a Linux namespace',
+      '[user namespaces](term:user-namespace), a [Linux namespace](term:linux-namespace)',
+    ],
     ['only with its capital if it is a kind', 'a service, a Service', 'a service, a [Service](term:service)'],
     ['only in bold if it is an everyday word', 'limit, **limit**', 'limit, [**limit**](term:limit)'],
   ])('is underlined %s', (_, text, expected) => expect(marked(text, 'en')).toBe(expected));
