@@ -27,10 +27,17 @@ export function tellReplay(burst: Burst, effects: readonly Effect[], kindOf: Kin
   const order = new Map(effects.map((effect, index) => [effect, index]));
   const placeOf = ([id, group]: readonly [string, EffectGroup]): number => order.get(timingOf(id, group)) ?? 0;
   const groups = [...groupEffects(told, groupIdOf)].sort((a, b) => placeOf(a) - placeOf(b));
+  const makesPods = effects.some(({ type }) => type === 'created');
+  const isAftermath = (group: EffectGroup): boolean => makesPods && group.every(({ type }) => type === 'removed');
   const steps = [
     ...acceptedSteps(accepted, kindOf),
     ...(refused === undefined ? [] : refusedSteps(refused, kindOf)),
-    ...groups.flatMap(([id, group]) => stepsOf(id, group, kindOf, nodeOf)),
+    ...groups.flatMap(([id, group]) =>
+      stepsOf(id, group, kindOf, nodeOf).map((step) => ({
+        ...step,
+        ...(isAftermath(group) && { isAftermath: true as const }),
+      })),
+    ),
   ];
   const indexes = new Map(steps.map(({ id }, index) => [id, index]));
   return {

@@ -1,7 +1,7 @@
 // @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { inEnglish, say } from '../../../src/base/index.ts';
-import { phaseAt, type Replay } from '../../../src/editor/graph/index.ts';
+import { phaseAt, type Replay, ReplayPlayer } from '../../../src/editor/graph/index.ts';
 import type { GraphReplay } from '../../../src/editor/protocol/index.ts';
 import type { ApiRequest } from '../../../src/kubernetes/client/index.ts';
 import { bootSimulatedLab } from '../../support/simulated-lab.ts';
@@ -133,6 +133,19 @@ describe('the replay of a command', () => {
       ]
     `);
     expect(replay?.pods.map(({ isNew }) => isNew)).toEqual([false, true]);
+  });
+
+  it('comes to rest on the start of a new pod, and on a stop only if nothing starts', async () => {
+    const { run } = await openView();
+    const restOf = (replay: Replay | undefined): string | undefined => {
+      const player = new ReplayPlayer();
+      player.load(replay, true);
+      while (player.isRunning) player.advance();
+      return player.frame?.replay.steps[player.frame.index]?.id;
+    };
+    const name = (await run(createWeb(2)))?.pods[0]?.name ?? '';
+    expect(restOf(await run({ verb: 'delete', ...core, resource: 'pods', name }))).toBe('reported/0');
+    expect(restOf(await run(patchWeb({ spec: { replicas: 1 } })))).toBe('removed/0');
   });
 
   it('follows a smaller scale, a new image and a deletion', async () => {

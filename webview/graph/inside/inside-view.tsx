@@ -228,7 +228,7 @@ class InsideView implements ViewPart {
     const about = point?.about;
     // Nobody knows how the members were in the past.
     const members = isNow ? this.members : [];
-    const showsLivePods = isNow && player.isAtEnd;
+    const showsLivePods = isNow && player.isAtOutcome;
     const cluster = describeCluster(context.census(), {
       frame,
       showsLivePods,

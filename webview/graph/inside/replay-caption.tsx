@@ -49,10 +49,10 @@ interface ControlsProps {
 
 /** Back, play and forth. */
 export function ReplayControls({ player, step, playOrPause }: ControlsProps): JSX.Element {
-  const { frame, isRunning, isAtEnd } = player;
+  const { frame, isRunning, isAtEnd, isAtOutcome } = player;
   const [label, path] = isRunning
     ? [translate('Pause'), 'M4 3h2v10H4zM10 3h2v10h-2z']
-    : [isAtEnd ? translate('Play again') : translate('Play'), 'M5 3l8 5-8 5z'];
+    : [isAtOutcome ? translate('Play again') : translate('Play'), 'M5 3l8 5-8 5z'];
   return (
     <div class="controls">
       <IconButton

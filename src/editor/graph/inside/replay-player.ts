@@ -30,13 +30,19 @@ export class ReplayPlayer {
     return this.frame?.index === (this.replay?.steps.length ?? 0) - 1;
   }
 
+  /** True from the step with the outcome on. Playing ends there, so the picture rests on new pods and not on old ones. */
+  get isAtOutcome(): boolean {
+    const { frame } = this;
+    return frame?.replay.steps.slice(frame.index + 1).every(({ isAftermath }) => isAftermath) === true;
+  }
+
   get isRunning(): boolean {
-    return this.wantsToPlay && this.frame !== undefined && !this.isAtEnd;
+    return this.wantsToPlay && this.frame !== undefined && !this.isAtOutcome;
   }
 
   /** Goes on, or starts again if the end is reached. */
   play(): void {
-    if (this.frame === undefined || this.isAtEnd) this.show(0);
+    if (this.frame === undefined || this.isAtOutcome) this.show(0);
     this.wantsToPlay = true;
   }
 

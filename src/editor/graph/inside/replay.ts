@@ -41,6 +41,8 @@ export interface ReplayStep {
   /** How many checks the request has passed, and whether the next one has refused it. */
   readonly checks?: { readonly passed: number; readonly isRefused: boolean };
   readonly isTrouble?: true;
+  /** It only clears away pods that new ones have replaced. */
+  readonly isAftermath?: true;
   /** The scheduler's choice, and the revision under which the tab *Request* explains it. */
   readonly choice?: { readonly node: string; readonly revision: string };
 }
