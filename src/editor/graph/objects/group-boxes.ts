@@ -121,7 +121,8 @@ export function groupBoxes({ boxes, lines, apps }: Frame): Omit<Grouping, 'acces
     loose.push(treeOf(box));
     grow([treeOf(box)]);
   }
-  for (const tree of trees.values()) tree.children.sort(byAge);
+  for (const tree of trees.values())
+    tree.children.sort((a, b) => Number(isSpent(a)) - Number(isSpent(b)) || byAge(a, b));
   for (const { sides } of bands.values()) sides.sort((a, b) => rankOf(a.box) - rankOf(b.box) || byAge(a, b));
   return { bands: [...bands.values()], loose: loose.sort(byAge) };
 }
@@ -153,6 +154,10 @@ export function withTiles(bands: readonly Band[], { lines }: Frame): readonly Ba
   const tiled: Band = { owners: [], sides: [], routers: [], tiles: [...lone.keys()] };
   return bands.flatMap((band) => (band === last ? tiled : joined.has(band) ? [] : band));
 }
+
+/** True for a ReplicaSet that is only kept for a rollback. */
+const isSpent = ({ box, children }: Tree): boolean =>
+  box.kind === 'ReplicaSet' && box.items[0]?.wanted === 0 && children.length === 0;
 
 /** The pods of a StatefulSet stand by their numbers. */
 function byAge({ box: a }: Tree, { box: b }: Tree): number {

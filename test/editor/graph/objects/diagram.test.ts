@@ -20,6 +20,7 @@ import {
 } from '../../../../src/editor/graph/index.ts';
 import { parseLabelSelector } from '../../../../src/kubernetes/api/index.ts';
 import { flawsOf, isWithin, measures, usual } from './layout-checks.ts';
+import { ownedBy, pod, workload } from '../items.ts';
 import { rolloutItems, shopItems, startScene, webApp } from './scenes.ts';
 
 const shop = await shopItems();
@@ -196,7 +197,8 @@ describe('the layout', () => {
     const set = new Census(first);
     const places = new Map<string, Set<string>>();
     let before = first;
-    for (const items of [first, ...moments]) {
+    const oldPods = new Set(first.filter(({ kind }) => kind === 'Pod').map(({ uid }) => uid));
+    for (const items of [first, ...moments].filter((each) => each.some(({ uid }) => oldPods.has(uid)))) {
       const deleted = before.filter(({ uid }) => !items.some((item) => item.uid === uid)).map(({ uid }) => uid);
       set.update(items, deleted, 0);
       before = items;
@@ -210,6 +212,15 @@ describe('the layout', () => {
     }
     expect(places.size).toBe(4 + (pods === 3 ? 6 : 2));
     expect([...places].filter(([, each]) => each.size > 1)).toEqual([]);
+  });
+
+  it('puts live pods above an empty ReplicaSet', () => {
+    const web = workload('Deployment', 'web', { wanted: 1 });
+    const old = workload('ReplicaSet', 'web-old', { ...ownedBy(web), wanted: 0 });
+    const live = workload('ReplicaSet', 'web-live', { ...ownedBy(web), wanted: 1, createdAt: '2026-01-05T11:00:00Z' });
+    const { boxes } = layoutOf(framesOf([web, old, live, pod('web-live-x7k2p', ownedBy(live))]));
+    const sets = boxes.filter(({ box }) => box.kind === 'ReplicaSet').toSorted((a, b) => a.y - b.y);
+    expect(sets.map(({ box }) => box.name)).toEqual(['web-live', 'web-old']);
   });
 
   it('does not move an app when its Service stops finding it', async () => {
