@@ -163,7 +163,7 @@ it('an engineer works on another cluster', async ({ walk }) => {
       await lens('ClusterIP').waitFor();
       await runCommand(page, 'Drydock: Open Graph');
       const graph = await webviewWith(page, '.pod.ready');
-      await graph.getByText('no pod is ready').waitFor({ state: 'detached' }); // the guest sees no EndpointSlices
+      await graph.getByText('reaches no pod').waitFor({ state: 'detached' }); // the guest sees no EndpointSlices
       await setTheme(page, 'Light Modern');
       await graph.locator('.vscode-light').waitFor();
       await picture('73-one-namespace');

@@ -4,9 +4,10 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { parseAllDocuments } from 'yaml';
 import { root } from '../../scripts/root.ts';
-import { manifestToItem, nameObject } from '../../src/editor/graph/index.ts';
+import { type GraphItem, manifestToItem, nameObject } from '../../src/editor/graph/index.ts';
 import { startScene } from '../editor/graph/objects/scenes.ts';
-import { openPage } from './graph-page.ts';
+import { partsOf } from '../support/window/walk.ts';
+import { openGraphPage, openPage } from './graph-page.ts';
 import { findFlaws, openObjectsPage, settle, sendItems } from './objects-page.ts';
 
 const manifests = parseAllDocuments(
@@ -21,6 +22,7 @@ export async function checkOverview(browser: Browser): Promise<void> {
   await scene.apply(manifests);
   await scene.advance(15_000);
   const items = await scene.items().finally(scene.stop);
+  await checkOpening(browser, items);
   const panel = await openObjectsPage(browser, size);
   const { page, post, sent } = panel;
   await sendItems(panel, items);
@@ -71,6 +73,39 @@ export async function checkOverview(browser: Browser): Promise<void> {
   assert.deepEqual([await page.locator('.ov-node, .ob-other').count(), panel.problems], [0, []]);
   await page.context().close();
   await checkPreview(browser);
+}
+
+/** Beside an editor the rows would be squares without Services. The overview takes their place once, and fills any pane. */
+async function checkOpening(browser: Browser, items: readonly GraphItem[]): Promise<void> {
+  const panel = await openGraphPage(browser, { width: 540, height: 585, language: 'ko' });
+  const { page } = panel;
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await panel.show({ items });
+  await settle(page);
+  assert.equal(await page.locator('body').getAttribute('data-shows'), 'objects');
+  await sendItems(panel, items);
+
+  for (const width of [540, 1308]) {
+    await page.setViewportSize({ width, height: 585 });
+    await settle(page);
+    await partsOf(page).picture(`graph-current-overview-${width}`);
+    const shares: readonly number[] = await page.evaluate(`(() => {
+      const boxes = [...document.querySelectorAll('.ov-node')].map((box) => box.getBoundingClientRect());
+      const span = (from, to) => Math.max(...boxes.map((box) => box[to])) - Math.min(...boxes.map((box) => box[from]));
+      const { clientWidth, clientHeight } = document.querySelector('.ob-scroller');
+      return [span('left', 'right') / clientWidth, span('top', 'bottom') / clientHeight];
+    })()`);
+    assert.ok(
+      shares.every((share) => share > 0.75 && share <= 1),
+      `at ${width} px it fills ${shares}`,
+    );
+  }
+
+  await page.setViewportSize({ width: 540, height: 585 });
+  await page.locator('[data-view=apps]').click();
+  await settle(page);
+  assert.equal(await page.locator('body').getAttribute('data-shows'), 'apps');
+  await page.context().close();
 }
 
 async function checkWhole(page: Page): Promise<void> {

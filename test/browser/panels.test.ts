@@ -6,6 +6,7 @@ import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
 import { checkCardAndList, checkCardInSight, checkCardOpensBrowser, checkListRoom } from './graph-cards.ts';
 import { checkCloseUp } from './graph-close-up.ts';
+import { checkCurrentGraph } from './graph-current.ts';
 import { checkGraphRoom } from './graph-room.ts';
 import { checkSeveralApps } from './graph-several-apps.ts';
 import { checkSubjects } from './graph-subject.ts';
@@ -57,3 +58,5 @@ it('the panels can be used', async ({ walk }) => {
   );
   await step('each step of the course is one column, and its button leads to the task', () => checkLessonFit(browser));
 });
+
+it('the graph shows what is current', ({ walk }) => checkCurrentGraph(walk.browser, walk.step));

@@ -1,5 +1,13 @@
-import type { GraphHostMessage, GraphPanelMessage, GraphView } from '../../src/editor/protocol/index.ts';
+import {
+  type GraphHostMessage,
+  type GraphPanelMessage,
+  type GraphView,
+  mainChangeOf,
+} from '../../src/editor/protocol/index.ts';
 import type { GraphState } from './state.ts';
+
+/** More than one file has objects. */
+const changesMax = 500;
 
 /** What a lesson can do with the panel. */
 export interface LessonStage {
@@ -36,9 +44,10 @@ export function followLesson(state: GraphState, message: GraphHostMessage, { pos
     // A story grows while its pods start. One that the learner has chosen stays until the next change.
     const wasFollowed = lab.toldChange === lab.latestChange;
     const before = lab.latestChange;
-    if (message.reset) lab.latestChange = 0;
-    for (const { type, revision } of message.moments)
-      if (type === 'change') lab.latestChange = Math.max(lab.latestChange, Number(revision));
+    const changes = [...(message.reset ? [] : lab.changes), ...message.moments.filter(({ type }) => type === 'change')];
+    // Those of an earlier run arrive late.
+    lab.changes = changes.sort((a, b) => Number(a.revision) - Number(b.revision)).slice(-changesMax);
+    lab.latestChange = Number(mainChangeOf(lab.changes)?.revision ?? 0);
     if (wasFollowed || lab.latestChange !== before) follow();
   }
 }

@@ -44,7 +44,7 @@ export class Page {
   constructor(state: GraphState, post: (message: GraphPanelMessage) => void, select: (ref: ObjectRef) => void) {
     this.state = state;
     this.post = post;
-    const show = (view: GraphView) => this.showView(view);
+    const show = (view: GraphView) => this.chooseView(view);
     this.stage = new Stage(state, { post, select, show, toggleLeftovers: () => this.toggleLeftovers() });
     const context: ViewContext = {
       post,
@@ -188,11 +188,16 @@ export class Page {
     document.body.classList.toggle('uses-docker', census.usesDocker);
   }
 
+  private chooseView(view: GraphView): void {
+    this.state.lesson.hasChosenView = true;
+    this.showView(view);
+  }
+
   private showView(view: GraphView): void {
     const hadFocus = document.activeElement?.matches('.tabs *, .planes *') === true;
     this.state.lesson.view = view;
     document.body.dataset['shows'] = view;
-    const buttons = createTabButtons(view, (next) => this.showView(next));
+    const buttons = createTabButtons(view, (next) => this.chooseView(next));
     this.stage.tools.setTabs(buttons);
     if (hadFocus) buttons.find((tab) => tab.ariaPressed === 'true')?.focus();
     for (const [name, tab] of this.tabs) tab.setOpen(name === view);

@@ -1,4 +1,4 @@
-import type { App, Census, FailingCall, Plan, PodUsage } from '../../src/editor/graph/index.ts';
+import type { App, Census, FailingCall, Plan, PodUsage, Workload } from '../../src/editor/graph/index.ts';
 import type { GraphPacket, GraphPanelMessage, ObjectRef } from '../../src/editor/protocol/index.ts';
 import type { EventWatch } from './box/event-watch.ts';
 import type { Reasons } from './reasons.ts';
@@ -32,7 +32,8 @@ export interface Scene {
   readonly post: (message: GraphPanelMessage) => void;
   /** Shows one app alone, at the close level. Undefined while that level is not allowed. */
   readonly openCloseUp: ((app: App) => void) | undefined;
-  colourOf(app: App): number;
+  /** Of the app, or of one workload in its row. */
+  colourOf(app: App, workload?: Workload): number;
   isCovered(app: App): boolean;
 }
 

@@ -7,6 +7,7 @@ import {
   hasMetersInLine,
   headsHeightOf,
   isSystemApp,
+  needsOverview,
   type Plan,
   type PlannedRow,
   plainHeadsHeight,
@@ -71,6 +72,7 @@ export class Stage implements DrawnGrid {
 
   private readonly state: GraphState;
   private readonly post: StageContext['post'];
+  private readonly showView: StageContext['show'];
   private readonly disposables = new DisposableStore();
   private readonly requests = createRequests();
   private readonly readyByApp = new Map<string, number>();
@@ -88,6 +90,7 @@ export class Stage implements DrawnGrid {
   constructor(state: GraphState, context: StageContext) {
     this.state = state;
     this.post = context.post;
+    this.showView = context.show;
     this.events = new EventWatch(context.post);
     this.input = new GridInput(state, this, context);
     this.tools = this.createTools(context);
@@ -285,6 +288,15 @@ export class Stage implements DrawnGrid {
     else if (box && wasInSight && this.endOfActions(after) > endBefore) this.show([box.actions, box.body, box.object]);
     if (step.wanted !== undefined && this.input.showObject(step.wanted)) step.wanted = undefined;
     keepTabStop(grid);
+    if (this.givesWayToOverview(view)) this.showView('objects');
+  }
+
+  /** A large app opens in the overview, unless the user or a lesson is at work in the rows. */
+  private givesWayToOverview({ height, whyHeight }: Viewport): boolean {
+    const { lab, lesson, step, isNow } = this.state;
+    const isChosen = lesson.hasChosenView || lab.level !== undefined || step.point.namespace !== undefined;
+    const isInUse = !isNow || this.grid.hidden || whyHeight > 0 || step.boxes.abouts.size > 0 || step.unfolded.size > 0;
+    return !isChosen && !isInUse && this.scene !== undefined && needsOverview(this.scene.plan, height);
   }
 
   /** Returns true if it must be called again. */
@@ -387,7 +399,7 @@ export class Stage implements DrawnGrid {
       },
       post: this.post,
       openCloseUp: allowsClose ? ({ id }) => this.input.switchCloseUp(id) : undefined,
-      colourOf: (app) => lab.colours.of(app),
+      colourOf: (app, workload) => (workload ? lab.colours.ofWorkload(app, workload) : lab.colours.of(app)),
       isCovered: this.state.isCovered,
     };
   }

@@ -4,6 +4,7 @@ import {
   type Cover,
   type GraphAbilities,
   type GraphHostMessage,
+  type GraphMoment,
   type GraphObjects,
   type GraphPoint,
   type GraphReasons,
@@ -37,7 +38,9 @@ export interface LabState {
   level: Level | undefined;
   /** Undefined: the extension has not been asked for it. */
   usage: GraphUsage | undefined;
-  /** The revision of the learner's latest change, or 0. */
+  /** The learner's latest changes, oldest first. */
+  changes: readonly GraphMoment[];
+  /** The revision of the main change of the learner's latest command, or 0. */
   latestChange: number;
   /** The revision whose story the page has, or has asked for. */
   toldChange: number;
@@ -50,6 +53,8 @@ export interface LessonState {
   readonly problems: ProblemBoxes;
   /** The open tab. */
   view: GraphView;
+  /** True once the user or the extension has asked for a tab. Until then, a large app opens in the overview. */
+  hasChosenView: boolean;
   /** The turn for which the lesson has last opened its tab. See GraphPoint. */
   turn: string | undefined;
   /** The user's choice in the menu. Undefined: the lesson decides. */
@@ -168,6 +173,7 @@ export class GraphState {
         this.covers = message.covers;
         return { changesRows: true };
       case 'showView':
+        this.lesson.hasChosenView = true;
         return this.open(message.view);
       case 'select':
         return this.select(message.ref);
@@ -259,6 +265,7 @@ function newLab(): LabState {
     filter: { hidden: new Set(), showsSystem: false },
     level: undefined,
     usage: undefined,
+    changes: [],
     latestChange: 0,
     toldChange: 0,
   };
@@ -270,6 +277,7 @@ function newLesson({ lesson, tab }: GraphPoint): LessonState {
     filter: new LessonFilter(),
     problems: newProblemBoxes(),
     view: tab?.view ?? 'apps',
+    hasChosenView: lesson !== undefined,
     turn: undefined,
     showsCpu: undefined,
     past: undefined,

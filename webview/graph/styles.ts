@@ -134,6 +134,7 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 .text span { overflow: hidden; text-overflow: ellipsis; }
 .text .kind { flex: none; margin-right: -3px; overflow: visible; }
 .text .workload, .text .reach { color: var(--vscode-foreground); font-size: 11px; }
+.text .workload::before { content: ''; display: inline-block; width: 8px; height: 8px; margin-right: 4px; border-radius: 2px; background: var(--app); }
 .text .own-count { flex: none; color: var(--vscode-foreground); }
 .text .detail { flex-shrink: 100000; }
 .text .if-room { align-self: center; margin-left: -6px; }
@@ -142,7 +143,8 @@ body:not(.uses-docker, .teaches-docker, [data-shows=docker]) [data-view=docker],
 /* Here labels lie across the columns, so they cover the lines between them. */
 :is(.narrow .row, .row.own):not(.lit) .text > :not(.number) { background: linear-gradient(var(--page) 13px, transparent 0); }
 .narrow .text .rate { margin: 0; }
-.narrow .text .if-room { flex: 0 1 auto; }
+.narrow .text .if-room { max-width: max-content; }
+.narrow .text b:has(~ .service) { flex: none; max-width: 40%; }
 .text .service { display: flex; align-items: baseline; white-space: pre; pointer-events: auto; }
 .text .service > :first-child { flex-shrink: 100000; }
 .text .service > :last-child { flex: none; max-width: 100%; }

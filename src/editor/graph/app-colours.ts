@@ -1,4 +1,5 @@
-import type { App } from './app.ts';
+import type { App, Workload } from './app.ts';
+import { sharesBand } from './row-shape.ts';
 
 /** How many colours apps have. */
 const colourCount = 5;
@@ -39,6 +40,12 @@ export class AppColours {
   /** A number from 0 to 4. */
   of(app: App): number {
     return this.known(app) ?? 0;
+  }
+
+  /** Workloads that share a row are often versions of one app, so each takes the next colour. Bare pods don't. */
+  ofWorkload(app: App, workload: Workload): number {
+    const place = app.workloads.filter(({ kind }) => !sharesBand(kind)).indexOf(workload);
+    return colourInName(workload.name) ?? (this.of(app) + Math.max(0, place)) % colourCount;
   }
 
   private known(app: App): number | undefined {

@@ -65,4 +65,5 @@ export type { Relation } from './relations/relation.ts';
 export * from './overview/build-overview.ts';
 export type { PlacedEdge } from './overview/draw-ways.ts';
 export * from './overview/lay-out-overview.ts';
+export * from './overview/needs-overview.ts';
 export type * from './overview/overview.ts';

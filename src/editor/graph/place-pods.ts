@@ -1,3 +1,4 @@
+import type { Workload } from './app.ts';
 import { type Grid, namesOf } from './node-columns.ts';
 import type { Pod } from './pod-set.ts';
 import { podGridOf, type RowShape } from './row-shape.ts';
@@ -12,6 +13,8 @@ export interface PlacedPod {
   readonly isOld: boolean;
   /** Only the close level marks the new pods of a rollout too. */
   readonly isNew?: boolean;
+  /** The workload of its band. The close level has frames instead. */
+  readonly workload?: Workload | undefined;
 }
 
 /** Places the pods of one row. Called only for rows on the screen. */
@@ -26,7 +29,15 @@ export function placePods({ level, bands, close }: RowShape, { columns }: Grid):
       slots.forEach((pod, slot) => {
         if (pod === undefined) return;
         const x = column.x + inset + (slot % perLine) * stepX;
-        placed.push({ pod, x, y: y + Math.floor(slot / perLine) * stepY, width, height, isOld });
+        placed.push({
+          pod,
+          x,
+          y: y + Math.floor(slot / perLine) * stepY,
+          width,
+          height,
+          isOld,
+          workload: sets[0]?.workload,
+        });
       });
     }
   }

@@ -257,9 +257,12 @@ function inOrder(
   return [...shown.filter((line) => !isOnRail(line)), ...shown.filter(isOnRail), ...dead].slice(0, linesMax);
 }
 
+/** True for the kinds of workloads whose pods stand in one band. */
+export const sharesBand = (kind: string): boolean => kind === 'Pod' || kind === 'CronJob';
+
 /** Joins pods that stand alone, each a set of its own. Joins the Jobs of CronJobs too: they are no old and new version. */
 function together(sets: readonly AppSet[]): readonly (readonly AppSet[])[] {
-  const isJoined = ({ workload }: AppSet) => workload.kind === 'Pod' || workload.kind === 'CronJob';
+  const isJoined = ({ workload }: AppSet) => sharesBand(workload.kind);
   const joined = sets.filter(isJoined);
   const others = sets.filter((set) => !isJoined(set)).map((set) => [set]);
   return joined.length === 0 ? others : [...others, joined];

@@ -4,6 +4,7 @@ export * from './dashboard-panel.ts';
 export * from './graph-panel.ts';
 export * from './lesson-panel.ts';
 export * from './logs-panel.ts';
+export * from './main-change.ts';
 export * from './menu-words.ts';
 export * from './panel.ts';
 export * from './past.ts';

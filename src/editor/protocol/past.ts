@@ -10,6 +10,11 @@ export interface GraphMoment {
   readonly readyPods: number;
   /** What happened, in the user's language. '' for start and for the progress of pods. */
   readonly text: string;
+  /** For a change: the command that made it, and its object, such as `deployments/web`. */
+  readonly command?: string | undefined;
+  readonly object?: string | undefined;
+  /** The object is a pod or a workload. */
+  readonly makesPods?: boolean;
 }
 
 /** Moments of the cluster's past, oldest first. */

@@ -1,3 +1,5 @@
+import type { ObjectRef } from '../../kubernetes/api/index.ts';
+
 /** One box in the strip of a request. Its texts are in the user's language. */
 export interface GraphHop {
   /** `Service` */
@@ -5,6 +7,7 @@ export interface GraphHop {
   /** `api:80` */
   readonly name: string;
   readonly namespace?: string | undefined;
+  readonly object?: ObjectRef | undefined;
   /** The rule that has matched, or the address that a name leads to. */
   readonly detail?: string | undefined;
   /** What was seen to go wrong here. */

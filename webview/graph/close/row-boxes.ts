@@ -82,7 +82,7 @@ function serviceBox(
   const { census, marks } = scene;
   const failure = failureText(failuresOf(app, scene).filter((call) => call.service === service.name));
   const isDead = shape.lines.some((line) => line.service === service && line.state === 'dead');
-  const nowhere = isDead ? nowhereText(app) : '';
+  const nowhere = isDead ? nowhereText(app, scene) : '';
   const rate = Math.round(census.traffic.rateOf(service));
   const details = serviceDetailsText(service);
   const routes = describeRoutes(service, app);

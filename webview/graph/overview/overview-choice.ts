@@ -16,6 +16,8 @@ import { type OverviewWording, sizeOfNode } from './overview-words.ts';
 const appsMin = 4;
 /** No pane is high enough for the details of more apps, so they need not be laid out to know. */
 const fittingAppsMax = 40;
+/** The overview leaves this free, because a footer with a long legend has more lines. */
+const spareHeight = 36;
 
 /** What a pane draws: the overview, or else details. */
 export type Drawing = (
@@ -77,7 +79,7 @@ export class OverviewChoice {
       if (this.mode === 'all' || details.height <= height) return { details, offersOverview: true };
     }
     this.mode = 'overview';
-    return this.drawUnfolded(frames, overview, source, layOutDetails) ?? drawOverview(overview, source, width);
+    return this.drawUnfolded(frames, overview, source, layOutDetails) ?? drawOverview(overview, source, width, height);
   }
 
   private drawUnfolded(
@@ -106,11 +108,11 @@ export class OverviewChoice {
   }
 }
 
-function drawOverview(overview: Overview, source: DiagramSource, width: number): Drawing {
+function drawOverview(overview: Overview, source: DiagramSource, width: number, height: number): Drawing {
   const namespaces = new Set(overview.nodes.flatMap(({ main }) => main?.namespace ?? []));
   const wording = { ...source, showsNamespaces: namespaces.size > 1 };
   return {
-    overview: layOutOverview(overview, width, (node) => sizeOfNode(node, wording)),
+    overview: layOutOverview(overview, width, (node) => sizeOfNode(node, wording), height - spareHeight),
     wording,
     offersOverview: true,
   };

@@ -16,6 +16,8 @@ export const packetStyles = `
 .packet .turn { width: 24px; height: 22px; border: 1px solid var(--line); border-radius: 3px; text-align: center; }
 .packet h2 { margin: 0; font-size: 13px; font-weight: 600; }
 .packet h2 .k { margin-left: 8px; font-weight: 400; }
+.packet.outdated h2 .origin, .packet:not(.outdated) h2 .warn { display: none; }
+.packet.outdated :is(ol, header p), main:has(> .packet.outdated) .packet-line > * { filter: grayscale(1); }
 .packet header p { margin: 0; }
 .packet ol { flex: 1; margin: 0; padding: 2px 0; overflow: auto; scrollbar-color: var(--muted) transparent; scrollbar-width: thin; list-style: none; }
 .hop { display: grid; grid-template-columns: 18px minmax(0, 2fr) minmax(0, 3fr); gap: 2px 12px; padding: 5px 12px; cursor: pointer; }

@@ -3,6 +3,7 @@ import { addStyles, button, element } from '../../shared/dom.ts';
 import { isStill } from '../../shared/motion.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, PanelPart } from '../panel-part.ts';
+import { isUserChange } from '../user-change.ts';
 import { stopMark } from './packet-line.ts';
 import { packetStyles } from './packet-styles.ts';
 
@@ -57,6 +58,7 @@ export function createPacket(context: PanelContext): PanelPart {
     const head = headOf(next, stepper.root, context, close);
     root.replaceChildren(head, element('ol', { 'aria-label': translate('Hops of the packet') }, ...items));
     root.hidden = false;
+    root.classList.remove('outdated');
     context.show('apps');
     if (isStill()) goTo(items.length - 1);
     else play(0);
@@ -73,6 +75,8 @@ export function createPacket(context: PanelContext): PanelPart {
     root,
     receive(message) {
       if (message.type === 'point') root.toggleAttribute('data-subject', message.packet !== undefined);
+      // It stays, because a step may ask about it.
+      if (isUserChange(message)) root.classList.add('outdated');
       if (message.type === 'packet') show(message);
       else if (message.type === 'why' && message.view?.isBusy === true) close();
       else if (message.type === 'cluster' && message.state !== 'running') close();
@@ -122,7 +126,13 @@ function headOf(
     element(
       'div',
       {},
-      element('h2', {}, title, element('span', { class: 'k' }, origin)),
+      element(
+        'h2',
+        {},
+        title,
+        element('span', { class: 'k origin' }, origin),
+        element('span', { class: 'k warn' }, translate('before the last change')),
+      ),
       element('span', {}, ...links),
     ),
     element('div', {}, element('p', {}, summary), stepper),

@@ -1,10 +1,15 @@
 import { shortDuration } from '../../../src/base/index.ts';
 import { wideMin } from '../../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphMoment, GraphStop, GraphStory } from '../../../src/editor/protocol/index.ts';
+import {
+  type GraphHostMessage,
+  type GraphMoment,
+  type GraphStop,
+  type GraphStory,
+  mainChangeOf,
+} from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, TabPart } from '../panel-part.ts';
-import { joined } from '../time-line/time-scale.ts';
 import { createDecisionTable } from './decision-table.ts';
 import { requestStyles } from './request-styles.ts';
 import { lessonOfStop } from './stop-lessons.ts';
@@ -21,6 +26,10 @@ interface LessonStory {
   awaited?: string | undefined;
   /** True if the cluster has changed since a story was last asked for. */
   hasNews: boolean;
+  /** The user has chosen a story, and not that of the latest command. */
+  isPinned?: boolean;
+  /** The revision that the tab has last asked for by itself. */
+  followed?: string;
   /** The id of the stop that the user has chosen. */
   chosen?: string | undefined;
 }
@@ -42,9 +51,11 @@ export function createRequest(context: PanelContext): TabPart {
   };
   /** Shows the latest request and keeps it up to date, unless the user is reading an older one. */
   const followLast = () => {
-    const last = changes.at(-1);
+    const last = mainChangeOf(changes);
     if (root.hidden || !lesson.hasNews || lesson.awaited !== undefined || last === undefined) return;
-    if (lesson.told?.story === undefined || lesson.told.revision === last.revision) follow(last.revision);
+    if (lesson.told?.story !== undefined && lesson.isPinned) return;
+    lesson.followed = last.revision;
+    follow(last.revision);
   };
   const choose = (id: string) => {
     lesson.chosen = id;
@@ -52,12 +63,14 @@ export function createRequest(context: PanelContext): TabPart {
     root.querySelector<HTMLElement>('.stop[aria-expanded=true]')?.focus();
   };
   const head = () => {
-    const options = changes
-      .slice(-othersMax)
-      .reverse()
-      .map(({ revision, text }) =>
-        element('option', { value: revision, selected: revision === lesson.told?.revision }, text),
-      );
+    const offered = changes.slice(-othersMax).reverse();
+    const options = offered.map((change) =>
+      element(
+        'option',
+        { value: change.revision, selected: change.revision === lesson.told?.revision },
+        labelOf(change, offered),
+      ),
+    );
     const onchange = (event: Event) => follow((event.target as HTMLSelectElement).value);
     const others = element('select', { 'aria-label': translate('Other requests'), onchange }, ...options);
     const story = lesson.told?.story;
@@ -131,7 +144,7 @@ export function createRequest(context: PanelContext): TabPart {
       switch (message.type) {
         case 'moments': {
           const all = message.reset ? message.moments : [...changes, ...message.moments];
-          changes = joined(all.filter(({ type }) => type === 'change'));
+          changes = all.filter(({ type }) => type === 'change');
           const settledMs = (changes.at(-1)?.timeMs ?? 0) + effectsMs;
           lesson.hasNews ||= message.moments.some(({ timeMs }) => timeMs <= settledMs);
           followLast();
@@ -142,6 +155,7 @@ export function createRequest(context: PanelContext): TabPart {
           context.show('request');
           break;
         case 'story':
+          lesson.isPinned = ![lesson.followed, mainChangeOf(changes)?.revision].includes(message.revision);
           lesson.awaited = undefined;
           if (lesson.told?.revision !== message.revision) lesson.chosen = undefined;
           lesson.told = message;
@@ -163,6 +177,12 @@ export function createRequest(context: PanelContext): TabPart {
       if (!root.hidden) draw();
     },
   };
+}
+
+/** The changes of one file have the same text, so their objects tell them apart. */
+function labelOf({ text, object }: GraphMoment, offered: readonly GraphMoment[]): string {
+  const isAmbiguous = offered.some((other) => other.text === text && other.object !== object);
+  return isAmbiguous && object !== undefined ? `${text} · ${object}` : text;
 }
 
 /** What happens before the sender has its answer. */

@@ -1,4 +1,11 @@
-import { colourInName, faceOfPod, type Level, type PlacedPod, type PodItem } from '../../../src/editor/graph/index.ts';
+import {
+  type App,
+  colourInName,
+  faceOfPod,
+  type Level,
+  type PlacedPod,
+  type PodItem,
+} from '../../../src/editor/graph/index.ts';
 import { element, setPixels } from '../../shared/dom.ts';
 import { textWidth } from '../../shared/text-width.ts';
 import { closePodContent } from '../close/pod-content.ts';
@@ -26,7 +33,7 @@ const shapeMin = 11;
 /** One pod on the screen. */
 export interface PodView {
   readonly root: HTMLElement;
-  update(placed: PlacedPod, level: Level, isOpen: boolean, scene: Scene): void;
+  update(placed: PlacedPod, app: App, level: Level, isOpen: boolean, scene: Scene): void;
 }
 
 /** Makes the element of a pod. It is only for eyes and pointers; the row's cells speak for it. */
@@ -35,8 +42,8 @@ export function createPodView(uid: string): PodView {
   let seen = '';
   return {
     root,
-    update(placed, level, isOpen, scene) {
-      const { pod, x, y, width, height, isOld, isNew } = placed;
+    update(placed, app, level, isOpen, scene) {
+      const { pod, x, y, width, height, isOld, isNew, workload } = placed;
       const { item } = pod;
       const card = podCardOf(pod, scene);
       const { look, fillPercent } = card;
@@ -45,6 +52,8 @@ export function createPodView(uid: string): PodView {
       const isLit = scene.lit.has(objectKey(item));
       const isolation = isolationText(scene.census.policiesOf(item));
       const containers = words && !faceOfPod(pod, width).isBrief ? '' : containersText(item);
+      const colour =
+        level === 'mark' ? undefined : (colourInName(item.name) ?? (workload && scene.colourOf(app, workload)));
       const now =
         [
           look,
@@ -61,6 +70,7 @@ export function createPodView(uid: string): PodView {
           isLit,
           isolation,
           containers,
+          colour,
         ].join('|') + (words ? JSON.stringify([words, isNew]) : '');
       if (now === seen) return;
       seen = now;
@@ -68,7 +78,6 @@ export function createPodView(uid: string): PodView {
       const isSlim = level === 'card' && (width < slimMax || textWidth(card.status, 'note') > width - cardMargins);
       root.classList.toggle('slim', isSlim);
       root.classList.toggle('placeholder', card.isPlaceholder);
-      const colour = level === 'mark' ? undefined : colourInName(item.name);
       if (colour !== undefined) root.classList.add(`colour-${colour}`);
       root.style.transform = `translate(${x}px, ${y}px)`;
       setPixels(root, { width, height });

@@ -12,7 +12,7 @@ export function isolationText(policies: readonly PolicyItem[]): string {
   return limits(policies, 'Ingress') ? translate('restricts ingress and egress') : translate('restricts egress');
 }
 
-/** `NetworkPolicy closed: blocks calls from client`, or '' if no policy selects the app's pods. */
+/** `blocks traffic from client (NetworkPolicy closed)`, or '' if no policy selects the app's pods. */
 export function policyText(app: App, { calls }: Scene): string {
   if (app.policies.length === 0) return '';
   const callers = calls.flatMap(([from, to, at]) => (at === 'Ingress' && to === app ? [from.name] : []));
@@ -22,5 +22,6 @@ export function policyText(app: App, { calls }: Scene): string {
     ...(called.length === 0 ? [] : [translate('blocks traffic to {0}', called.join(', '))]),
   ];
   const names = app.policies.map(({ name }) => name).join(', ');
-  return `NetworkPolicy ${names}: ${blocked.join(' · ') || isolationText(app.policies)}`;
+  // The names come last, because one such as “allow” would read as a part of the sentence.
+  return `${blocked.join(' · ') || isolationText(app.policies)} (NetworkPolicy ${names})`;
 }

@@ -50,7 +50,7 @@ export function createRowPods(root: HTMLElement): RowPods {
         root.append(view.root);
         if (!isFirst && !before.has(uid) && !isStill()) view.root.animate(arrival, arriveMs);
       }
-      view.update(place, row.shape.level, open === uid, scene);
+      view.update(place, row.app, row.shape.level, open === uid, scene);
     }
     quiet.setAttribute('d', squaresOf(squares));
     for (const uid of left) {

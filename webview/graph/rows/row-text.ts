@@ -2,6 +2,7 @@ import {
   type App,
   type BandLabel,
   type ClaimItem,
+  countApp,
   margin,
   narrowApp,
   type PlannedRow,
@@ -82,7 +83,7 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
       shape.nameY,
       'line',
       ...nameOf(row, scene),
-      dead && element('span', { class: 'k' }, nowhereText(app)),
+      dead && element('span', { class: 'k' }, nowhereText(app, scene)),
       shape.lines.length === 0 && failed(isTight && grid.isWide ? '✕' : failure),
     );
   }
@@ -92,7 +93,7 @@ export function rowText(row: PlannedRow, scene: Scene): readonly HTMLElement[] {
 
 /** `→ only to shop-green`. It stands for the line of a Service that does not share the row's. */
 function reachMark(service: ServiceItem, app: App, scene: Scene): HTMLElement {
-  const text = reachText(service, app, scene) || nowhereText(app);
+  const text = reachText(service, app, scene) || nowhereText(app, scene);
   return element('span', { class: 'reach' }, `→ ${text}`);
 }
 
@@ -108,7 +109,7 @@ function bandLabelOf({ workloads, band }: BandLabel, { app, shape }: PlannedRow,
   const isUpdating = shape.bands.some((other) => other.isOld && other.sets[0]?.workload === workloads[0]);
   const detail = isUpdating ? version : image;
   return [
-    element('span', { class: 'workload' }, workloadsName(workloads, app)),
+    element('span', { class: `workload colour-${scene.colourOf(app, workloads[0])}` }, workloadsName(workloads, app)),
     !band?.isOld && element('span', { class: 'own-count' }, countText(part, scene.census.isLost, false)),
     detail !== '' && element('span', { class: 'detail' }, `· ${detail}`),
   ];
@@ -246,7 +247,7 @@ function serviceOf(
   return [
     name,
     ...numberOf(service, marks),
-    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app))] : []),
+    ...(state === 'dead' && !plan.grid.isWide ? [element('span', { class: 'k' }, nowhereText(app, scene))] : []),
     ...(others > 0 ? [more] : []),
     ...(extras.length > 0 ? [element('span', { class: 'if-room' }, ...extras)] : []),
   ];
@@ -264,8 +265,10 @@ export const serviceWidthOf = (before: string, service: ServiceItem): number =>
 export const routeLook = ({ state }: RouteWords): string =>
   `k route${state === 'fine' ? '' : state === 'idle' ? ' warn' : ' bad'}`;
 
-/** Says why a Service leads nowhere. */
-export function nowhereText({ sets }: App): string {
+/** Says why a Service leads nowhere. Beside ready pods, the cause is its selector or its port, and *Why?* names it. */
+export function nowhereText(app: App, { census }: Scene): string {
+  const { sets } = app;
+  if (countApp(app, census.isLost).ready > 0) return translate('reaches no pod');
   return sets.some(({ pods }) => pods.count > 0) ? translate('no pod is ready') : translate('no pods');
 }
 

@@ -185,7 +185,7 @@ function spokenName({ app, shape }: PlannedRow, scene: Scene): string {
     ]),
     ...shape.lines
       .filter(({ state }) => state === 'apart')
-      .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app)])
+      .map(({ service }) => [service.name, reachText(service, app, scene) || nowhereText(app, scene)])
       .map(([name, reach]) => `Service ${name}: ${reach}`),
     failureText(failuresOf(app, scene)),
     shape.close && app.workloads.length === 1 ? revisionText(app.sets) : '',
@@ -242,12 +242,8 @@ function placeSpot(cell: HTMLElement, index: number, row: PlannedRow, scene: Sce
 }
 
 /** Draws the lines from the app's Services to the pods that get requests. */
-function drawWires(
-  root: SVGElement,
-  { shape, app }: PlannedRow,
-  { plan, census, failing }: Scene,
-  placed: readonly PlacedPod[],
-): void {
+function drawWires(root: SVGElement, { shape, app }: PlannedRow, scene: Scene, placed: readonly PlacedPod[]): void {
+  const { plan, census, failing } = scene;
   const parts: SVGElement[] = [];
   const { grid } = plan;
   const start = railStart(grid);
@@ -276,7 +272,7 @@ function drawWires(
     parts.push(svg('circle', { class: 'tip', cx: start, cy: at, r: 3 }));
     parts.push(svg('path', { class: 'cross', d: `M${start + 58} ${at - 4}l8 8m0 -8l-8 8` }));
     if (!grid.isWide) continue; // there it stands in the text above the line
-    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app)));
+    parts.push(svg('text', { class: 'nowhere', x: start + 74, y: at + 4 }, nowhereText(app, scene)));
   }
   root.replaceChildren(...parts);
 }

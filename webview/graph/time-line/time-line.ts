@@ -1,5 +1,5 @@
 import type { GraphItem } from '../../../src/editor/graph/index.ts';
-import type { GraphHostMessage, GraphMoment } from '../../../src/editor/protocol/index.ts';
+import { type GraphHostMessage, type GraphMoment, mainChangeOf } from '../../../src/editor/protocol/index.ts';
 import { addStyles } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import type { PanelContext, PanelPart } from '../panel-part.ts';
@@ -37,8 +37,8 @@ export function createTimeLine(context: PanelContext): PanelPart & Pick<TimeFold
 
   /** The chosen change, or the latest one. */
   const changeToFollow = () => {
-    if (chosen !== undefined) return chosen.type === 'change' ? chosen : undefined;
-    return moments.findLast(({ type }) => type === 'change');
+    if (chosen !== undefined && chosen.type !== 'change') return undefined;
+    return mainChangeOf(known.filter(({ revision }) => Number(revision) <= Number(chosen?.revision ?? revision)));
   };
   const indexNow = () => (chosen === undefined ? moments.length : moments.indexOf(chosen));
   const look = (next: GraphMoment | undefined) => {

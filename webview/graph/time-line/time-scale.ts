@@ -1,9 +1,7 @@
-import type { GraphMoment } from '../../../src/editor/protocol/index.ts';
+import { type GraphMoment, togetherMs } from '../../../src/editor/protocol/index.ts';
 
 /** A longer pause is drawn as short as this, so that a quiet hour does not push everything else together. */
 const pauseMsMax = 20_000;
-/** Changes with the same text within this time are one mark, e.g. all objects of one file. */
-const togetherMs = 1500;
 /** The last moment stands so far from the end, which is now. */
 const sinceLast = 0.04;
 

@@ -1,9 +1,12 @@
-import type { GraphHop, GraphPanelMessage, WhyView } from '../../../src/editor/protocol/index.ts';
+import type { Census } from '../../../src/editor/graph/index.ts';
+import type { GraphHop, GraphHostMessage, GraphPanelMessage, WhyView } from '../../../src/editor/protocol/index.ts';
 import { addStyles, button, type Child, element } from '../../shared/dom.ts';
 import { translate } from '../../shared/translate.ts';
 import { ofReason } from '../box/box-content.ts';
 import { createPlainBox } from '../box/box-view.ts';
-import type { PanelContext, PanelPart } from '../panel-part.ts';
+import type { PanelContext, PanelPart, ViewContext } from '../panel-part.ts';
+import { clockTime } from '../time-line/time-controls.ts';
+import { isUserChange } from '../user-change.ts';
 import { whyStyles } from './why-styles.ts';
 
 type Post = PanelContext['post'];
@@ -16,8 +19,19 @@ const whyAction = (action: WhyAction['action'], index = 0, fix = 0): WhyAction =
   fix,
 });
 
-/** “Why?” below the graph: the hops of a request up to the first that fails, the cause and its fix. */
-export function createWhyStrip({ post }: PanelContext): PanelPart {
+/** When an answer came, and whether it still holds. */
+interface AnswerAge {
+  readonly timeMs: number;
+  /** See `describeEnds`. */
+  readonly ends: string;
+  readonly isOutdated: boolean;
+}
+
+/**
+ * “Why?” below the graph: the hops of a request up to the first that fails, the cause and its fix. After a change, it
+ * only offers to look again: sending a request is up to the user.
+ */
+export function createWhyStrip({ post, census }: ViewContext): PanelPart {
   addStyles(whyStyles);
   const head = element('header', {});
   const status = element('p', { class: 'spoken', role: 'status' });
@@ -31,15 +45,12 @@ export function createWhyStrip({ post }: PanelContext): PanelPart {
     body,
   );
   let shown: WhyView | undefined;
+  /** Undefined while the answer is on its way. */
+  let age: AnswerAge | undefined;
   let opener: Element | null = null;
   let lessonNamespace: string | undefined;
 
-  const drawBody = (view: WhyView): void =>
-    body.replaceChildren(
-      element('div', { 'aria-busy': String(view.isBusy) }, ...bodyParts(view, lessonNamespace, post)),
-    );
   const show = (view: WhyView | undefined): void => {
-    if (JSON.stringify(view) === JSON.stringify(shown)) return;
     const focused = document.activeElement;
     const hadFocus = document.hasFocus() && root.contains(focused);
     const isNew = view?.id !== shown?.id;
@@ -47,9 +58,14 @@ export function createWhyStrip({ post }: PanelContext): PanelPart {
     shown = view;
     root.hidden = view === undefined;
     if (view === undefined) return hadFocus ? restoreFocus(opener) : undefined;
-    head.replaceChildren(...headParts(view, post));
-    drawBody(view);
-    if (status.textContent !== spokenResult(view)) status.textContent = spokenResult(view);
+    if (isNew || view.isBusy) age = undefined;
+    if (!view.isBusy) age ??= { timeMs: Date.now(), ends: describeEnds(view, census()), isOutdated: false };
+
+    const parts = age?.isOutdated ? outdatedParts(view, post) : bodyParts(view, lessonNamespace, post);
+    const spoken = age?.isOutdated ? outdatedText() : spokenResult(view);
+    head.replaceChildren(...headParts(view, age, post));
+    body.replaceChildren(element('div', { 'aria-busy': String(view.isBusy) }, ...parts));
+    if (status.textContent !== spoken) status.textContent = spoken;
     const same = [...root.querySelectorAll('button')].find(({ textContent }) => textContent === focused?.textContent);
     if (isNew || hadFocus) ((!isNew && same) || root).focus({ preventScroll: true });
   };
@@ -63,17 +79,45 @@ export function createWhyStrip({ post }: PanelContext): PanelPart {
   return {
     root,
     receive(message) {
-      if (message.type === 'why') show(message.view);
+      if (shown !== undefined && age?.isOutdated === false && outdates(message, shown, age, census())) {
+        age = { ...age, isOutdated: true };
+        show(shown);
+      }
+      if (message.type === 'why' && JSON.stringify(message.view) !== JSON.stringify(shown)) show(message.view);
       else if (message.type === 'packet' || (message.type === 'cluster' && message.state !== 'running')) close();
       else if (message.type === 'point' && message.namespace !== lessonNamespace) {
         lessonNamespace = message.namespace;
-        if (shown !== undefined) drawBody(shown);
+        if (shown !== undefined) show(shown);
       }
     },
     reset: close,
     leaveStep: close,
     key: (key) => key === 'Escape' && close(),
   };
+}
+
+/** Any change by the user counts, because a fix may be an object that was on no hop, such as a new policy. */
+function outdates(message: GraphHostMessage, view: WhyView, { ends }: AnswerAge, census: Census): boolean {
+  if (view.hops.length + view.causes.length === 0) return false;
+  return isUserChange(message) || (message.type === 'objects' && !message.more && describeEnds(view, census) !== ends);
+}
+
+/** What the cluster changes by itself on a path: whether its Services have ready pods, and which pods it passes. */
+function describeEnds({ hops }: WhyView, census: Census): string {
+  const ends = hops.map(({ object }) => {
+    if (object?.kind === 'Service') return census.endpoints.readyCount(object) > 0;
+    return object?.kind === 'Pod' && census.uidOf({ namespace: object.namespace ?? '', name: object.name });
+  });
+  return ends.join();
+}
+
+const outdatedText = (): string => translate('The cluster has changed since, so that result may no longer hold.');
+
+function outdatedParts({ canResend }: WhyView, post: Post): readonly Child[] {
+  const again = button('action', canResend ? translate('Send again') : translate('Check again'), () =>
+    post(whyAction('resend')),
+  );
+  return [element('div', { class: 'why-next outdated' }, element('span', {}, outdatedText()), again)];
 }
 
 /** The open tab takes the focus if the opener has gone, or was outside of the panel. */
@@ -91,15 +135,24 @@ function spokenResult({ title, isBusy, hops, notes, causes }: WhyView): string {
   return [`${title}:`, ...notes, ...failed, ...causes.map(({ reason }) => reason.sentence)].join(' ');
 }
 
-function headParts({ title, isBusy, hops, canResend, canPick }: WhyView, post: Post): readonly HTMLElement[] {
+function headParts(
+  { title, isBusy, hops, canResend, canPick }: WhyView,
+  age: AnswerAge | undefined,
+  post: Post,
+): readonly HTMLElement[] {
   const link = (text: string, action: WhyAction['action']) => button('link', text, () => post(whyAction(action)));
   return [
     element('h2', { title }, title),
-    element('span', { class: 'k' }, isBusy && element('i', { class: 'running' }), isBusy && translate('Checking…')),
+    element(
+      'span',
+      { class: 'k' },
+      isBusy && element('i', { class: 'running' }),
+      age === undefined ? translate('Checking…') : translate('as of {0}', clockTime(age.timeMs)),
+    ),
     element(
       'div',
       {},
-      canResend && link(translate('Send again'), 'resend'),
+      canResend && !age?.isOutdated && link(translate('Send again'), 'resend'),
       canPick && hops.length > 0 && link(translate('Another request…'), 'pick'),
       link(translate('Close'), 'close'),
     ),

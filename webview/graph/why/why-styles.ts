@@ -28,6 +28,7 @@ button.why-hop:hover b { color: var(--vscode-textLink-foreground); text-decorati
 .why-hop i { position: absolute; top: -7px; right: -6px; width: 16px; height: 16px; border-radius: 50%; background: var(--state); color: var(--page); font-size: 10px; font-style: normal; font-weight: 700; line-height: 16px; text-align: center; }
 .why-body .verdict span { display: block; font-size: 12px; color: var(--muted); }
 .why-next { display: flex; flex-wrap: wrap; gap: 6px 12px; }
+.why-next.outdated { align-items: center; }
 .why-body .words { width: 100%; }
 .why-body ol ~ .box.calm { border-left-color: var(--yellow); }
 `;

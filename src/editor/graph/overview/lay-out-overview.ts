@@ -30,18 +30,39 @@ interface Column {
 
 const margin = 12;
 const gutterMin = 36;
-const gutterMax = 96;
-const boxMargin = 6;
+const gutterMax = 240;
+const boxMarginMin = 6;
+const boxMarginMax = 40;
 const laneMargin = 4;
 /** With more lines through one column, the later ones share their lanes with others to the same box. */
 const lanesMax = 12;
 const columnsMax = 10;
 
-/** Places callers to the left of what they call, in as many columns as the width has room for. No line crosses a box. */
+/**
+ * Places callers to the left of what they call, in as many columns as the width has room for. No line crosses a box.
+ * The boxes move apart until the picture has this height, or they would lose touch.
+ */
 export function layOutOverview(
+  overview: Overview,
+  width: number,
+  sizeOf: (node: OverviewNode) => NodeSize,
+  height = 0,
+): OverviewLayout {
+  const tight = layOutWithMargin(overview, width, sizeOf, boxMarginMin);
+  if (tight.height >= height) return tight;
+  const loose = layOutWithMargin(overview, width, sizeOf, boxMarginMax);
+  if (loose.height <= height) return loose;
+  // The height grows no faster than in proportion between these two, so the result fits.
+  const share = (height - tight.height) / (loose.height - tight.height);
+  return layOutWithMargin(overview, width, sizeOf, Math.floor(boxMarginMin + share * (boxMarginMax - boxMarginMin)));
+}
+
+/** boxMargin: the room above and below each box. */
+function layOutWithMargin(
   { nodes, edges }: Overview,
   width: number,
   sizeOf: (node: OverviewNode) => NodeSize,
+  boxMargin: number,
 ): OverviewLayout {
   const ranks = rankNodes(
     nodes.map(({ key }) => key),
@@ -50,12 +71,13 @@ export function layOutOverview(
   const sizes = new Map(nodes.map((node) => [node, sizeOf(node)]));
   const knownSizeOf = (node: OverviewNode): NodeSize => sizes.get(node) as NodeSize;
   const columns = fitColumns({ nodes, edges }, ranks, width - 2 * margin, knownSizeOf);
-  const tiers = placeTiers(columns, edges, ranks, width, knownSizeOf);
+  const tiers = placeTiers(columns, edges, ranks, width, knownSizeOf, boxMargin);
   const tiles = placeTiles(
     nodes.filter(({ key }) => !ranks.has(key)),
     width,
     tiers.bottom,
     knownSizeOf,
+    boxMargin,
   );
   const all = [...tiers.nodes, ...tiles];
   return {
@@ -106,6 +128,7 @@ function placeTiers(
   ranks: ReadonlyMap<string, number>,
   width: number,
   sizeOf: (node: OverviewNode) => NodeSize,
+  boxMargin: number,
 ): Pick<OverviewLayout, 'nodes' | 'edges'> & { readonly bottom: number } {
   const columnOf = new Map(columns.flatMap(({ nodes }, index) => nodes.map((node) => [node, index] as const)));
   const newSlot = (height: number, around: number, priority = 0): Slot => ({
@@ -145,7 +168,7 @@ function placeTiers(
       stops[at]?.after.push(slot);
       slot.before.push(stops[at] as Slot);
     }
-  const bottom = stackSlots(slots, margin - boxMargin);
+  const bottom = stackSlots(slots, margin - boxMarginMin);
 
   const hasLastLoop = ways.some(({ isLoop, first }) => isLoop && first === columns.length - 1);
   const free = width - 2 * margin - columns.reduce((sum, column) => sum + column.width, 0);
@@ -172,16 +195,17 @@ function placeTiles(
   width: number,
   top: number,
   sizeOf: (node: OverviewNode) => NodeSize,
+  boxMargin: number,
 ): readonly PlacedNode[] {
-  const step = Math.max(0, ...nodes.map((node) => sizeOf(node).width)) + 2 * boxMargin;
+  const step = Math.max(0, ...nodes.map((node) => sizeOf(node).width)) + 2 * boxMarginMin;
   const rowHeight = Math.max(0, ...nodes.map((node) => sizeOf(node).height)) + 2 * boxMargin;
-  const perRow = Math.max(1, Math.floor((width - 2 * margin + 2 * boxMargin) / step));
+  const perRow = Math.max(1, Math.floor((width - 2 * margin + 2 * boxMarginMin) / step));
   return nodes.map((node, index) => ({
     node,
     column: index % perRow,
     x: margin + (index % perRow) * step,
     y: top + boxMargin + Math.floor(index / perRow) * rowHeight,
-    width: step - 2 * boxMargin,
+    width: step - 2 * boxMarginMin,
     height: sizeOf(node).height,
   }));
 }

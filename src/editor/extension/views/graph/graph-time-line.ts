@@ -7,7 +7,14 @@ import {
   resourceRefs,
 } from '../../../../kubernetes/api/index.ts';
 import { type Disposable, say, shortDuration } from '../../../../base/index.ts';
-import type { GraphHostMessage, GraphMoment, GraphStory, ObjectAddress, PastObject } from '../../../protocol/index.ts';
+import {
+  type GraphHostMessage,
+  type GraphMoment,
+  type GraphStory,
+  mainChangeOf,
+  type ObjectAddress,
+  type PastObject,
+} from '../../../protocol/index.ts';
 import { gatherRecords, type Story, tellStory } from '../../../traces/index.ts';
 import { findResource } from '../../cluster/connection/discovery.ts';
 import { refreshMs } from '../../cluster/connection/object-store.ts';
@@ -19,6 +26,11 @@ type IsCovered = (object: ObjectAddress) => boolean;
 
 const listenAgainMs = 1000;
 const moments = resourceRefs.Moment;
+const podMakers: ReadonlySet<string> = new Set(
+  (
+    ['Pod', 'Deployment', 'ReplicaSet', 'ReplicationController', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob'] as const
+  ).map((kind) => resourceRefs[kind].resource),
+);
 
 /** Sends the moments of the cluster's past to the graph, until disposed. Clusters without them send nothing. */
 export function sendMoments(
@@ -68,10 +80,14 @@ const isByLesson = ({ command = '' }: Moment['spec']) => command.startsWith(byLe
 export function toGraphMoment({ spec }: Moment, sinceMs = 0, isCovered?: IsCovered): GraphMoment {
   const timeMs = parseTime(spec.time);
   const isUntold = timeMs < sinceMs || (spec.object !== undefined && isCovered?.(spec.object) === true);
+  const type = isUntold || isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']);
+  const { command, object } = spec;
   return {
     revision: spec.revision,
     timeMs,
-    type: isUntold || isByLesson(spec) ? 'progress' : (spec.type.toLowerCase() as GraphMoment['type']),
+    type,
+    ...(type === 'change' &&
+      object && { command, object: `${object.resource}/${object.name}`, makesPods: podMakers.has(object.resource) }),
     readyPods: spec.readyPods,
     text: isUntold ? '' : textOf(spec),
   };
@@ -176,19 +192,19 @@ function toGraphStory({
   };
 }
 
-/** The revision of the last change that a person made to an object, or to any object. */
+/** The revision of the last change that a person made to an object, or else the main one of the last command. */
 export async function lastChange(
   { transport }: ClusterSession,
   object: { readonly resource: string; readonly namespace: string | undefined; readonly name: string } | undefined,
 ): Promise<string | undefined> {
   const query = { fieldSelector: 'spec.type=Change' };
   const { items } = (await transport.request({ verb: 'list', ...moments, query })) as KubernetesList<Moment>;
-  return items.findLast(({ spec }) =>
-    object === undefined
-      ? !isByLesson(spec)
-      : spec.object?.resource === object.resource &&
-        spec.object.name === object.name &&
-        spec.object.namespace === object.namespace,
+  if (object === undefined) return mainChangeOf(items.map((moment) => toGraphMoment(moment)))?.revision;
+  return items.findLast(
+    ({ spec }) =>
+      spec.object?.resource === object.resource &&
+      spec.object.name === object.name &&
+      spec.object.namespace === object.namespace,
   )?.spec.revision;
 }
 

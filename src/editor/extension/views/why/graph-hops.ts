@@ -38,6 +38,7 @@ export function toGraphHops(path: RequestPath, t: Translate): readonly GraphHop[
   return joinPorts(path).map((hop) => ({
     ...hopLabels(hop, t),
     namespace: (hop.object ?? hop.writtenAs)?.namespace,
+    object: hop.object,
     failure: hop.failure && say(hop.failure, t),
     isCause: blamed !== undefined && [hop.object, hop.writtenAs].some((ref) => ref && refKey(ref) === refKey(blamed)),
     canOpen: fieldOfHop(hop) !== undefined,
