@@ -36,7 +36,7 @@ steps:
       - { run: kubectl describe pod web, shown: "" }
       - { run: "kubectl set image pod/web web=nginx:1.28", shown: "" }
     checks:
-      - { id: read, request: { command: kubectl describe, resource: pods, orEvents: true } }
+      - { id: read, request: { command: kubectl describe, resource: pods, namespace: debugging, orEvents: true } }
       - { id: version, cel: "object.spec.containers[0].image.matches('(^|/)nginx:1[.]28($|[.@-])')", of: pods/web }
       - { id: ready, condition: Ready, of: pods/web }
     mistakes:

@@ -42,8 +42,12 @@ steps:
       - { id: pushed, after: edited, inOrder: true, object: "dockerimages.lab.drydock.dev -l name=notice-board,place=registry" }
       - id: released
         after: pushed
-        object: applications.argoproj.io/board
-        equals: { status.sync.status: OutOfSync }
+        # The learner may have synced it already.
+        cel: >-
+          object.status.sync.status == 'OutOfSync' ||
+          others.exists(d, d.spec.template.spec.containers[0].image.contains('notice-board'))
+        of: applications.argoproj.io/board
+        with: deployments.apps/board
     covers: [github-actions]
   - id: ci-and-cd
     type: read
@@ -60,12 +64,14 @@ steps:
         after: automated
         object: applications.argoproj.io/board
         equals: { status.sync.status: Synced, status.health.status: Healthy }
-      - { id: shown, http: "http://localhost", from: app=board, contains: "{{word}}" }
+      - { id: shown, after: synced, http: "http://localhost", from: app=board, contains: "{{word}}" }
   - id: drift
     type: do
     guess: guess
     commands:
       - { run: kubectl scale deployment board --replicas=5, shown: "" }
+    objects:
+      - { id: release, object: applications.argoproj.io/board }
     checks:
       - id: healed
         object: applications.argoproj.io/board
@@ -74,10 +80,13 @@ steps:
   - id: revert
     type: do
     commands:
-      - git revert --no-edit HEAD
-      - git log --oneline
+      - { run: git revert --no-edit HEAD, shown: "" }
+      - { run: git log --oneline, shown: "" }
+    assumesOnce: [drydock workflow run, git revert --no-edit HEAD]
     checks:
-      - { id: committed, object: applications.argoproj.io/board, has: [status.history.2] }
+      - id: committed
+        cel: object.status.sync.status == 'Synced' && object.status.sync.revision != '{{release.status.sync.revision}}'
+        of: applications.argoproj.io/board
       - id: old
         after: committed
         exec: "grep -q 'Today: {{word}}' /usr/share/nginx/html/index.html || echo gone"

@@ -37,7 +37,7 @@ steps:
       - { run: kubectl get nodes, hasButton: true }
     checks:
       - { id: empty, pods: app=web, node: node-9, none: true }
-      - { id: deleted, request: { verb: delete, resource: nodes, name: node-9 } }
+      - { id: deleted, request: { verb: delete, resource: nodes, name: node-9, code: 200 } }
       - { id: restarted, after: deleted, condition: Ready, of: nodes/node-9 }
     mistakes:
       - { id: early, object: &node nodeconfigs.lab.drydock.dev/node-9, equals: { status.kubelet.state: NotJoined } }

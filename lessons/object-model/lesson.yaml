@@ -65,8 +65,8 @@ steps:
     options: [image, events, labels]
     right: events
     checks:
-      - { id: controller, request: { command: kubectl describe, resource: deployments } }
-      - { id: service, request: { command: kubectl describe, resource: services } }
+      - { id: controller, request: { command: kubectl describe, resource: deployments, namespace: object-model } }
+      - { id: service, request: { command: kubectl describe, resource: services, namespace: object-model } }
     covers: [describe-pod-svc]
   - id: recap
     type: recap

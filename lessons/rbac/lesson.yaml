@@ -40,7 +40,7 @@ steps:
     right: who
     checks:
       - { id: role, object: roles.rbac.authorization.k8s.io/reader }
-      - { id: tried, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods } }
+      - { id: tried, request: { user: "system:serviceaccount:rbac:{{name}}", resource: pods, mayFail: true } }
     keeps:
       - id: lists
         after: role

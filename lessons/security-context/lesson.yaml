@@ -29,7 +29,7 @@ steps:
     right: stopped
     checks:
       - { id: applied, object: pods -l app=worker }
-      - { id: read, after: applied, request: { command: kubectl describe, resource: pods, orEvents: true } }
+      - { id: read, after: applied, request: { command: kubectl describe, resource: pods, namespace: security-context, orEvents: true } }
   - id: user
     type: do
     files: [files/worker.yaml]

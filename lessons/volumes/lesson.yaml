@@ -41,7 +41,7 @@ steps:
     right: consumer
     checks:
       - { id: made, object: persistentvolumeclaims/data }
-      - { id: read, request: { command: kubectl describe, resource: persistentvolumeclaims, orEvents: true } }
+      - { id: read, request: { command: kubectl describe, resource: persistentvolumeclaims, namespace: volumes, orEvents: true } }
     covers: [volumes-claim]
   - id: survive
     type: do

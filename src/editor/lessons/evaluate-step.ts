@@ -83,6 +83,7 @@ function evaluateInOrder(
   baseline: Baseline,
   tellsAnswer: boolean,
 ): CheckResult {
+  if (baseline.observed?.includes(check.id)) return passed;
   if (!due && check.ifEarly === undefined) return { passed: false };
   if (kindsWatchedBy(check).some((kind) => view.lacksObjects?.(kind))) return pending;
   const result = evaluateCheck(check, view, baseline, tellsAnswer);

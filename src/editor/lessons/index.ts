@@ -125,6 +125,7 @@ export { doneStepsOf, readingsBefore } from './progress/readings.ts';
 export { watchedKinds } from './session/watched-objects.ts';
 export { commonKinds } from './damage/inventory.ts';
 export { describeDamage, isMisleading } from './damage/describe-damage.ts';
+export { findRepeatedCommand } from './damage/repeated-commands.ts';
 export { filesNeededBy, findFileDamage, type FileDamage } from './damage/file-damage.ts';
 export type { Damage } from './damage/find-damage.ts';
 export { nameWithKind } from './checks/shared/object-words.ts';

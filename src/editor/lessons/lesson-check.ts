@@ -40,6 +40,8 @@ export interface Baseline {
   readonly passed?: readonly string[];
   /** The ids of the checks that stay passed, because a restart of the lab has erased their evidence. */
   readonly carriedOver?: readonly string[];
+  /** The ids of the checks that keep their ticks, whatever the cluster does. See withObservations. */
+  readonly observed?: readonly string[] | undefined;
 }
 
 export interface CheckResult {

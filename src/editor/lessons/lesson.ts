@@ -112,6 +112,8 @@ export interface LessonStep {
   readonly mistakes: readonly LessonCheck[];
   /** What the learner may delete on the way, although no command or check says so. */
   readonly deletes?: readonly LessonResource[];
+  /** Commands of this or earlier steps. The step may not work if one of them has run more often than shown. */
+  readonly assumesOnce?: readonly string[];
   /** The learner's own objects that the texts speak of, from this step on. */
   readonly objects: readonly LessonObject[];
   /** From "where to look" to the whole answer, which is the last one. */

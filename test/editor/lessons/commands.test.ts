@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { isEndless } from '../../../src/editor/lessons/command-line.ts';
+import { requestKey } from '../../../src/editor/lessons/own-commands.ts';
+import type { RequestTrace } from '../../../src/kubernetes/api/index.ts';
 import { createExitCodeTracker, needsSuccess } from '../../../src/editor/lessons/session/exit-codes.ts';
 import { isInputFor, isOnlyInput, type Lesson, parseLesson } from '../../../src/editor/lessons/index.ts';
 
@@ -11,15 +13,19 @@ const lessonWith = (commands: readonly unknown[], request: object = { command: '
   );
 
 describe('the exit code of a command', () => {
+  const trace = { metadata: { name: '1' }, status: { code: 200 } } as RequestTrace;
+  const first = requestKey(trace);
   const track = (request: object) => {
     const checks = lessonWith([], request).steps.flatMap((step) => step.checks);
-    const state = { requests: ['1'], discounted: [] as string[], isDown: false };
+    const state = { requests: [first], discounted: [] as string[], isDown: false };
     const tracker = createExitCodeTracker({
       checks: () => checks.filter(needsSuccess),
       listRequests: async () => (state.isDown ? Promise.reject(new Error('down')) : state.requests),
       discount: (_, keys) => state.discounted.push(...keys),
     });
-    return { tracker, state, isAwaited: () => checks.some((check) => tracker.awaitedCommand(check, state.requests)) };
+    const isAwaited = (): boolean => checks.some((check) => tracker.awaitedCommand(check, state.requests));
+    const pollThrice = (): Promise<unknown> => Promise.all([1, 2, 3].map(() => tracker.review(() => [trace])));
+    return { tracker, state, isAwaited, pollThrice };
   };
   const top = { command: 'kubectl top pod' };
 
@@ -39,15 +45,16 @@ describe('the exit code of a command', () => {
     [{ command: 'kubectl diff' }, 'kubectl diff -f a.yaml', 1, true],
     [{ command: 'kubectl diff' }, 'kubectl diff -f a.yaml', 2, false],
   ])('for %j, “%s” with %s counts: %s', async (request, command, exitCode, counts) => {
-    const { tracker, state, isAwaited } = track(request);
+    const { tracker, state, isAwaited, pollThrice } = track(request);
     tracker.start(command, false);
     await tracker.end(command, exitCode);
-    expect([state.discounted, isAwaited()]).toEqual([counts ? [] : ['1'], false]);
+    await pollThrice();
+    expect([state.discounted, isAwaited()]).toEqual([counts ? [] : [first], false]);
   });
   it('does not take back what an earlier command has done', async () => {
     const { tracker, state } = track(top);
     await tracker.end('kubectl top pods', 0);
-    state.requests = ['1', '2'];
+    state.requests = [first, '2'];
     await tracker.end('kubectl top pods', 1);
     expect(state.discounted).toEqual(['2']);
   });
@@ -58,7 +65,7 @@ describe('the exit code of a command', () => {
     expect(isAwaited()).toBe(true);
     state.isDown = false;
     await tracker.review(() => []);
-    expect([state.discounted, isAwaited()]).toEqual([['1'], false]);
+    expect([state.discounted, isAwaited()]).toEqual([[first], false]);
   });
   it('is not awaited once another command has done the work', async () => {
     const { tracker, isAwaited } = track(top);

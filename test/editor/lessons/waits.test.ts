@@ -102,9 +102,75 @@ describe('a command', () => {
     expect(isDone(await start(`kubectl get service ${name} -w`, 'get', name))).toBe(counts);
   });
 
+  it('does not count if it was refused, although no shell reports it', async () => {
+    const session = await open({ request: { command: 'kubectl get' } });
+    await getService('kubectl get', 'missing');
+    await lab.advance(minuteMs);
+    expect(session.state.results.get('a')?.missing?.text).toMatch(/^The command has failed/);
+  });
+
+  it.each([
+    [1, false],
+    [0, true],
+    [undefined, true],
+  ])('whose report with the exit code %s comes after its request counts: %s', async (exitCode, counts) => {
+    const session = await open({ request: { command: 'kubectl get' } });
+    session.commandStarted('ls');
+    await lab.passUntil(session.commandEnded('ls', 0));
+    await getService('kubectl get', 'kubernetes');
+    await lab.advance(1500);
+    if (exitCode !== undefined) {
+      session.commandStarted('kubectl get services');
+      await lab.passUntil(session.commandEnded('kubectl get services', exitCode));
+    }
+    await lab.advance(minuteMs);
+    expect(isDone(session)).toBe(counts);
+  });
+
   it('counts while it runs if the lesson says that it keeps running', async () => {
     const run = 'kubectl exec web -- tail -f log';
     expect(isDone(await start(run, 'exec', 'kubernetes', { commands: [{ run, keepsRunning: true }] }))).toBe(true);
+  });
+});
+
+describe('when its pod is deleted, a tick', () => {
+  const pod = { id: 'a', object: 'pods/web' };
+
+  async function openAndDelete(checks: readonly Record<string, unknown>[]): Promise<LessonSession> {
+    const step = { id: 'a', type: 'do', ask: [{ id: 'word', pattern: '.+' }], options: ['x', 'y'], right: 'x', checks };
+    const lines = ['ask word', 'option x', 'option y', 'reply y', ...checks.map(({ id }) => `check ${id}`)].map(
+      (name) => `- ${name}: A`,
+    );
+    const words = ['# A', '## a: A', ...lines].join('\n');
+    const lesson = parseLesson(JSON.stringify({ id: 'a', namespace, steps: [step] }), words);
+    const session = await openLesson(lesson, { ...noProgress, values: { word: 'one' } });
+    await createPod();
+    await lab.passUntil(lab.client.resource(resourceRefs.Pod).delete({ namespace, name: 'web' }));
+    await lab.advance(minuteMs);
+    return session;
+  }
+
+  it('goes while other goals are open', async () => {
+    expect((await openAndDelete([pod, { ...pod, id: 'b', object: 'pods/other' }])).state.results.get('a')?.passed).toBe(
+      false,
+    );
+  });
+
+  it('stays for an observation that was made in its turn', async () => {
+    const session = await openAndDelete([
+      pod,
+      { id: 'b', after: 'a', request: { verb: 'create', resource: 'pods' } },
+      { id: 'c', object: 'pods/other' },
+    ]);
+    expect([...session.state.results.values()].map(({ passed }) => passed)).toEqual([false, true, false]);
+  });
+
+  it('stays if only the question was left, until a value changes', async () => {
+    const session = await openAndDelete([pod, { ...pod, id: 'b' }]);
+    expect(session.state.results.get('a')?.passed).toBe(true);
+    session.write('word', 'two');
+    await lab.advance(1000);
+    expect(session.state.results.get('a')?.passed).toBe(false);
   });
 });
 

@@ -20,6 +20,7 @@ export const eventCheck: CheckKind<EventCheck> = {
   watch: () => [eventKind],
   baseline: (check, view) => eventsAbout(view, check.namespace, check.about).map(eventKey),
   onRestart: 'resetUnlessAwaited',
+  isObservation: () => true,
   evaluate(check, view, { seen }) {
     const found = eventsAbout(view, check.namespace, check.about).some(
       (event) =>

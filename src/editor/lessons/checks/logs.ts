@@ -54,6 +54,7 @@ export const logsCheck: CheckKind<LogsCheck> = {
     return Math.max(countMin, Math.min(countLines(check, view), countMax));
   },
   onRestart: 'reset',
+  isObservation: ({ inEach, inNewPod }) => !inEach && !inNewPod,
   evaluate(check, view, context) {
     const result = evaluateLogs(check, view, context);
     if (!result.passed || !check.inNewPod) return result;

@@ -15,6 +15,7 @@ export const orderCheck: CheckKind<OrderCheck> = {
   watch: () => [eventKind],
   baseline: (check, view) => eventsAbout(view, check.namespace, check.about).map(eventKey),
   onRestart: 'resetUnlessAwaited',
+  isObservation: () => true,
   evaluate(check, view, { seen }) {
     const reasons = eventsAbout(view, check.namespace, check.about)
       .filter((event) => !seen.includes(eventKey(event)))

@@ -17,6 +17,7 @@ export const packetCheck: CheckKind<PacketCheck> = {
   watch: () => [packetKind],
   baseline: packetUids,
   onRestart: 'reset',
+  isObservation: () => true,
   evaluate(check, view, { seen }) {
     return packetUids(check, view).some((uid) => !seen.includes(uid))
       ? passed

@@ -70,10 +70,15 @@ export const requestCheck: CheckKind<RequestCheck> = {
   poll: async (check, { client, requests }) => requests.set(check.id, await listRequests(client, check)),
   baseline: (check, view) => view.requests(check.id).slice(-1).map(requestKey),
   onRestart: 'reset',
+  isObservation: ({ sinceDeletion }) => !sinceDeletion,
   needs: requestedObjects,
   removes: (check) => (check.verb === 'delete' || check.command === 'kubectl delete' ? requestedObjects(check) : []),
   evaluate: evaluateRequest,
 };
+
+/** True for a check that names a kubectl command, and does not ask for a failure. */
+export const asksForSuccess = ({ command, mayFail, code = 0 }: RequestCheck): boolean =>
+  Boolean(command) && !mayFail && code < 400;
 
 function requestedObjects({ resource = '', name, labelSelector }: RequestCheck): readonly LessonResource[] {
   return [{ group: '', resource, name, labelSelector }];
@@ -91,7 +96,12 @@ function evaluateRequest(check: RequestCheck, view: ClusterView, { seen }: StepC
   const found = here.filter(
     ({ spec }) => labelSelector === undefined || isSameSelector(labelSelector, spec.labelSelector ?? ''),
   );
-  const counted = found.map(requestKey).filter((key) => !failed.includes(key));
+  // Not every shell reports exit codes, such as that of a node.
+  const mayBeRefused = !view.needsSuccess || !asksForSuccess(check);
+  const counted = found
+    .filter(({ status }) => mayBeRefused || status.code < 400)
+    .map(requestKey)
+    .filter((key) => !failed.includes(key));
   if (counted.length > 0) {
     const awaited = view.awaitedCommand?.(check, counted);
     return awaited === undefined

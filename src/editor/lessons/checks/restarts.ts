@@ -17,6 +17,7 @@ export const restartsCheck: CheckKind<RestartsCheck> = {
   needs: ({ labelSelector }) => [podsWith(labelSelector)],
   baseline: (check, view) => podsOf(view, check.namespace, check.labelSelector).map(restartKey),
   onRestart: 'resetUnlessAwaited',
+  isObservation: () => true,
   evaluate(check, view, { seen }) {
     const before = new Map(seen.map((key) => key.split('/') as [string, string]));
     const restarted = podsOf(view, check.namespace, check.labelSelector).some(

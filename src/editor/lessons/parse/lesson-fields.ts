@@ -43,6 +43,7 @@ export const fields = {
     'keeps',
     'mistakes',
     'deletes',
+    'assumesOnce',
     'objects',
     'view',
     'about',

@@ -270,6 +270,9 @@ function parseStep(
     invariants: checksAt('keep'),
     mistakes: checksAt('mistake'),
     ...(place.has('deletes') && { deletes: place.at('deletes').map(resourceAt) }),
+    ...(place.has('assumesOnce') && {
+      assumesOnce: place.at('assumesOnce').map((line) => parseKnownCommand(line, [...before, { commands }])),
+    }),
     objects,
     view: parseView(place.at('view')),
     about: parseSubject(place.at('about'), namespace, [...before.flatMap((each) => each.objects), ...objects]),
@@ -307,6 +310,12 @@ function parseExample(place: Place, before: readonly LessonStep[], files: Lesson
   const [, lessonId, stepId] = /^lesson:([^/]+)\/(.+)$/.exec(name) ?? [];
   if (lessonId !== undefined && stepId !== undefined) return { lessonId, stepId };
   return place.fail(`"${name}" is neither an earlier step, a file of the lesson, nor like lesson:pods/write`);
+}
+
+function parseKnownCommand(place: Place, steps: readonly Pick<LessonStep, 'commands'>[]): string {
+  const line = place.text();
+  const isKnown = steps.some(({ commands }) => commands.some(({ run }) => run === line));
+  return isKnown ? line : place.fail(`"${line}" is no command of this or an earlier step`);
 }
 
 function parseGuess(place: Place, before: readonly LessonStep[]): string | undefined {

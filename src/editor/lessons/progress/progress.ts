@@ -52,6 +52,8 @@ export interface LessonProgress {
   readonly inventory?: Inventory | undefined;
   /** The latest lines of the terminals since the shown step opened. */
   readonly terminalLines?: readonly TerminalLine[] | undefined;
+  /** How often each command of an `assumesOnce` has succeeded in this lab. */
+  readonly runCounts?: Readonly<Record<string, number>> | undefined;
   /** The baseline of the shown step. */
   readonly baseline: { readonly stepId: string; readonly value: Baseline } | undefined;
   /** What an export keeps of the baseline, so that a teacher sees which goal fails. */
@@ -103,6 +105,7 @@ export const withoutLab = (progress: LessonProgress): LessonProgress => ({
   baseline: undefined,
   inventory: undefined,
   terminalLines: undefined,
+  runCounts: undefined,
   solvedStep: undefined,
 });
 
@@ -131,6 +134,7 @@ export function parseProgress(value: unknown): LessonProgress {
     labStartTime: isText(fields['labStartTime']) ? fields['labStartTime'] : undefined,
     ...(isInventory(fields['inventory']) && { inventory: fields['inventory'] }),
     ...(Array.isArray(fields['terminalLines']) && { terminalLines: fields['terminalLines'].filter(isTerminalLine) }),
+    ...(fields['runCounts'] !== undefined && { runCounts: recordWhere(fields['runCounts'], isNumber) }),
     baseline: isBaseline(fields['baseline']) ? fields['baseline'] : undefined,
     ...(isStepTicks(fields['ticks']) && { ticks: fields['ticks'] }),
   };

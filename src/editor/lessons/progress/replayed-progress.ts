@@ -76,6 +76,7 @@ export function withReplay(
     texts: Object.fromEntries(texts),
     shownStep: target.stepId,
     terminalLines: undefined,
+    runCounts: undefined,
     reopenedSteps: everDone.filter((id) => !doneSteps.includes(id)),
     playedSteps: [...new Set([...own.playedSteps, ...onlyPlayed.map(({ id }) => id)])],
     solvedStep: target.isShown ? target.stepId : undefined,

@@ -52,11 +52,12 @@ export function isStepDone(
   progress: LessonProgress,
   results: ReadonlyMap<string, CheckResult>,
 ): boolean {
-  return (
-    gapOf(step, progress) === undefined &&
-    [...step.checks, ...step.invariants].every(({ id }) => results.get(id)?.passed === true)
-  );
+  return gapOf(step, progress) === undefined && isWorkDone(step, results);
 }
+
+/** True if all checks and invariants of a step pass. */
+export const isWorkDone = ({ checks, invariants }: LessonStep, results: ReadonlyMap<string, CheckResult>): boolean =>
+  [...checks, ...invariants].every(({ id }) => results.get(id)?.passed === true);
 
 /** What the learner should hear now: what had to stay and is broken, and wrong turns. */
 export function adviceOf(

@@ -1,12 +1,18 @@
 import { createMutex } from '../../../base/index.ts';
 import type { RequestTrace } from '../../../kubernetes/api/index.ts';
 import type { CheckOf, LessonCheck } from '../check-table.ts';
+import { asksForSuccess } from '../checks/request.ts';
 import { endsWithCommand } from '../command-line.ts';
 import type { BaseCheck } from '../lesson-check.ts';
 import { requestKey } from '../own-commands.ts';
 
 /** The exit code after Ctrl-C, which is the normal end of a watch. */
 const interrupted = 130;
+/**
+ * A system shell's reports pass through the window, so a request can be seen before its command's start. A request
+ * without a command waits for so many polls. Then it is taken for one that no shell reports, such as a node's.
+ */
+const unreportedPollsMax = 3;
 
 /** What a tracker needs of its lesson's session. */
 export interface ExitCodeTrackerOptions {
@@ -39,9 +45,9 @@ interface Run {
   exitCode?: number;
 }
 
-/** True for a check that names a kubectl command, and does not ask for a failure. */
+/** True for a check that a failed command must not pass. */
 export function needsSuccess(check: LessonCheck): check is CheckOf<'request'> {
-  return check.kind === 'request' && Boolean(check.command) && !check.mayFail && (check.code ?? 0) < 400;
+  return check.kind === 'request' && asksForSuccess(check);
 }
 
 /** Creates a tracker that knows no command yet. */
@@ -49,6 +55,9 @@ export function createExitCodeTracker(options: ExitCodeTrackerOptions): ExitCode
   const runs = new Set<Run>();
   /** The requests of commands that succeeded. A later failure does not take them back. */
   const accepted = new Set<string>();
+  /** How many polls have found each request. */
+  let pollCounts = new Map<string, number>();
+  let hasReports = false;
   const mutex = createMutex();
   const runsOf = ({ command = '' }: CheckOf<'request'>): readonly Run[] =>
     [...runs].filter((run) => endsWithCommand(run.command, command));
@@ -67,13 +76,18 @@ export function createExitCodeTracker(options: ExitCodeTrackerOptions): ExitCode
     }).catch(() => undefined); // the next review tries again
 
   return {
-    start: (command, isEndless) => void runs.add({ command, isEndless }),
+    start(command, isEndless) {
+      hasReports = true;
+      runs.add({ command, isEndless });
+    },
     end(command, exitCode = 0) {
       const started = [...runs].find((run) => run.command === command && run.exitCode === undefined);
       runs.add(Object.assign(started ?? { command, isEndless: false }, { exitCode }));
       return sortOutEnded();
     },
     review(requestsOf) {
+      const keys = options.checks().flatMap(({ id }) => requestsOf(id).map(requestKey));
+      pollCounts = new Map(keys.map((key) => [key, (pollCounts.get(key) ?? 0) + 1]));
       for (const check of options.checks()) {
         const [open, requests] = [runsOf(check), requestsOf(check.id)];
         const areEndless = open.length > 0 && open.every((run) => run.isEndless && run.exitCode === undefined);
@@ -85,7 +99,8 @@ export function createExitCodeTracker(options: ExitCodeTrackerOptions): ExitCode
     awaitedCommand({ id }, requestKeys) {
       const check = options.checks().find((one) => one.id === id);
       if (check === undefined || requestKeys.some((key) => accepted.has(key))) return undefined;
-      return runsOf(check).at(-1)?.command;
+      const mayBeReported = hasReports && requestKeys.every((key) => (pollCounts.get(key) ?? 0) < unreportedPollsMax);
+      return runsOf(check).at(-1)?.command ?? (mayBeReported ? check.command : undefined);
     },
   };
 }

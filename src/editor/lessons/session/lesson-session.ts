@@ -2,6 +2,7 @@ import { type Disposable, DisposableStore, Emitter, type Listen } from '../../..
 import { repeatAfterSleep } from '../../../platform/index.ts';
 import { isApiDown } from './api-outage.ts';
 import { isEndless } from '../command-line.ts';
+import { withRunCounted } from '../damage/repeated-commands.ts';
 import { withTypedValues } from './infer-values.ts';
 import { withChoice, withCompared, withNextHint, withText } from './learner-input.ts';
 import { isAtFinish, newStepsOf } from '../progress/new-steps.ts';
@@ -156,6 +157,7 @@ export function startLessonSession(given: LessonSessionOptions): LessonSession {
     async commandEnded(command, exitCode) {
       resumption.commandEnded(command);
       dispatch({ type: 'lineEnded', line: command });
+      if (exitCode === 0) save(withRunCounted(state, command));
       await Promise.all([evaluator.exitCodes.end(command, exitCode), ports.commandEnded(command, exitCode)]);
       evaluator.evaluateSoon();
     },

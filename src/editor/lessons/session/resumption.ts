@@ -199,6 +199,7 @@ function rebase(step: LessonStep, view: ClusterView, old: Baseline | undefined, 
     seen: { ...fresh.seen, ...Object.fromEntries([...seenEarly, ...lasting]) },
     logLines: fresh.logLines,
     passed,
+    observed: old?.observed,
     carriedOver: step.checks.flatMap(({ id }) => (volatile.includes(id) && passed.includes(id) ? id : [])),
   };
 }

@@ -4,6 +4,7 @@ import type { LessonCheck } from '../check-table.ts';
 import type { Baseline, CheckResult } from '../lesson-check.ts';
 import type { Lesson, LessonStep } from '../lesson.ts';
 import { isAtFinish, isHalfBuilt, withNewStepsReopened } from '../progress/new-steps.ts';
+import { withoutObservations } from '../progress/observations.ts';
 import type { LessonProgress } from '../progress/progress.ts';
 import type { ProjectState } from '../project.ts';
 import { doneStepsOf } from '../progress/readings.ts';
@@ -92,7 +93,9 @@ export function stateWithoutCluster(lesson: Lesson, stored: LessonProgress): Les
 export function reduce(template: Lesson, state: SessionState, event: SessionEvent): SessionState {
   const next = { ...state, ...changesOf(state, event) };
   if (next.progress === state.progress && event.type !== 'textsChanged') return next;
-  const { lesson, step, progress } = stateWithoutCluster(template, next.progress);
+  const hasSameValues = next.progress.values === state.progress.values;
+  const stored = hasSameValues ? next.progress : withoutObservations(next.progress);
+  const { lesson, step, progress } = stateWithoutCluster(template, stored);
   return { ...next, lesson, step, progress };
 }
 
@@ -228,6 +231,7 @@ function enterScene(
         baseline: undefined,
         inventory: undefined,
         terminalLines: undefined,
+        runCounts: undefined,
         solvedStep: undefined,
       },
       reopenedStep: reopened === progress ? undefined : reopened.shownStep,

@@ -12,6 +12,7 @@ import { allChecksOf, hostPortsOf, isBrokenCluster, type LessonObject, type Less
 import { followCommands, requestKey, withCommands } from '../own-commands.ts';
 import { createInquiry, needsInquiry } from './poll-checks.ts';
 import { Poller } from './poller.ts';
+import { withObservations } from '../progress/observations.ts';
 import type { LessonProgress } from '../progress/progress.ts';
 import type { LessonSessionOptions } from './session-options.ts';
 import { baselineOf, isResuming, isShownStepDone, type SessionState, type SessionStore } from './session-state.ts';
@@ -133,7 +134,8 @@ export class StepEvaluator implements Disposable {
     const outcome = advance(step, this.view, progress, baselineOf(state));
     const isDone = outcome.progress.doneSteps.includes(step.id);
     // Each kind has its own watch, so the effect of a forbidden change can arrive before the change.
-    const needsLatest = (isDone && step.invariants.length > 0) || this.waiters.size > 0;
+    const keepsNewTicks = outcome.progress.baseline?.value.observed !== baselineOf(state)?.observed;
+    const needsLatest = ((isDone || keepsNewTicks) && step.invariants.length > 0) || this.waiters.size > 0;
     if (needsLatest && reread?.stepId !== step.id) return this.evaluateLatest(state);
 
     if (isDone) void this.noteCommands(); // the one that has solved it
@@ -192,6 +194,7 @@ export class StepEvaluator implements Disposable {
       refOf: (kind) => watched.refOf(kind),
       lacksObjects: (kind) => watched.lacks(kind),
       isOwnPort: (port) => this.isOwnPort(port),
+      needsSuccess: options.lesson.needsSuccess,
       awaitedCommand: this.exitCodes.awaitedCommand,
       written: (checkId) => store.state().progress.texts[keyOf(store.state().step, checkId)],
       // The poller replaces its inquiry at each step.
@@ -213,7 +216,7 @@ function advance(
   const baseline = known ?? takeBaseline(step, view);
   const isSolved = before.solvedStep === step.id;
   const results = isSolved ? resultsOfSolved(step) : evaluateStep(step, view, baseline);
-  const renewed = renewBaseline(step, view, baseline, results);
+  const renewed = withObservations(renewBaseline(step, view, baseline, results), step, before, results);
   const passed = [...results].flatMap(([id, result]) => (result.passed ? id : []));
   const value = passed.join() === renewed.passed?.join() ? renewed : { ...renewed, passed };
   let progress = withFound(before, step.objects, view, baseline.seen);

@@ -1,5 +1,5 @@
 import { say } from '../../../../base/index.ts';
-import { type Damage, describeDamage, type LessonState } from '../../../lessons/index.ts';
+import { type Damage, describeDamage, findRepeatedCommand, type LessonState } from '../../../lessons/index.ts';
 import type { DamageView } from '../../../protocol/index.ts';
 import { t } from '../../ui/l10n.ts';
 import type { DamagedFile, FileGuard } from '../scene/file-guard.ts';
@@ -24,6 +24,14 @@ export function toDamageViews(
             action: { type: 'reset' },
           },
     );
+
+  const repeated = findRepeatedCommand(state);
+  if (repeated !== undefined && deleted === undefined)
+    views.push({
+      text: t('“{0}” has run more often than the lesson expects, so this step may not work as shown.', repeated),
+      button: canReplay ? t('Retry this step') : t('Start over'),
+      action: { type: canReplay ? 'retry' : 'reset' },
+    });
 
   const { damaged = [], restored } = files ?? {};
   for (const file of damaged)

@@ -34,6 +34,8 @@ export interface CheckKind<Check extends BaseCheck> extends CheckSyntax<Check> {
    * resetUnlessAwaited: once its `after` has passed, the restart itself may pass the check.
    */
   readonly onRestart?: 'reset' | 'resetUnlessAwaited';
+  /** True if the check is about something that has happened. It keeps its tick when the evidence is gone. */
+  isObservation?(check: Check): boolean;
 
   /** Decides whether the check passes now, and says what is missing. It sends no request. */
   evaluate(check: Check, view: ClusterView, context: StepContext): CheckResult;

@@ -24,6 +24,8 @@ export interface ClusterView {
   isLogUnreadable?(podUid: string): boolean;
   /** The latest requests to the API server that a check asks for, oldest first. */
   requests(checkId: string): readonly RequestTrace[];
+  /** See Lesson. */
+  readonly needsSuccess?: boolean;
   /** See ExitCodeTracker. */
   awaitedCommand?(check: BaseCheck, requestKeys: readonly string[]): string | undefined;
   /** What was answered to the question of a check: a page, a number of series, or `yes` and `no`. */
