@@ -29,7 +29,7 @@ names:
     - { do: [kubectl delete -f files/way-out.yaml], meets: limited, undo: [kubectl apply -f files/way-out.yaml] }
   instead:
     - { run: "kubectl exec customer -n street -- curl --silent --show-error --max-time 3 http://web.bakery", until: Resolving timed out }
-    - kubectl get packettraces -l from=customer
+    - kubectl get packettraces -l from=customer,verdict=Dropped
     - file: files/way-out.yaml
       replace: "port: 80"
       with: |-

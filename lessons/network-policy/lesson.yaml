@@ -24,7 +24,7 @@ steps:
     type: do
     view: apps
     about: packet
-    rows: 16
+    rows: 10
     files: [files/closed.yaml]
     commands:
       - { run: kubectl apply -f files/closed.yaml, hasButton: true }
@@ -66,10 +66,11 @@ steps:
       - { id: failed, packet: "from=customer,sent=true,verdict=Dropped", namespace: street }
   - id: names
     type: repair
+    scroll: top
     files: [files/way-out.yaml]
     commands:
       - { run: "kubectl exec customer -n street -- curl --silent --show-error --max-time 3 http://web.bakery", hasButton: true }
-      - kubectl get packettraces -l from=customer
+      - kubectl get packettraces -l from=customer,verdict=Dropped
       - { run: kubectl apply -f files/way-out.yaml, hasButton: true }
     checks:
       - { id: answers, http: "http://web.bakery", from: role=customer, namespace: street, contains: nginx }

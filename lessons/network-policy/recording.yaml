@@ -57,12 +57,10 @@ steps:
       output: |
         | curl: (28) Resolving timed out after 3000 milliseconds
         | command terminated with exit code 28
-    - run: kubectl get packettraces -l from=customer
+    - run: kubectl get packettraces -l from=customer,verdict=Dropped
       rule: c92247
       output: |
         | NAME        FROM              TO                         PORT     VERDICT              AGE
-        | packet-5    street/customer   svc/kube-system/kube-dns   53/UDP   Delivered            40s
-        | packet-6    street/customer   svc/bakery/web             80/TCP   Delivered            40s
         > packet-9    street/customer   svc/kube-system/kube-dns   53/UDP   Dropped by way-out   15s
         > packet-10   street/customer   svc/kube-system/kube-dns   53/UDP   Dropped by way-out   12s
         > packet-11   street/customer   svc/kube-system/kube-dns   53/UDP   Dropped by way-out   6s
