@@ -22,6 +22,8 @@ export interface LessonMistake {
   /** The first line is 1. */
   readonly line: number;
   readonly problem: Message;
+  /** The file of the one language in which the lesson can't be read. The line may still be one of lesson.yaml. */
+  readonly onlyWith?: string;
 }
 
 const languages = ['en', 'ko'] as const;
@@ -33,15 +35,18 @@ export async function findLessonMistakes(
 ): Promise<readonly LessonMistake[]> {
   const written = languages.filter((language) => folder.paths.includes(`${language}.md`));
   const mistakes: LessonMistake[] = [];
+  const unreadable = new Map<string, LessonMistake>();
   let lesson: Lesson | undefined;
   for (const language of written.length === 0 ? languages : written) {
     try {
       lesson = await readTeachersLesson(folder, language);
       await readSummary(folder, language);
     } catch (error) {
-      mistakes.push(toMistake('unreadable', error, 'lesson.yaml'));
+      unreadable.set(`${language}.md`, toMistake('unreadable', error, 'lesson.yaml'));
     }
   }
+  for (const [onlyWith, mistake] of unreadable)
+    mistakes.push(unreadable.size < written.length ? { ...mistake, onlyWith } : mistake);
 
   if (lesson !== undefined) {
     await loadCel();

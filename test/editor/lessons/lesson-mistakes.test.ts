@@ -56,6 +56,13 @@ it.each<[...Edit, string]>([
   expect(found.map((mistake) => mistake.slice(0, expected.length))).toEqual([expected]);
 });
 
+it('names the one language that does not fit the steps', async () => {
+  const languagesOf = async (edit: Edit) =>
+    (await findLessonMistakes(edited(edit), template)).flatMap(({ onlyWith }) => onlyWith ?? []);
+  expect(await languagesOf(['en.md', '## scale:', '## grow:'])).toEqual(['en.md']);
+  expect(await languagesOf(['lesson.yaml', 'id: scale', 'id: grow'])).toEqual([]);
+});
+
 it('accepts a custom kind, and a lesson in one language', async () => {
   const folder = edited(
     ['lesson.yaml', goal, 'object: backups.example.com/a'],

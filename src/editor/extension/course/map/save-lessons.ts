@@ -57,8 +57,8 @@ function sayRefusal(mistake: OwnMistake): string {
   const name = path.basename(mistake.folder);
   const refusal = t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, sayMistakeWithPlace(mistake));
   // The teacher sees only one language, and the other one no longer fits the steps.
-  const isInTexts = mistake.type === 'unreadable' && ['en.md', 'ko.md'].includes(mistake.file);
-  return isInTexts ? `${refusal} · ${t('If you teach in one language, delete {0}.', mistake.file)}` : refusal;
+  const { onlyWith } = mistake;
+  return onlyWith ? `${refusal} · ${t('If you teach in one language, delete {0}.', onlyWith)}` : refusal;
 }
 
 /** The new file replaces the site's, so it asks before a published lesson is changed or lost. Undefined if cancelled. */
