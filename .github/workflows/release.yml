@@ -1,10 +1,12 @@
 # Builds the extension, the npm package and the site, and attaches them to the release of a tag such as v1.2.3.
+# Started by hand for that tag, it publishes the release's extension on the Marketplace.
 # A tag's name can hold shell code, so the scripts take it only from quoted variables.
 name: release
 
 on:
   push:
     tags: ['v*']
+  workflow_dispatch:
 
 permissions: {}
 
@@ -15,7 +17,8 @@ defaults:
 jobs:
   # It runs the code of npm packages, so its token can't write, and it restores no cache.
   build:
-    runs-on: ubuntu-latest
+    if: github.event_name == 'push'
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
       contents: read
@@ -55,7 +58,7 @@ jobs:
 
   publish:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write
@@ -81,3 +84,31 @@ jobs:
           # If the tag was made on GitHub's page for a new release, the release exists already.
           gh release create "$tag" "${files[@]}" --repo "$repository" --verify-tag --title "Drydock $version" --notes-file notes.md ||
             gh release upload "$tag" "${files[@]}" --repo "$repository"
+
+  marketplace:
+    if: github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+          package-manager-cache: false
+      - name: Fetch the release's extension
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if [ "$GITHUB_REF_TYPE" != tag ]; then
+            echo "::error::Start this workflow for the tag of a release, not for a branch"
+            exit 1
+          fi
+          gh release download "$GITHUB_REF_NAME" --pattern '*.vsix' --output "$RUNNER_TEMP/drydock.vsix"
+      # This job can publish, so it takes vsce from the lock file, and runs no package's scripts.
+      - run: npm ci --ignore-scripts
+      - run: node node_modules/@vscode/vsce/vsce publish --oidc --packagePath "$RUNNER_TEMP/drydock.vsix"

@@ -13,7 +13,7 @@ concurrency:
 
 jobs:
   build:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v6
@@ -22,13 +22,16 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm run site
+      - name: Add a teacher's lessons
+        if: hashFiles('drydock-lessons.json') != ''
+        run: cp drydock-lessons.json site/
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site
 
   deploy:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

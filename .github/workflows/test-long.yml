@@ -14,7 +14,7 @@ jobs:
       fail-fast: false
       matrix:
         part: [1, 2, 3, 4, 5, 6, 7, 8]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6
@@ -24,6 +24,10 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # The runner's own kubectl may be newer than those of the transcripts.
+      - uses: azure/setup-kubectl@v4
+        with:
+          version: v1.34.1
       - run: sudo apt-get update && sudo apt-get install -y fonts-nanum zsh fish
       - run: npm run build
       # "Re-run failed jobs" goes on with the results of the attempt before.

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, windows-latest, macos-latest]
+        os: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -22,6 +22,10 @@ jobs:
         with:
           node-version: 26
           cache: npm
+      # The runner's own kubectl may be newer than those of the transcripts.
+      - uses: azure/setup-kubectl@v4
+        with:
+          version: v1.34.1
       # The desktop VS Code needs a display. The runners have Chrome already.
       - if: runner.os == 'Linux'
         run: xvfb-run -a .ci/run

@@ -26,6 +26,7 @@ function runStep(name: string, tag: string, failingVerb = '') {
   const env = {
     PATH: process.env['PATH'],
     GITHUB_REF_NAME: tag,
+    GITHUB_REF_TYPE: tag === 'main' ? 'branch' : 'tag',
     GITHUB_SERVER_URL: 'https://example.test',
     GITHUB_REPOSITORY: 'team/drydock',
     GITHUB_ENV: path.join(folder, 'variables'),
@@ -53,6 +54,7 @@ it('lets only the job that publishes write', () => {
   expect(Object.entries(workflow.jobs).map(([name, job]) => [name, job.permissions])).toEqual([
     ['build', { contents: 'read' }],
     ['publish', { contents: 'write' }],
+    ['marketplace', { contents: 'read', 'id-token': 'write' }],
   ]);
 });
 
@@ -81,6 +83,13 @@ describe.skipIf(process.platform === 'win32')("the release's commands", () => {
 
   it('create a release with the three files', () => {
     expect(runStep('Attach the files', 'v1.2.3')).toMatchObject({ status: 0, calls: [create] });
+  });
+
+  it("fetch a tag's extension for the Marketplace, and refuse a branch", () => {
+    const step = "Fetch the release's extension";
+    const download = expect.stringMatching(/^release download v1\.2\.3 --pattern \*\.vsix /);
+    expect(runStep(step, 'v1.2.3')).toMatchObject({ status: 0, calls: [download] });
+    expect(runStep(step, 'main')).toMatchObject({ status: 1, calls: [] });
   });
 
   it('add the files to a release that exists', () => {
