@@ -14,10 +14,10 @@ import type { Terminals } from '../../views/terminal/terminals.ts';
 import { columnOfPanel, isPanelTab, isTerminalTab, tabsOfPanel, untilTabs } from '../../ui/editor-column.ts';
 import type { PanelTools } from '../../ui/panel.ts';
 import { runAll } from '../../ui/run-all.ts';
+import { type Bar, bars, closeBars, commandsToOpen, takeWelcomeBars } from './bars.ts';
 import { focusLesson, getLayout, setLayout } from './editor-layout.ts';
 import { ownLayoutKey } from './layout-key.ts';
 import {
-  type Area,
   areaOf,
   areaWidthMin,
   countGroups,
@@ -32,14 +32,6 @@ import { ReadingMode } from './reading-mode.ts';
 import { showPrompts, showPromptsAfterHiding } from './show-prompt.ts';
 import { type RowsNeed, TerminalHeight } from './terminal-height.ts';
 
-/** The parts around the editor area. None of these commands writes a setting. */
-const bars = {
-  panel: { close: 'workbench.action.closePanel', toggle: 'workbench.action.togglePanel' },
-  secondary: { close: 'workbench.action.closeAuxiliaryBar', toggle: 'workbench.action.toggleAuxiliaryBar' },
-  primary: { close: 'workbench.action.closeSidebar', toggle: 'workbench.action.toggleSidebarVisibility' },
-} as const;
-type Bar = keyof typeof bars;
-
 /** The window as it was before the lesson. */
 interface OwnLayout {
   readonly editors: EditorLayout;
@@ -49,6 +41,12 @@ interface OwnLayout {
   readonly hadTerminal: boolean;
 }
 
+/** The panel always closes, and the side bars in a narrow window. */
+const lessonBars = [
+  ['panel', Number.POSITIVE_INFINITY],
+  ['secondary', areaWidthMin],
+  ['primary', areaWidthMin],
+] as const;
 const noStep: StepLayout = { pane: 'graph', rows: 0, needsTallGraph: false };
 const { One, Two, Three, Four } = vscode.ViewColumn;
 const run = (command: string, ...args: readonly unknown[]) => vscode.commands.executeCommand(command, ...args);
@@ -123,7 +121,9 @@ export class WindowLayout implements Disposable {
       const graphColumn = columnOfPanel('graph');
       this.ownTerminal = vscode.window.activeTerminal;
       await setLayout(probeLayout);
-      const { closed, area } = await closeBars();
+      const room = await closeBars(lessonBars);
+      const area = areaOf(room.layout);
+      const closed = [...new Set([...room.closed, ...(await takeWelcomeBars(this.tools.context.workspaceState))])];
       await this.save({ editors, graphColumn, closed, hadTerminal: vscode.window.terminals.some(isAlive) });
       const loaded = open();
       if (graphColumn !== Two) await closeTabs('graph');
@@ -379,26 +379,6 @@ export class WindowLayout implements Disposable {
     else await runAll(...commandsToOpen('panel'), 'workbench.action.focusActiveEditorGroup');
   }
 }
-
-/**
- * Closes the panel, and the side bars if the window is narrow. Returns those that were open, and the editor area
- * without them. No API tells which are open, but the area grows when one closes.
- */
-async function closeBars(): Promise<{ readonly closed: readonly Bar[]; readonly area: Area }> {
-  const closed: Bar[] = [];
-  let before = areaOf(await getLayout());
-  for (const bar of ['panel', 'secondary', 'primary'] as const) {
-    if (bar !== 'panel' && before.width >= areaWidthMin) break;
-    await run(bars[bar].close);
-    const after = areaOf(await getLayout());
-    if (after.width > before.width || after.height > before.height) closed.push(bar);
-    before = after;
-  }
-  return { closed, area: before };
-}
-
-/** VS Code has only a toggle, and the learner may have opened the bar. */
-const commandsToOpen = (bar: Bar): readonly string[] => [bars[bar].close, bars[bar].toggle];
 
 /** Resolves to false, and changes nothing, if the learner has rearranged the groups. */
 async function setTerminalGroups(count: 1 | 2): Promise<boolean> {

@@ -19,7 +19,7 @@ import { type Asked, connectPage, createPanel, type Page, type PanelTools, resto
 import type { Reporter } from '../../ui/report-errors.ts';
 import type { Reasons } from '../../views/why/reasons.ts';
 import { firstAppFile, firstAppOf, firstAppResources, firstAppService, startFirstApp } from './first-app.ts';
-import { makeRoomForGraph } from './room-for-graph.ts';
+import { makeRoomForGraph, reopenSideBars } from './room-for-graph.ts';
 import { readWelcomeBack } from './welcome-back.ts';
 import { refreshMs } from '../../cluster/connection/object-store.ts';
 import { setLanguage } from '../../settings.ts';
@@ -59,6 +59,7 @@ async function confirmReplacing(titles: readonly string[]): Promise<true> {
 /** Creates the welcome page's manager. No page is open yet. */
 export function createWelcomePanel(tools: WelcomeTools, clock: Clock): WelcomePanel {
   const { cluster, chosen, reasons, library, graph, lessonPanel, practice, practiceStore, complain } = tools;
+  const { workspaceState } = tools.context;
   /** The reasons are those of the chosen cluster, but the first app is in the lab. */
   const labReasons: Pick<Reasons, 'of'> = { of: (ref) => (chosen.other === undefined ? reasons.of(ref) : undefined) };
   let page: Page<WelcomeHostMessage> | undefined;
@@ -96,12 +97,12 @@ export function createWelcomePanel(tools: WelcomeTools, clock: Clock): WelcomePa
       case 'startApp':
         graph.showBeside(panel.viewColumn);
         graph.showView('apps');
-        makeRoomForGraph().catch(complain);
+        makeRoomForGraph(workspaceState).catch(complain);
         return startFirstApp(await cluster.start(), await manifestFile(), confirmReplacing);
       case 'showInside':
         graph.showBeside(panel.viewColumn);
         graph.showView('inside');
-        return makeRoomForGraph();
+        return makeRoomForGraph(workspaceState);
       case 'openApp':
         graph.showView('apps'); // the app's page asks the learner to delete a pod there
         await tools.objects.openInBrowser(await cluster.start(), firstAppService);
@@ -145,13 +146,14 @@ export function createWelcomePanel(tools: WelcomeTools, clock: Clock): WelcomePa
     panel.onDidDispose(() => {
       page = undefined;
       graph.guide('welcome', false);
+      reopenSideBars(workspaceState).catch(complain);
     });
   };
   return {
     open() {
       if (page === undefined) adopt(createPanel(tools, 'welcome', t('Welcome'), vscode.ViewColumn.One));
       else page.panel.reveal();
-      makeRoomForGraph().catch(complain);
+      makeRoomForGraph(workspaceState).catch(complain);
     },
     restore(panel) {
       if (page !== undefined) return void panel.dispose();
