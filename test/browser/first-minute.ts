@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 import { closeTab, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { cleanUp, goOn as leaveStep, pressNext } from '../support/window/take-lesson.ts';
 import { typeText } from '../support/window/typist.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax } from '../support/window/walk.ts';
+import { partsOf, startVsCode, type Walk, waitMsMax, withChat } from '../support/window/walk.ts';
 
 /**
  * The first minute of somebody who has nothing but VS Code: the welcome page, its one button, and then the whole first
@@ -19,7 +19,7 @@ export async function takeFirstMinute(walk: Walk): Promise<void> {
   for (const folder of [bin, workspace]) mkdirSync(folder, { recursive: true });
   writeFileSync(path.join(workspace, 'typed.yaml'), '');
   const code = await startVsCode(walk, 'first', {
-    settings: { 'drydock.lessonButtons': 'all', 'drydock.strictInit': undefined },
+    settings: { ...withChat.settings, 'drydock.lessonButtons': 'all', 'drydock.strictInit': undefined },
     environment: { HOME: home, PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
   const page = await code.open(workspace);

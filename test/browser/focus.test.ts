@@ -8,12 +8,12 @@ import { it } from '../support/window/fixture.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, type Step, startVsCode } from '../support/window/walk.ts';
+import { partsOf, type Step, startVsCode, withChat } from '../support/window/walk.ts';
 import { expectLayout, inFront } from './window-parts.ts';
 
 /** A learner changes to Korean, and types without waiting for the window. */
 it('texts, keys and the focus go where the learner expects them', async ({ walk }) => {
-  const code = await startVsCode(walk, 'keys');
+  const code = await startVsCode(walk, 'keys', withChat);
   const page = await code.open(path.join(walk.scratch, 'work'));
   await page.setViewportSize({ width: 1366, height: 768 });
   await besideWelcome(page, walk.step);
@@ -84,7 +84,7 @@ async function inLesson(page: Page, step: Step): Promise<void> {
     await page.keyboard.type('ibefore');
     await terminal.shows('before');
     await page.locator('.tab[data-resource-name^="webview-drydock.lesson"]').click({ button: 'middle' });
-    await expectLayout(page, ({ groups, bars }) => [groups.length, bars], [1, ['sidebar', 'panel']]);
+    await expectLayout(page, ({ groups, bars }) => [groups.length, bars], [1, ['sidebar', 'panel', 'auxiliarybar']]);
     await page.locator('.statusbar-item', { hasText: `${inKorean('My lab')} · ` }).waitFor();
     await page.keyboard.type(' after');
     await terminal.shows('before after');
@@ -103,19 +103,19 @@ async function inLesson(page: Page, step: Step): Promise<void> {
     await terminal.shows(/heal-and-scale \$$/);
     await terminal.focus();
     await closeAll(page);
-    await expectLayout(page, ({ bars }) => bars, ['sidebar', 'panel']);
+    await expectLayout(page, ({ bars }) => bars, ['sidebar', 'panel', 'auxiliarybar']);
     await terminal.shows(/^Drydock [\s\S]*\nwork \$$/);
     assert.equal(await page.locator('.terminal-wrapper').count(), 1);
     await picture('focus-5-close-all');
   });
   await step('a panel that was closed before the lesson stays closed', async () => {
     await runCommand(page, 'View: Toggle Panel Visibility');
-    await expectLayout(page, ({ bars }) => bars, ['sidebar']);
+    await expectLayout(page, ({ bars }) => bars, ['sidebar', 'auxiliarybar']);
     await open();
     await terminal.shows(/heal-and-scale \$$/);
     await closeAll(page);
     await page.locator('.statusbar-item', { hasText: `${inKorean('My lab')} · ` }).waitFor();
-    await expectLayout(page, ({ bars }) => bars, ['sidebar']);
+    await expectLayout(page, ({ bars }) => bars, ['sidebar', 'auxiliarybar']);
     assert.equal(await page.locator('.terminal-wrapper').count(), 0);
   });
 }

@@ -11,7 +11,7 @@ it('Run in the Lab takes a project from its files to a running app', async ({ wa
     mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
     writeFileSync(path.join(folder, name), text);
   }
-  const settings = { 'drydock.language': 'ko', 'workbench.secondarySideBar.defaultVisibility': 'hidden' };
+  const settings = { 'drydock.language': 'ko' };
   const page = await (await startVsCode(walk, 'run', { settings })).open(folder);
   await page.setViewportSize({ width: 1366, height: 650 });
   await closeWelcome(page);

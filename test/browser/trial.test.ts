@@ -17,7 +17,6 @@ it('Run a Trial takes a weak app from its finding to a pass', async ({ walk }) =
   const settings = {
     'drydock.language': 'ko',
     'drydock.autoStart': 'never',
-    'workbench.secondarySideBar.defaultVisibility': 'hidden',
   };
   const code = await startVsCode(walk, 'trial', { settings });
   const page = await code.open(folder);

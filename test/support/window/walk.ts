@@ -27,9 +27,8 @@ export const quietSettings = {
   'git.enabled': false,
   'remote.autoForwardPorts': false,
   'terminal.integrated.suggest.enabled': false,
-  // The defaults of a new desktop profile, which differ in a browser.
-  'files.autoSave': 'off',
-  'workbench.secondarySideBar.defaultVisibility': 'visibleInWorkspace',
+  'files.autoSave': 'off', // as on the desktop
+  'workbench.secondarySideBar.defaultVisibility': 'hidden', // Chat would open again after the welcome page
   // Without a graphics card, everything that moves costs the processor much.
   'workbench.reduceMotion': 'on',
   'editor.cursorBlinking': 'solid',
@@ -184,3 +183,6 @@ export async function setTheme(page: Page, label: string): Promise<void> {
   await row.click();
   await picker.waitFor({ state: 'hidden' }); // the next picker would be the one that closes
 }
+
+/** A new desktop profile shows Chat beside the editors. */
+export const withChat = { settings: { 'workbench.secondarySideBar.defaultVisibility': 'visibleInWorkspace' } };
