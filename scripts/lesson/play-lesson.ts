@@ -72,6 +72,8 @@ export interface PlayOptions extends InstalledPrograms, Pick<LabOptions, 'progra
   readonly records?: boolean;
   /** See Desk. */
   readonly ownPorts?: Desk['ownPorts'];
+  /** True for a line of which the sessions hear nothing, as if it were typed on a node. */
+  isUnreported?(line: string): boolean;
   /** Tries other things when a step is open. It has to leave the lab as it was. */
   beforeStep?(desk: OpenDesk, script: StepScript, lab: Lab): Promise<void>;
   /** Looks at a step that is done, before the next one opens. */
@@ -279,7 +281,7 @@ const asStored = ({ state }: LessonSession): LessonProgress =>
 export async function openDesk(
   { source, folder, lesson, korean }: LessonCopy,
   { lab, terminals, isOwnLab = false }: Computer,
-  { program: { cliPath }, records, ownPorts, ...installed }: PlayOptions,
+  { program: { cliPath }, records, ownPorts, isUnreported, ...installed }: PlayOptions,
   stored: readonly LessonProgress[],
 ): Promise<OpenDesk> {
   const { session: cluster, killAndRestart } = lab;
@@ -294,7 +296,10 @@ export async function openDesk(
       terminals?.enter(
         { workspaceFolders: [], lesson: { id: lessonNameOf(lesson.id), folder }, workingFolder, kubeconfig },
         lesson.repository || !(isOfCourse || lesson.ownLab), // a replay's shell is not trusted, unless it needs git
-        (event) => told.push(...desk.sessions.map((one) => reportCommand(one, event))),
+        (event) => {
+          if ('command' in event && isUnreported?.(event.command)) return;
+          told.push(...desk.sessions.map((one) => reportCommand(one, event)));
+        },
       ) ?? createTerminal(folder, cliPath, kubeconfig, installed, lab.folder, workingFolder),
     );
   const terminal = await openTerminal();

@@ -1,16 +1,7 @@
-import path from 'node:path';
-import { lessonsFolder, readLessonAt } from '../../../../scripts/lesson/course.ts';
-import { withLab } from '../../../../scripts/lesson/lab.ts';
-import { openDesk, shellOptionsOf, storedProgress } from '../../../../scripts/lesson/play-lesson.ts';
 import { inEnglish, say } from '../../../../src/base/index.ts';
 import { setSpeed } from '../../../../src/editor/extension/cluster/break/break-choices.ts';
-import {
-  type Action,
-  parseLearnerScript,
-  readLearnerScript,
-  type StepScript,
-} from '../../../../src/editor/extension/course/player/learner-script.ts';
-import { PlayerTerminals, type Terminal } from '../../../../src/editor/extension/course/player/player-terminals.ts';
+import type { Action, StepScript } from '../../../../src/editor/extension/course/player/learner-script.ts';
+import type { Terminal } from '../../../../src/editor/extension/course/player/player-terminals.ts';
 import {
   act,
   answerStep,
@@ -24,10 +15,10 @@ import {
   writtenStep,
 } from '../../../../src/editor/extension/course/player/player.ts';
 import type { Waiter } from '../../../../src/editor/extension/course/player/waiter.ts';
-import { copyLessonFiles } from '../../../../src/editor/extension/course/scene/lesson-files.ts';
 import { adviceOf, fillIn } from '../../../../src/editor/lessons/index.ts';
 import { realClock } from '../../../../src/platform/real/index.ts';
 import type { Program } from '../../../support/program.ts';
+import { withOpenLesson } from '../open-lesson.ts';
 import { mutateCommand } from './command-mutants.ts';
 import { type Correction, findCorrections, findLeftovers, playCorrection } from './corrections.ts';
 import { actionsOf } from './sweep-lesson.ts';
@@ -69,30 +60,15 @@ export interface MutantPlayer {
 }
 
 /** Opens a lesson of the course in virtual time. `solve` notes in `durationsMs` how long each step first took. */
-export async function withMutantPlayer<T>(
+export function withMutantPlayer<T>(
   lessonId: string,
   program: Program,
   durationsMs: Map<string, number>,
   use: (player: MutantPlayer) => Promise<T>,
 ): Promise<T> {
-  const source = path.resolve(lessonsFolder, lessonId);
-  const lesson = await readLessonAt(source, 'en');
-  const scripts = parseLearnerScript(readLearnerScript(source), lesson);
-  const { emptyMachines = false } = lesson;
-  return withLab({ program, time: 'virtual', isOnDisk: false, emptyMachines }, async (lab) => {
-    const folder = path.join(lab.home, path.basename(source));
-    await copyLessonFiles(source, folder, true, lesson.repository);
-    const terminals = new PlayerTerminals(await shellOptionsOf(lab, program));
-    const desk = await openDesk({ source, folder, lesson, korean: lesson }, { lab, terminals }, { program }, []);
-    try {
-      desk.restartSessions((await storedProgress(desk)).slice(0, 1)); // one language is enough
-      // With all boxes filled in, only the checks can refuse a mutant.
-      return await use(createPlayer({ ...desk, unwritten: undefined }, scripts, durationsMs));
-    } finally {
-      await desk.close();
-      await terminals.stop();
-    }
-  });
+  return withOpenLesson(lessonId, { program, time: 'virtual' }, (desk, scripts) =>
+    use(createPlayer(desk, scripts, durationsMs)),
+  );
 }
 
 function createPlayer(desk: Desk, scripts: readonly StepScript[], durationsMs: Map<string, number>): MutantPlayer {
