@@ -64,13 +64,19 @@ steps:
   - id: typo
     type: repair
     about: pods/typo
-    rows: 18
+    rows: 23
+    ports:
+      - { id: page, default: 8900, kubectl: port-forward, to: 80 }
     commands:
-      - kubectl run typo --image=luksa/kubai
-      - kubectl describe pod typo
+      - { run: kubectl run typo --image=ngnix, shown: "" }
+      - { run: kubectl describe pod typo, shown: "" }
+      - { run: kubectl set image pod/typo typo=nginx, shown: "" }
+      - { run: "kubectl port-forward pod/typo {{page}}:80", shown: "", keepsRunning: true }
+      - { run: "curl http://localhost:{{page}}", shown: "" }
     checks:
-      - { id: failed, event: Failed, about: pods/typo, contains: luksa/kubai }
-      - { id: ready, condition: Ready, of: pods/typo, after: failed, inOrder: true }
+      - { id: runs, condition: Ready, of: pods/typo }
+      - { id: tunnel, after: runs, request: { command: kubectl port-forward, resource: pods, name: typo } }
+      - { id: page, after: runs, logs: run=typo, contains: GET /, grows: true }
   - id: recap
     type: recap
     questions:

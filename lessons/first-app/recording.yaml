@@ -1,7 +1,9 @@
 # Written by "npm run lesson -- record". To trim or mark, edit output.yaml.
 values:
+  page: "8900"
   pod: kubia
-  pod.spec.nodeName: node-2
+  pod.spec.nodeName: node-3
+  port: "8888"
 steps:
   run:
     - run: kubectl run kubia --image=luksa/kubia --port=8080
@@ -17,7 +19,7 @@ steps:
       rule: 8a842e
       output: |
         | NAME    READY   STATUS    RESTARTS   AGE   IP           NODE     …
-        > kubia   1/1     Running   0          7s    10.244.1.2   node-2   …
+        > kubia   1/1     Running   0          7s    10.244.2.2   node-3   …
     - run: kubectl exec kubia -- curl -sS localhost:8080
       output: |
         | You've hit kubia
@@ -40,7 +42,7 @@ steps:
         | Today this is: kubectl run old --image=luksa/kubia
         K 현재 버전에서는 이렇게 씁니다: kubectl run old --image=luksa/kubia
   typo:
-    - run: kubectl run typo --image=luksa/kubai
+    - run: kubectl run typo --image=ngnix
       output: |
         | pod/typo created
     - run: kubectl describe pod typo
@@ -48,12 +50,28 @@ steps:
       output: |
         | Name:             typo
         ~
-        |     Image:          luksa/kubai
+        |     Image:          ngnix
         ~
         | Events:
         |   Type     Reason     Age   From               Message
         |   ----     ------     ----  ----               -------
         ~
-        >   Warning  Failed     3s    kubelet            Failed to pull image "luksa/kubai": failed to pull and unpack image "docker.io/luksa/kubai:latest": failed to resolve reference "docker.io/luksa/kubai:latest": docker.io/luksa/kubai:latest: not found; did you mean luksa/kubia? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
-        K   Warning  Failed     3s    kubelet            Failed to pull image "luksa/kubai": failed to pull and unpack image "docker.io/luksa/kubai:latest": failed to resolve reference "docker.io/luksa/kubai:latest": docker.io/luksa/kubai:latest: not found; 혹시 luksa/kubia인가요? 실습 환경의 레지스트리에 있는 이미지(일부): alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
+        >   Warning  Failed     3s    kubelet            Failed to pull image "ngnix": failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
+        K   Warning  Failed     3s    kubelet            Failed to pull image "ngnix": failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; 혹시 nginx인가요? 실습 환경의 레지스트리에 있는 이미지(일부): alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
+        ~
+    - run: kubectl set image pod/typo typo=nginx
+      output: |
+        | pod/typo image updated
+    - run: kubectl port-forward pod/typo {{page}}:80
+      rule: f48a4a
+      output: |
+        > Forwarding from 127.0.0.1:8900 -> 80
+        ~
+    - run: curl http://localhost:{{page}}
+      rule: 2842bd
+      output: |
+        | <!DOCTYPE html>
+        | <html>
+        | <head>
+        > <title>Welcome to nginx!</title>
         ~

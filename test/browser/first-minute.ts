@@ -178,10 +178,13 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await said(page, 'unknown flag');
   await choose('It does not know the flag');
   await goOn('kubectl describe: find a typo');
-  await run('kubectl run typo');
-  await lesson.locator('.checks .passed', { hasText: 'An event says' }).waitFor();
   await page.locator('.terminal-wrapper.active .xterm').first().click();
-  await page.keyboard.type('kubectl set image pod/typo typo=luksa/kubia\n');
+  await page.keyboard.type('kubectl run typo --image=ngnix; kubectl set image pod/typo typo=nginx\n');
+  await lesson.locator('.checks .passed', { hasText: 'is ready' }).waitFor();
+  await picture('43-task');
+  await page.keyboard.type('kubectl port-forward pod/typo 8900:80\n');
+  await said(page, 'Forwarding from 127.0.0.1:8900');
+  assert.match(await (await fetch('http://127.0.0.1:8900')).text(), /nginx/);
   await goOn('Look back');
   await lesson.locator('[data-focus=sentence]').fill('Its address works only inside.');
   await lesson.locator('button', { hasText: 'Compare with an answer' }).click();

@@ -205,8 +205,20 @@ describe('the course', () => {
           .map(() => `${id}/${step.id}`);
       }),
     );
-    // The API server rejects this pod, so no check can read it.
-    expect(unchecked).toEqual(['security-context/enforce']);
+    // The first image is the typo that the learner has to correct. The API server rejects the second pod.
+    expect(unchecked).toEqual(['first-app/typo', 'security-context/enforce']);
+  });
+
+  it('gives each lesson that teaches a skill a task, whose commands the learner has to think of', () => {
+    // A button may set the task up.
+    const isTask = ({ checks, commands }: Lesson['steps'][number]) =>
+      checks.length > 0 &&
+      commands.some(({ shown }) => shown === '') &&
+      commands.every(({ shown, hasButton }) => shown === '' || hasButton);
+    const demonstrations = ['why-containers', 'many-containers', 'cluster-tour', 'raft'];
+    const onNodes = ['static-pods', 'build-cluster'];
+    const withoutTask = allVariants.filter(({ steps }) => !steps.some(isTask)).map(({ id }) => id);
+    expect(withoutTask.filter((id) => ![...demonstrations, ...onNodes].includes(id))).toEqual([]);
   });
 
   it('lets the learner type what is new, and gives less help each time', () => {

@@ -65,29 +65,17 @@ export async function beginFirstLesson(page: Page): Promise<Frame> {
 export async function finishFirstLesson(lesson: Frame): Promise<void> {
   const page = lesson.page();
   const passed = lesson.locator('.checks .passed');
-  await runInTerminal(page, 'kubectl port-forward pod/kubia 8888:8080', 'Forwarding from');
-  await page.keyboard.press('Control+Shift+Backquote');
-  const second = page.locator('.terminal-wrapper.active .xterm:visible', {
-    hasText: '$',
-    hasNotText: /Forwarding|hello-/,
-  });
-  await second.locator('textarea').focus();
-  await page.keyboard.type('curl localhost:8888\n');
-  await passed.nth(1).waitFor();
-  await page.keyboard.press('ControlOrMeta+J');
-  await second.waitFor({ state: 'detached' });
-  await siteTerminalOf(page).locator('textarea').focus();
-  await page.keyboard.press('Control+C');
-  await untilShown(page, /Forwarding.*\$/);
+  await requestThroughTunnel(lesson, 'kubectl port-forward pod/kubia 8888:8080', 8888);
   await goOn(lesson);
 
   await runInTerminal(page, 'kubectl run old --image=luksa/kubia --generator=run/v1', 'unknown flag');
   await chooseOption(lesson, 0, 'flag');
   await goOn(lesson);
 
-  await runInTerminal(page, 'kubectl run typo --image=luksa/kubai', 'pod/typo created');
+  await runInTerminal(page, 'kubectl run typo --image=ngnix', 'pod/typo created');
+  await runInTerminal(page, 'kubectl set image pod/typo typo=nginx', 'image updated');
   await passed.first().waitFor();
-  await runInTerminal(page, 'kubectl set image pod/typo typo=luksa/kubia', 'image updated');
+  await requestThroughTunnel(lesson, 'clear; kubectl port-forward pod/typo 8900:80', 8900);
   await goOn(lesson);
 
   await lesson.locator('[data-focus=sentence]').pressSequentially('Its address works only inside.');
@@ -95,4 +83,23 @@ export async function finishFirstLesson(lesson: Frame): Promise<void> {
   for (const [index, option] of ['me', 'pod', 'forward'].entries()) await chooseOption(lesson, index, option);
   await pressNext(lesson);
   await lesson.locator('.lesson-summary pre', { hasText: 'kind: Pod' }).waitFor();
+}
+
+/** Opens a tunnel, sends a request from a second terminal, and closes the tunnel once the step has seen it. */
+async function requestThroughTunnel(lesson: Frame, command: string, port: number): Promise<void> {
+  const page = lesson.page();
+  await runInTerminal(page, command, `Forwarding from 127.0.0.1:${port}`);
+  await page.keyboard.press('Control+Shift+Backquote');
+  const second = page.locator('.terminal-wrapper.active .xterm:visible', {
+    hasText: '$',
+    hasNotText: /Forwarding|hello-/,
+  });
+  await second.locator('textarea').focus();
+  await page.keyboard.type(`curl localhost:${port}\n`);
+  await lesson.locator('.checks .passed', { hasText: '도착했습니다' }).waitFor();
+  await page.keyboard.press('ControlOrMeta+J');
+  await second.waitFor({ state: 'detached' });
+  await siteTerminalOf(page).locator('textarea').focus();
+  await page.keyboard.press('Control+C');
+  await untilShown(page, /Forwarding.*\$/);
 }
