@@ -70,6 +70,7 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await toast(t('If you teach in one language, delete {0}.', 'en.md')).waitFor();
     await focusFirstGroup(teacher);
     await replaceAll(teacher, readTemplate('en.md'));
+    await teacher.keyboard.press('PageUp'); // the warning is at the first line
     await teacher.locator('.squiggly-warning').waitFor();
     await command(teacher, 'saveLessons');
     await toast(
