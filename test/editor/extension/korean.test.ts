@@ -32,7 +32,7 @@ const english = new Set(
   MetalLB IPAddressPool L2Advertisement minikube tunnel port-forward COPY WORKDIR dockerignore
   policyTypes namespaceSelector podSelector ipBlock from hostNetwork dnsPolicy ClusterFirstWithHostNet
   Endpoints Local clusterIP None port targetPort protocol externalName loadBalancerSourceRanges publishNotReadyAddresses
-  CKAD CKA CNCF Foundation HPA CSV
+  CKAD CKA CNCF Foundation HPA CSV CEL backups.example.com
   CoreDNS Corefile wait kubeadm CSR CSI CRI-O Tab token sha256 backendRefs node-1 node-9
   CPython Flask gunicorn PostgreSQL Redis SQL COMMIT ROLLBACK DROP TABLE TRUNCATE preStop PodDisruptionBudget PDB
   cert-manager cloud-controller-manager kube-state-metrics metrics-server node-exporter node-a
