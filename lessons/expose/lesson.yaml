@@ -69,7 +69,7 @@ steps:
       - { run: "kubectl exec client -- curl -sS http://web", shown: "" }
     checks:
       - { id: web, endpoints: web, ready: 3, port: 80, of: deployments.apps/kubia }
-      - { id: replaced, pods: app=kubia, ready: 3, replaced: true, after: web }
+      - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
       - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: replaced }
     mistakes:
       - { id: client, absent: pods/client }
