@@ -70,7 +70,7 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await toast(t('If you teach in one language, delete {0}.', 'en.md')).waitFor();
     await focusFirstGroup(teacher);
     await replaceAll(teacher, readTemplate('en.md'));
-    await teacher.keyboard.press('PageUp'); // the warning is at the first line
+    await teacher.keyboard.press('ControlOrMeta+Home'); // the warning is at the first line
     await teacher.locator('.squiggly-warning').waitFor();
     await command(teacher, 'saveLessons');
     await toast(
@@ -203,11 +203,17 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
   await step('saving keeps a lesson that was published after the tab was loaded', async () => {
     const later = { folder: 'week-2', path: 'lesson.yaml', content: Buffer.from('id: week-2') };
     const withLater = formatLessonsFile([...published, later]);
+    const author = await visit(browser, host, host.url);
+    await webviewWith(author, '.summary');
+    await command(author, 'newLesson'); // the palette offers saving only to someone who has a lesson
+    await author.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
+    await author.keyboard.type('helm\n');
+    await webviewWith(author, `.facts:has-text("${title}")`);
     writeFileSync(file, withLater);
-    await focusFirstGroup(page);
-    await command(page, 'saveLessons');
-    await page.locator('.quick-input-list-entry', { hasText: 'week-2' }).waitFor();
-    const saved = readFileSync(await download(page, scratch, () => page.keyboard.press('Enter')), 'utf8');
+    await command(author, 'saveLessons');
+    await author.locator('.quick-input-list-entry', { hasText: 'week-2' }).waitFor();
+    const saved = readFileSync(await download(author, scratch, () => author.keyboard.press('Enter')), 'utf8');
+    await author.context().close();
     assert.equal(JSON.parse(saved).files.length, JSON.parse(withLater).files.length);
     writeFileSync(file, whole);
   });
