@@ -40,7 +40,7 @@ export const tlsCheck: Check = {
 
 /** The ports of an Ingress, those that the course's lessons name, and Flask's, which AirPlay has on a Mac. */
 export const usualPorts: readonly number[] = [
-  80, 443, 4100, 4200, 4300, 4400, 4500, 4600, 4700, 5000, 8001, 8090, 8888, 30_071,
+  80, 443, 4100, 4200, 4300, 4400, 4500, 4600, 4700, 5000, 8001, 8090, 8888, 8900, 30_071,
 ];
 
 /** Connects to a port of its own, and finds out who has the usual ports. */
