@@ -16,6 +16,9 @@ const here = path.join(root, 'test', 'tools', 'workflow');
 /** The user of these scripts has no settings for git, and so no name. */
 const start = `commit() { git add . && git -c user.name=Me -c user.email=me@example.com commit -qm "$1"; }\n`;
 
+/** It appears unless the tests run on the Node.js of node:lts. */
+const otherNode = /^.*Node\.js \S+ runs instead of .*\n/gm;
+
 // Each script begins in a new copy of the example, in a terminal of Drydock. UPDATE=1 rewrites the scripts.
 describe.skipIf(!canPlay)('drydock workflow run', () => {
   const home = temporaryFolder();
@@ -50,7 +53,7 @@ describe.skipIf(!canPlay)('drydock workflow run', () => {
       const played = [];
       for (const exchange of exchanges) {
         const output = await runCommand(start + exchange.command, { cwd, env });
-        played.push({ ...exchange, output: withoutChance(output.replaceAll(own, '~')) });
+        played.push({ ...exchange, output: withoutChance(output.replaceAll(own, '~').replace(otherNode, '')) });
       }
       if (process.env['UPDATE'] === '1') writeFileSync(file, formatTranscript(comment, played));
       else expect(formatTranscript('', played)).toBe(formatTranscript('', exchanges));
