@@ -25,7 +25,7 @@ if (
 }
 
 if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== lockHash) {
-  const what = 'Installing the packages of package-lock.json (about 450 MB on disk, once) …';
+  const what = 'Installing the packages of package-lock.json (about 750 MB on disk, once) …';
   const startedMs = performance.now();
   const say = () => console.error(`${what} ${Math.round((performance.now() - startedMs) / 1000)} s`);
   console.error(what);
