@@ -6,6 +6,7 @@ import { onTestFinished } from 'vitest';
 import { serveSite } from '../../scripts/site/serve.ts';
 import { findOnPath } from '../../src/platform/real/systems/index.ts';
 import { findFirefox, quietPreferences } from '../support/site/firefox.ts';
+import { startOddHost } from '../support/site/odd-host.ts';
 import { startSite } from '../support/site/site-tab.ts';
 import { type Driver, eventually, keys, openSession, type Session } from '../support/site/web-driver.ts';
 import { it } from '../support/window/fixture.ts';
@@ -15,12 +16,47 @@ const terminal = '.terminal-wrapper.active .xterm-rows';
 
 // Firefox 140 has no CSS anchors, and refuses Playwright's clicks under the site's policy.
 it('a learner takes the first minute in Firefox, also in an old one', async ({ scratch, steps, skip }) => {
-  const binary = findFirefox() ?? skip('there is no Firefox: name one in FIREFOX');
-  const driver: Driver = {
-    command: [findOnPath('geckodriver') ?? skip('there is no geckodriver on the PATH'), '--websocket-port=0'],
-    capabilities: { 'moz:firefoxOptions': { binary, args: ['-headless'], prefs: quietPreferences } },
+  await takeFirstMinute('gecko', findGeckoDriver(skip), scratch, steps.step);
+});
+
+it('behind Basic authentication, Firefox asks for the password at each visit', async ({ scratch, steps, skip }) => {
+  // Firefox takes an empty password for a refusal, and after two of those it stops asking.
+  const driver = findGeckoDriver(skip, { 'prompts.authentication_dialog_abuse_limit': -1 });
+  const host = await startOddHost(await startSite(scratch));
+  const capabilities = { ...driver.capabilities, pageLoadStrategy: 'none', unhandledPromptBehavior: 'ignore' };
+  const tab = await openSession({ ...driver, capabilities }, scratch);
+  const visitAndSignIn = async (address: string): Promise<void> => {
+    await tab.send('POST', '/url', { url: 'about:blank' });
+    await eventually(() => tab.send('GET', '/url')).toBe('about:blank');
+    host.password = 'expired';
+    await tab.send('POST', '/url', { url: host.url + address });
+    await eventually(() => tab.send('GET', '/alert/text')).toContain('sign in');
+    await tab.send('POST', '/alert/accept', {});
   };
-  await takeFirstMinute('gecko', driver, scratch, steps.step);
+
+  await steps.step('the first visit asks, and stores the site', async () => {
+    await visitAndSignIn('?lang=en');
+    await tab.find('html[data-notice=none]');
+    await tab.find('[id$="drydock.offline"]');
+    await tab.find('[id$="drydock.offline"] .codicon-check');
+  });
+  await steps.step('the second visit asks again, and follows its link', async () => {
+    await visitAndSignIn('?lesson=why-containers&lang=ko');
+    await tab.find('html[lang=ko][data-notice=none]');
+    await tab.find('.tab .label-name', '컨테이너');
+    assert.equal(await tab.send('GET', '/url'), host.url);
+  });
+  await steps.step('so does a visit to the handbook', async () => {
+    await visitAndSignIn('handbook-en.html#pods/');
+    await eventually(() => tab.run('return location.hash')).toBe('#pods/');
+    await tab.find('body', 'kubectl');
+  });
+  await steps.step('without the host, the site opens without a password', async () => {
+    host.connection = 'refusing';
+    await tab.send('POST', '/url', { url: host.url });
+    await tab.find('html[data-notice=none]');
+  });
+  await tab.send('DELETE', '');
 });
 
 it('a learner takes the first minute in WebKitGTK', async ({ scratch, steps, skip }) => {
@@ -29,6 +65,16 @@ it('a learner takes the first minute in WebKitGTK', async ({ scratch, steps, ski
   const driver: Driver = { command: [display, '-a', '-s', '-screen 0 1600x1000x24', program], capabilities: {} };
   await takeFirstMinute('webkit', driver, scratch, steps.step);
 });
+
+function findGeckoDriver(skip: (reason: string) => never, preferences = {}): Driver {
+  const binary = findFirefox() ?? skip('there is no Firefox: name one in FIREFOX');
+  return {
+    command: [findOnPath('geckodriver') ?? skip('there is no geckodriver on the PATH'), '--websocket-port=0'],
+    capabilities: {
+      'moz:firefoxOptions': { binary, args: ['-headless'], prefs: { ...quietPreferences, ...preferences } },
+    },
+  };
+}
 
 async function takeFirstMinute(name: string, driver: Driver, scratch: string, step: Walk['step']): Promise<void> {
   const site = await serveSite((await startSite(scratch)).folder, { basePath: '/class/lab/' });

@@ -21,6 +21,8 @@ export interface OddHost extends Site {
   hidesEndings: boolean;
   /** As CloudFront does, it compresses only files of up to 10 MB. */
   compresses: boolean;
+  /** Basic authentication, with any password. `expired` refuses one request, so the browser forgets it, as in a restart. */
+  password: 'none' | 'required' | 'expired';
   /** The size of each answer, by path. */
   readonly sent: Map<string, number[]>;
   /** Closes its port. */
@@ -32,9 +34,17 @@ const compressedBytesMax = 10_000_000;
 /** Serves a site at another port until the test ends. No answer may be stored in the browser's own cache. */
 export async function startOddHost(site: Site): Promise<OddHost> {
   const { origin, pathname: base } = new URL(site.url);
-  const answer = async ({ url = '/', method }: IncomingMessage, response: ServerResponse) => {
+  const answer = async (
+    { url = '/', method, headers: { authorization } }: IncomingMessage,
+    response: ServerResponse,
+  ) => {
     if (host.connection === 'silent') return;
     if (host.connection === 'refusing' || host.refuses(url)) return void response.destroy();
+    if (host.password === 'expired' || (host.password === 'required' && authorization === undefined)) {
+      host.password = 'required';
+      response.writeHead(401, { 'www-authenticate': 'Basic realm="class"' }).end('401 Unauthorized');
+      return;
+    }
     const { pathname, search } = new URL(url, origin);
     if (host.hidesEndings && pathname.endsWith('.html'))
       return void response.writeHead(308, { location: pathname.replace(/(index)?\.html$/, '') + search }).end();
@@ -61,6 +71,7 @@ export async function startOddHost(site: Site): Promise<OddHost> {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${base}`,
     connection: 'up',
     missingStatus: 404,
+    password: 'none',
     refuses: () => false,
     stalls: () => false,
     hidesEndings: false,

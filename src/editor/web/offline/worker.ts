@@ -4,7 +4,7 @@
  */
 import { realClock } from '../../../platform/real/clock.ts';
 import { type Download, download } from './download.ts';
-import { fetchPage } from './fetch-page.ts';
+import { fetchPage, isSignIn, redirectToSignIn } from './fetch-page.ts';
 import { backgroundHeader, type BackgroundMode, type DownloadNews, holdMs, newsChannelOf } from './protocol.ts';
 import { findBuildFolder, indexKeysOf, readCached, writeCached } from './site-cache.ts';
 
@@ -49,8 +49,10 @@ scope.addEventListener('fetch', (event) => {
   if (!url.startsWith(site) || !['GET', 'HEAD'].includes(request.method)) return;
   const name = url.slice(site.length);
   if (findBuildFolder(url, site) !== undefined) event.respondWith(answerFile(event, url));
-  else if (request.mode === 'navigate' && !name.includes('/'))
-    event.respondWith(fetchPage(request, ['', 'index.html'].includes(name) ? indexKeysOf(site) : [url], site));
+  else if (request.mode === 'navigate' && !name.includes('/') && !isSignIn(request)) {
+    const keys = ['', 'index.html'].includes(name) ? indexKeysOf(site) : [url];
+    event.respondWith(fetchPage(request, keys, site).then((answer) => redirectToSignIn(request, answer)));
+  }
 });
 
 /** A failed `import()` stays failed, and VS Code loads each of its parts only once. So a request waits for the host. */
