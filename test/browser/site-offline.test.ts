@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
 import { webviewWith } from '../../scripts/browser.ts';
 import { downloadListFile, packedEnding } from '../../src/editor/web/offline/protocol.ts';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
@@ -21,7 +22,7 @@ import {
 import { outputOf, visitWithTerminal } from '../support/site/site-terminal.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf } from '../support/window/walk.ts';
+import { partsOf, waitMsMax } from '../support/window/walk.ts';
 
 const viewport = { width: 1366, height: 650 };
 const noConnection = '사이트에 연결할 수 없고';
@@ -169,6 +170,36 @@ it('the site works without its host, takes an update, and gives its room to the 
     await page.keyboard.press('Control+C');
     await runInTerminal(page, 'clear; head -c 20000000 /dev/urandom > big; echo sto""red', /stored.*\$/);
     assert.deepEqual(await listCaches(page), [foreign]);
+    assert.equal(await countAlerts(page), 0);
+  });
+});
+
+it('a browser without room for the offline copy keeps none, and stores the work', async ({
+  browser,
+  scratch,
+  steps: { step },
+}) => {
+  const site = await startSite(scratch);
+  const { context } = await createVisitor(browser, site, { locale: 'en-US', viewport });
+  const page = await context.newPage();
+  page.on('dialog', (dialog) => void dialog.accept());
+  const session = await context.newCDPSession(page);
+  await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(site.url).origin, quotaSize: 20_000_000 });
+
+  await step('the copy is given up without an error', async () => {
+    await visitWithTerminal(page, site.url);
+    await runInTerminal(page, 'echo mine > kept.txt; kubectl create configmap kept', 'kept created');
+    await expect.poll(() => listCaches(page), { timeout: 3 * waitMsMax }).toEqual([]);
+    await page.locator('[id$="drydock.offline"]').waitFor({ state: 'hidden' });
+    await runInTerminal(page, 'clear; head -c 5000000 /dev/urandom > big; echo sto""red', /stored.*\$/);
+    assert.equal(await countAlerts(page), 0);
+  });
+  await step('the next visit has the work', async () => {
+    await page.reload();
+    await untilEditor(page);
+    await untilShown(page, '$');
+    const output = await outputOf(page, 'cat kept.txt; wc -c < big; kubectl get configmap/kept -o name');
+    assert.equal(output, 'mine 5000000 configmap/kept');
     assert.equal(await countAlerts(page), 0);
   });
 });

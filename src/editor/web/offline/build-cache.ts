@@ -16,12 +16,6 @@ import {
   writeCached,
 } from './site-cache.ts';
 
-declare const navigator: {
-  readonly storage?: { estimate?(): Promise<{ readonly quota?: number; readonly usage?: number }> };
-};
-
-/** The cache takes about 60 MB, and a learner may store 256 MiB of files. */
-const freeBytesMin = 350_000_000;
 /** So a file that the learner needs now does not wait behind many others. */
 const downloadsMax = 3;
 /** A silent network would stop the filling for good. */
@@ -55,7 +49,6 @@ export class BuildCache {
       await deleteCachesBut([pagesPart, ...folders, ...complete], site);
       const cached = await listCachedParts(site);
       const isBegun = folders.every((folder) => cached.includes(folder));
-      if (!isBegun && !(await hasRoom())) return;
       await Promise.all([pagesPart, ...folders].map((part) => openCache(part, site)));
       this.current = isBegun && complete.join() === folders.join() ? 'complete' : 'incomplete';
     } catch (error) {
@@ -138,11 +131,6 @@ export class BuildCache {
     const whole = new Response(await answer.arrayBuffer(), { headers });
     await writeCached(url, whole, this.site).catch(() => this.drop());
   }
-}
-
-async function hasRoom(): Promise<boolean> {
-  const { quota = Number.POSITIVE_INFINITY, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {};
-  return quota - usage >= freeBytesMin;
 }
 
 function fetchInBackground(url: string, mode: BackgroundMode = 'read'): Promise<Response> {
