@@ -18,7 +18,8 @@ export async function kubectlEditLens({ uri }: vscode.TextDocument): Promise<vsc
 
 /** Call this after a save, because the lens on the first line may be out of sight. */
 export async function warnIfAbandoned(document: vscode.TextDocument): Promise<void> {
-  if (isKubectlEdit(document) && (await isAbandoned(document.uri))) await showWarning(abandonedText(), t('Close'));
+  if (isKubectlEdit(document) && (await isAbandoned(document.uri, { isJustSaved: true })))
+    await showWarning(abandonedText(), t('Close'));
 }
 
 const abandonedText = (): string => t('kubectl no longer waits for this file. Run kubectl edit again.');

@@ -25,11 +25,13 @@ const awaited = new Set<string>();
 
 /**
  * True for a file of `kubectl edit` whose tab VS Code has restored, so that nobody reads it any more. A newer file may
- * belong to `code --wait`, which this window does not hear of.
+ * belong to `code --wait`, which this window does not hear of. A file that is gone right after its save is not
+ * abandoned: kubectl has read it, and then deleted it.
  */
-export async function isAbandoned(uri: vscode.Uri): Promise<boolean> {
+export async function isAbandoned(uri: vscode.Uri, { isJustSaved = false } = {}): Promise<boolean> {
+  if (awaited.has(uri.toString())) return false;
   const folder = await vscode.workspace.fs.stat(vscode.Uri.joinPath(uri, '..')).then(undefined, () => undefined);
-  return !awaited.has(uri.toString()) && (folder?.ctime ?? 0) < performance.timeOrigin;
+  return folder === undefined ? !isJustSaved : folder.ctime < performance.timeOrigin;
 }
 
 /** Shows a document. Resolves when its last tab is closed and its changes are saved. */

@@ -6,6 +6,7 @@ const editor = vi.hoisted(() => ({
   document: { isDirty: true, isClosed: false },
   changeDocument: (): void => undefined,
   createdAtMs: 0,
+  isDeleted: false,
   closeTab: undefined as (() => void) | undefined,
 }));
 
@@ -20,7 +21,7 @@ vi.mock('vscode', () => {
     Uri: { file: () => 'the file', joinPath: () => 'the folder' },
     ProgressLocation: {},
     workspace: {
-      fs: { stat: async () => ({ ctime: editor.createdAtMs }) },
+      fs: { stat: async () => (editor.isDeleted ? Promise.reject(new Error('gone')) : { ctime: editor.createdAtMs }) },
       onDidChangeTextDocument(listener: () => void) {
         editor.changeDocument = listener;
         return { dispose: () => undefined };
@@ -69,4 +70,10 @@ it('calls a file abandoned if it is older than the window, and no command waits 
 
   editor.createdAtMs = Date.now(); // as with KUBE_EDITOR='code --wait'
   expect(await isAbandoned(uri)).toBe(false);
+});
+
+it('does not call a file abandoned that kubectl has read and deleted right after its save', async () => {
+  const uri = 'the file' as never;
+  editor.isDeleted = true;
+  expect([await isAbandoned(uri, { isJustSaved: true }), await isAbandoned(uri)]).toEqual([false, true]);
 });
