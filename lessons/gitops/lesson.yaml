@@ -71,7 +71,7 @@ steps:
     commands:
       - { run: kubectl scale deployment board --replicas=5, shown: "" }
     objects:
-      - { id: release, object: applications.argoproj.io/board }
+      - { id: release, object: applications.argoproj.io/board, isSnapshot: true }
     checks:
       - id: healed
         object: applications.argoproj.io/board

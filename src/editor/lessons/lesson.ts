@@ -221,6 +221,8 @@ export interface LessonObject {
   readonly which: 'any' | 'new' | 'gone';
   /** CEL that chooses among several objects. It sees one as `object`, and all as `others`. */
   readonly prefer?: string;
+  /** Its values stay as they were in its step. Others are read again after a restart. */
+  readonly isSnapshot?: boolean;
   /** The paths of the values that the texts contain. */
   readonly paths: readonly string[];
 }

@@ -251,6 +251,17 @@ describe('after a restart of the lab', () => {
     scrapes = 1;
     expect(await sceneAfter(1000, session)).toBe('set');
   });
+
+  it('the learner may type those commands, in place of pressing the button', async () => {
+    const session = await reopen({ object: 'pods/web' }, { afterRestart });
+    session.commandStarted('kubectl get pods');
+    expect(await sceneAfter(minuteMs, session)).toBe('restarted');
+    for (const command of afterRestart) {
+      session.commandStarted(command);
+      await lab.passUntil(session.commandEnded(command, 0));
+    }
+    expect(await sceneAfter(minuteMs, session)).toBe('set');
+  });
 });
 
 it('evaluated() uses no answer that was asked for before its call', async () => {

@@ -70,7 +70,7 @@ export const fields = {
   ports: ['id', 'default', 'of', 'kubectl', 'to'],
   afterRestart: ['run', 'keepsRunning', 'unless'],
   commands: ['run', 'shown', 'hasButton', 'keepsRunning', 'isInput', 'isQuoted'],
-  objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer'],
+  objects: ['id', 'namespace', 'object', 'new', 'gone', 'prefer', 'isSnapshot'],
   about: ['object', 'namespace'],
   request: requestFields,
 } as const;

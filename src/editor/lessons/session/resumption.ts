@@ -82,7 +82,9 @@ export class Resumption implements Disposable {
   }
 
   commandStarted(command: string): void {
-    if (this.beforeTyping !== undefined && !isForRestart(this.store.state().step, command)) this.hasTyped = true;
+    const state = this.store.state();
+    if (!isForRestart(state.step, command)) this.hasTyped ||= this.beforeTyping !== undefined;
+    else if (shownSceneOf(state) === 'restarted') this.store.dispatch({ type: 'commandsAccepted' });
   }
 
   commandEnded(command: string): void {
@@ -231,7 +233,7 @@ function findNewlyPassed(
 /** Reads the values of the objects that texts and commands name again. A pod may have another address now. */
 function refreshFound({ steps }: Lesson, view: ClusterView, { found }: LessonProgress): LessonProgress['found'] {
   const fresh = { ...found };
-  for (const wanted of steps.flatMap(({ objects }) => objects)) {
+  for (const wanted of steps.flatMap(({ objects }) => objects).filter(({ isSnapshot }) => !isSnapshot)) {
     const known = found[wanted.id];
     const now = findObject(wanted, view, [], known);
     if (known !== undefined && now?.uid === known.uid)

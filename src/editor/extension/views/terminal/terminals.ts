@@ -146,7 +146,7 @@ export class Terminals implements Disposable {
     await this.ensureOurs(await this.acquireForTyping(place));
   }
 
-  /** Runs a command at a prompt. It waits for the commands of earlier buttons, and avoids the user's own programs. */
+  /** Queues a command for a prompt, behind the commands of earlier buttons. It avoids the user's own programs. */
   async run(text: string, place: TerminalPlace): Promise<void> {
     const isProgram = place.role === 'program';
     const tab = await this.ensureOurs(
@@ -158,7 +158,8 @@ export class Terminals implements Disposable {
     if (isProgram && tab.queue.running === text) return;
     const command = { text, runs: true };
     tab.queue.add(command);
-    if (tab.queue.has(command)) await this.offerOtherTerminal(tab, command);
+    if (tab.queue.has(command))
+      void this.offerOtherTerminal(tab, command).catch((error: unknown) => this.log.error(messageOf(error)));
   }
 
   /** Sends a line to a program of a lesson, if `isFor` accepts the command that runs. Returns false if there is none. */
