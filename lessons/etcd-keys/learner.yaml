@@ -38,4 +38,8 @@ ttl:
 only-door:
   wrong:
     - { do: [etcdctl del menu], meets: direct }
+    - { do: [etcdctl del /registry/configmaps/bakery/menus], meets: direct }
+    - do: [kubectl delete configmap menu, etcdctl del /registry/configmaps/bakery/menu]
+      meets: direct
+      undo: [kubectl create configmap menu]
     - { do: [kubectl delete configmap menu], meets: api, undo: [kubectl create configmap menu] }

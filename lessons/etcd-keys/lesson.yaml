@@ -74,7 +74,7 @@ steps:
       - { run: etcdctl del /registry/configmaps/bakery/menu, shown: "" }
       - { run: kubectl get configmaps, shown: "" }
     checks:
-      - { id: direct, etcd: del /registry/configmaps/bakery/menu }
+      - { id: direct, etcd: del /registry/configmaps/bakery/menu (found) }
       - { id: gone, after: direct, absent: configmaps/menu }
     mistakes:
       - { id: api, request: { verb: delete, resource: configmaps, name: menu, code: 200 } }

@@ -17,6 +17,11 @@ replace:
       meets: replaced
     - { do: [kubectl delete pod -l app=kubia], meets: answers, undo: [kubectl delete service web] }
     - do:
+        - kubectl expose deployment kubia --name web --port=80 --target-port=8080
+        - kubectl exec client -- curl -sS http://kubia-http:8080
+      meets: named
+      undo: [kubectl delete service web]
+    - do:
         - kubectl delete pod client --now
       meets: client
       undo:

@@ -71,6 +71,7 @@ steps:
       - { id: web, endpoints: web, ready: 3, port: 80, of: deployments.apps/kubia }
       - { id: replaced, pods: app=kubia, ready: 3, replaced: true }
       - { id: answers, logs: app=kubia, contains: "Received request from ::ffff:10.244.", grows: true, after: replaced }
+      - { id: named, after: web, packet: "name=web,sent=true,verdict=Delivered" }
     mistakes:
       - { id: client, absent: pods/client }
       - { id: port, cel: "!object.spec.ports.exists(p, p.port == 80)", of: services/web }

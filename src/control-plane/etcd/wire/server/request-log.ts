@@ -38,9 +38,12 @@ export function withRequestLog(handlers: Handlers, { clock, logRequest }: Served
   }
   return {
     ...handlers,
-    range: logged(handlers.range, (request, { count }) => `get ${keysText(request)} (${count ? '' : 'not '}found)`),
+    range: logged(handlers.range, (request, { count }) => `get ${keysText(request)} ${foundText(count)}`),
     put: logged(handlers.put, ({ key, lease }) => `put ${lease === 0n ? '' : '--lease '}${keyText(key)}`),
-    deleteRange: logged(handlers.deleteRange, (request) => `del ${keysText(request)}`),
+    deleteRange: logged(
+      handlers.deleteRange,
+      (request, { deleted }) => `del ${keysText(request)} ${foundText(deleted)}`,
+    ),
     txn: logged(handlers.txn, () => 'txn'),
     compact: logged(handlers.compact, ({ revision }) => `compaction ${revision}`),
     leaseGrant: logged(handlers.leaseGrant, ({ ttl }) => `lease grant ${ttl}`),
@@ -54,6 +57,8 @@ export function withRequestLog(handlers: Handlers, { clock, logRequest }: Served
     },
   };
 }
+
+const foundText = (keyCount: bigint | number | undefined): string => (keyCount ? '(found)' : '(not found)');
 
 function keysText({ key, rangeEnd }: { readonly key: Uint8Array; readonly rangeEnd: Uint8Array }): string {
   if (rangeEnd.length === 0) return keyText(key);
