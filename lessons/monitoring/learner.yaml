@@ -39,6 +39,9 @@ alert:
       undo:
         - kubectl delete -f files/alert.yaml
         - { run: "kubectl get --raw /api/v1/namespaces/signals/services/prometheus:9090/proxy/api/v1/rules", until: '"groups":[]' }
+    - do: [{ file: files/alert.yaml, replace: "for: 0s", with: "for: 30" }, kubectl apply -f files/alert.yaml]
+      meets: unit
+      undo: [kubectl delete -f files/alert.yaml, { file: files/alert.yaml, replace: "for: 30", with: "for: 0s" }]
   first:
     - { speed: 20 }
     - { file: files/alert.yaml, replace: "for: 0s", with: "for: 30s" }

@@ -66,6 +66,7 @@ steps:
       - { id: pending, promql: 'count_over_time(ALERTS{alertname="ShopErrors", alertstate="pending"}[1h])' }
       - { id: firing, promql: 'ALERTS{alertname="ShopErrors", alertstate="firing"}', after: pending }
     mistakes:
+      - { id: unit, cel: "object.data['shop.yaml'].matches('(?m)for: *[1-9][0-9]* *$')", of: configmaps/prometheus-rules }
       - id: hasty
         promql: 'ALERTS{alertstate="firing"} unless on (alertname) count_over_time(ALERTS{alertstate="pending"}[1h])'
       - { id: healed, promql: min(shop_database_up or 0 * up) == 1 }
@@ -82,6 +83,8 @@ steps:
     keeps:
       - { id: customers, object: deployments.apps/customers, equals: { spec.replicas: 1 } }
       - { id: rule, object: configmaps/prometheus-rules }
+    mistakes:
+      - { id: second, promql: 'shop_database_up{pod!="{{sick}}"} == 0' }
   - id: outage
     type: read
     optional: true

@@ -6,7 +6,7 @@ import {
 } from '../../src/editor/protocol/index.ts';
 import type { GraphState } from './state.ts';
 
-/** More than one file has objects. */
+/** So many of the latest changes are kept. That covers each object of a large file. */
 const changesMax = 500;
 
 /** What a lesson can do with the panel. */

@@ -279,6 +279,7 @@ it.each([
   ["object.spec.ports.exists(p, p.tls.name == 'db')", 'The field “tls.name” is set to api, but the goal is db.'],
   ['object.spec.rules.exists(r, r.a == 1)', 'The field spec.rules is missing.'],
   ["object.spec.?type.orValue('') in ['B', 'C']", 'The field “spec.type” is set to A, but the goal is one of [B, C].'],
+  ["object.spec.?type.orValue('') in ['', 'C']", 'The field “spec.type” is set to A, but the goal is C.'],
   [
     "quantity(object.spec.disk).compareTo(quantity('2Gi')) == 0",
     'The field “spec.disk” is set to 1Gi, but the goal is 2Gi.',

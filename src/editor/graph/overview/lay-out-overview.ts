@@ -40,7 +40,7 @@ const columnsMax = 10;
 
 /**
  * Places callers to the left of what they call, in as many columns as the width has room for. No line crosses a box.
- * The boxes move apart until the picture has this height, or they would lose touch.
+ * The boxes move apart to fill this height, but the gaps between them have a limit.
  */
 export function layOutOverview(
   overview: Overview,

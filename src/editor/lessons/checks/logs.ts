@@ -75,10 +75,11 @@ function evaluateLogs(check: LogsCheck, view: ClusterView, { counted }: StepCont
       : missing('The log does not show this yet.');
   }
   const pods = podsOf(view, check.namespace, check.labelSelector);
+  if (pods.length === 0) return missing('The log does not show this yet.');
   const found = pods.filter((pod) =>
     view.logLines(pod.metadata.uid).some((line) => lineContains(line, check.contains)),
   );
-  return pods.length > 0 && found.length === pods.length
+  return found.length === pods.length
     ? passed
     : missing('The logs of {0} of {1} pods show this.', found.length, pods.length);
 }

@@ -38,7 +38,7 @@ export class HeldTerminal implements Disposable {
     if (hold === 'unfinished')
       return {
         text: t(
-          '“{0}” is still running, so the terminal takes no other command. To end it, click the terminal and press Ctrl-C.',
+          '“{0}” is still running, so the terminal takes no other command. If it does not end by itself, click the terminal and press Ctrl-C.',
           command,
         ),
       };

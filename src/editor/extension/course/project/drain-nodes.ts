@@ -23,7 +23,7 @@ export async function drainNodes(run: TrialRun, apps: readonly string[]): Promis
     run.report(message('Draining {0} …', node));
     const isOpen = items.some(({ metadata, spec }) => metadata.name === node && !spec.unschedulable);
     if (isOpen) await setCordon(run.client, node, true);
-    const stuck = message('The drain of {0} is blocked. Look at ALLOWED DISRUPTIONS in: kubectl get pdb', node);
+    const stuck = message('The drain of {0} is blocked. “kubectl get pdb” shows why, under ALLOWED DISRUPTIONS.', node);
     const drain = await drainNode(run.client, node, {
       isChosen: ({ metadata }) => metadata.namespace === run.namespace && apps.includes(metadata.labels?.['app'] ?? ''),
       isAtRest: async () => (await Promise.all(apps.map((app) => isComplete(run, app)))).every(Boolean),

@@ -100,6 +100,11 @@ function closest(choices: readonly Differences[]): Differences {
 }
 
 function compare(operator: string, node: Expression, wanted: Value, scope: Scope): Message | undefined {
+  // An empty choice stands for a field that is left out, which is no value to aim at.
+  const [choice, other] =
+    operator === '@in' && wanted instanceof CelList ? wanted.toArray().filter((one) => one !== '') : [];
+  if (choice !== undefined && other === undefined) return compare('_==_', node, choice, scope);
+
   const [field, goal] = [fieldName(node), quote(wanted)];
   if (field === undefined || goal === undefined) return undefined;
   const value = scope.evaluate(node, scope.variables);
