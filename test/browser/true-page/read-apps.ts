@@ -1,6 +1,6 @@
 // What each level of *Apps* shows, as sentences: once from the screen, and once from the oracle's claims.
 import type { Page } from 'playwright-core';
-import type { Claims, LineClaim } from '../../../scripts/lesson/true-graph/claims.ts';
+import { type Claims, containersMax, type LineClaim } from '../../../scripts/lesson/true-graph/claims.ts';
 import type { Level } from '../../../src/editor/graph/index.ts';
 import {
   centreOf,
@@ -115,7 +115,7 @@ function readCloseBoxes(screen: Screen, claims: Claims): Sentences {
     .filter(({ id }) => !ended.includes(nameIn(id)))
     .map(({ id, containers }) => {
       const names = containers.map(({ name, role }) => (role === 'main' ? name : `${role}: ${name}`));
-      return `${nameIn(id)} has ${names.join(' ')}`;
+      return `${nameIn(id)} has ${names.slice(-containersMax).join(' ')}`;
     });
 
   for (const box of screen.services) {

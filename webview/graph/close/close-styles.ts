@@ -51,8 +51,9 @@ export const closeStyles = `
 .text.workloads .kind { margin: 0; }
 .workloads .glyph:not(:first-child) { margin-left: 12px; }
 
-.service-box { position: absolute; display: grid; grid-template-columns: auto minmax(0, 1fr) auto; gap: 1px 12px; align-content: center; padding: 0 11px; border: 1px solid color-mix(in srgb, var(--app) var(--edge), var(--page)); border-radius: 7px; background: color-mix(in srgb, var(--app) var(--tint), var(--page)); font-size: 12px; pointer-events: auto; cursor: pointer; }
+.service-box { position: absolute; display: grid; grid-template-columns: auto minmax(11em, 1fr) auto; gap: 1px 12px; align-content: center; padding: 0 11px; border: 1px solid color-mix(in srgb, var(--app) var(--edge), var(--page)); border-radius: 7px; background: color-mix(in srgb, var(--app) var(--tint), var(--page)); font-size: 12px; pointer-events: auto; cursor: pointer; }
 .service-box b { font-weight: 600; }
+.service-box .route { flex-shrink: 1000; }
 .up-close .service-box .one-line { gap: 6px; }
 .service-box .number { position: static; }
 .service-box.tall { grid-template-columns: auto auto; justify-content: space-between; }
