@@ -1,8 +1,8 @@
 /** Finds what keeps a teacher's lesson from being played, without a cluster. */
-import { type Message, message, messageOf } from '../../base/index.ts';
-import { type LocatedYaml, locateManifestDocuments } from '../../formats/index.ts';
+import { closestName, type Message, message, messageOf } from '../../base/index.ts';
+import { isYamlMap, type LocatedYaml, locateManifestDocuments } from '../../formats/index.ts';
 import { builtinResources, type KubernetesObject, splitApiVersion } from '../../kubernetes/api/index.ts';
-import { kindsWatchedBy } from './check-table.ts';
+import { kindsWatchedBy, type LessonCheck } from './check-table.ts';
 import { evaluateExpression, loadCel } from './checks/shared/cel-expression.ts';
 import { findBuiltinKind } from './checks/shared/kind-names.ts';
 import { placeholder } from './fill-in.ts';
@@ -70,6 +70,9 @@ function findInStructure({ steps, resources }: Lesson, structure: Place): readon
       problem ? { type: 'unplayable', file: 'lesson.yaml', line: place.line(), problem } : [],
     );
 
+  const ownPlurals = [...resources, ...steps.flatMap(allChecksOf).flatMap(kindsWatchedBy)].map(
+    ({ resource }) => resource,
+  );
   const ofSteps = steps.flatMap((step, index) => {
     const place = structure.at('steps').at(index);
     const checkPlaces = ['checks', 'keeps', 'mistakes'].flatMap((list) => place.at(list).items());
@@ -77,6 +80,7 @@ function findInStructure({ steps, resources }: Lesson, structure: Place): readon
       const at = checkPlaces.find((one) => one.at('id').value === check.id) ?? place;
       return [
         ...kindsWatchedBy(check).flatMap((kind) => mistakesAt(placeOfKind(at, kind), [checkKind(kind)])),
+        ...mistakesAt(at, [checkUnwatchedKind(check, ownPlurals)]),
         ...(check.kind === 'cel' ? mistakesAt(at.at('cel'), [checkExpression(check.expression)]) : []),
       ];
     });
@@ -104,9 +108,23 @@ function placeOfKind(mapping: Place, { resource }: LessonKind): Place {
   return fields.find(({ value }) => typeof value === 'string' && value.toLowerCase().startsWith(resource)) ?? mapping;
 }
 
+const builtinGroups = [...new Set(builtinResources.map(({ group }) => group))];
+const builtinPlurals = builtinResources.map(({ resource }) => resource);
+
 /** A definition's group must have a dot. Its kinds may come during the lesson, so they can't be judged here. */
 const mayBeCustom = (group: string): boolean =>
-  group.includes('.') && !builtinResources.some((kind) => kind.group === group);
+  group.includes('.') && !builtinGroups.includes(group) && closestName(group, builtinGroups) === undefined;
+
+/** `request` and `event` name a custom kind without its group, so only a near miss of a built-in one is a mistake. */
+function checkUnwatchedKind(check: LessonCheck, ownPlurals: readonly string[]): Message | undefined {
+  if (check.kind === 'access') return checkKind(check.resource);
+  const word = (check.kind === 'request' && check.resource) || (check.kind === 'event' && check.about?.split('/')[0]);
+  if (!word || findBuiltinKind(word) !== undefined || ownPlurals.includes(word)) return undefined;
+  const meant = closestName(word, builtinPlurals);
+  return meant === undefined
+    ? undefined
+    : message('The cluster has no kind “{0}”. Write “{1}”, or list your custom kind under resources.', word, meant);
+}
 
 function checkKind({ group, resource }: LessonKind): Message | undefined {
   if (mayBeCustom(group) || findBuiltinKind(resource, group) !== undefined) return undefined;
@@ -136,16 +154,30 @@ function findInScene(text: string, file: string): readonly LessonMistake[] {
     }
   };
 
+  // kubectl keeps the last value without a word, so the object before a forgotten separator would be missing.
+  let repeated: LessonMistake | undefined;
+  const onDuplicateKey = (key: string, mark: { readonly line: number }): void => {
+    const problem = message('The key “{0}” is there twice. Two objects need a line “---” between them.', key);
+    repeated ??= { type: 'unplayable', file, line: mark.line + 1, problem };
+  };
+
   let documents: readonly LocatedYaml[];
   try {
-    documents = [...locateManifestDocuments(text)];
+    documents = [...locateManifestDocuments(text, { onDuplicateKey })];
   } catch {
     // A scene allows more than kubectl does, so its reader has the last word.
     return inDocument(() => readSceneManifests(text, file).map(({ body }) => body), 1);
   }
+  if (repeated !== undefined) return [repeated];
   return documents.flatMap(({ value, fieldAt }) => {
-    const field = fieldAt(['kind']) ?? fieldAt([]);
-    return inDocument(() => objectsIn(value, file), field?.line ?? 1);
+    const items = isYamlMap(value) && value['kind'] === 'List' ? value['items'] : undefined;
+    const parts = Array.isArray(items)
+      ? items.map((item, at) => ({ item, path: ['items', at] }))
+      : [{ item: value, path: [] }];
+    return parts.flatMap(({ item, path }) => {
+      const field = fieldAt([...path, 'kind']) ?? fieldAt(path);
+      return inDocument(() => objectsIn(item, file), field?.line ?? 1);
+    });
   });
 }
 

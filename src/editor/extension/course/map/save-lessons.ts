@@ -21,10 +21,10 @@ export async function saveLessonsForSite(library: LessonLibrary, extensionPath: 
   if (!(await vscode.workspace.saveAll())) return;
   library.forget();
   const { own, problems } = await library.teachersLessons();
-  for (const [name, problem] of problems)
-    throw new Error(t('Nothing was saved, because the lesson {0} has a mistake: {1}', name, problem));
   const [mistake] = await findOwnMistakes(extensionPath);
   if (mistake !== undefined) throw new Error(sayRefusal(mistake));
+  for (const [folder, problem] of problems)
+    throw new Error(t('Nothing was saved, because the lesson {0} has a mistake: {1}', path.basename(folder), problem));
   const written = await readLessons(own.map((lesson) => library.sourceOf(lesson)));
   const lessons = await mergeWithSite(written);
   if (lessons === undefined) return;
