@@ -1,8 +1,10 @@
 // @module-tag rest
 // @module-tag isolated
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { lessonsFolder, readLessonAt } from '../../../scripts/lesson/course.ts';
+import { withLab } from '../../../scripts/lesson/lab.ts';
 import { createTerminal } from '../../../scripts/lesson/terminal.ts';
 import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { convertWorkload } from '../../../src/editor/extension/course/scene/migrations/convert-workload.ts';
@@ -150,4 +152,23 @@ it('restores the Corefile of a learner who cleans up halfway', async () => {
   expect(await settings()).not.toMatchObject(original);
   await scene.clear();
   await expect.poll(settings).toMatchObject(original);
+});
+
+it('sets a scene whose file has a definition, and then an object of its kind', async () => {
+  const source = temporaryFolder();
+  const group = 'example.com';
+  const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } };
+  const definition = {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: `backups.${group}` },
+    spec: { group, scope: 'Namespaced', names: { kind: 'Backup', plural: 'backups' }, versions: [version] },
+  };
+  const backup = { apiVersion: `${group}/v1`, kind: 'Backup', metadata: { name: 'daily' } };
+  writeFileSync(path.join(source, 'both.yaml'), [definition, backup].map((one) => JSON.stringify(one)).join('\n'));
+  const lesson = { ...(await readLessonAt('pods', 'en')), start: ['both.yaml'] };
+  await withLab({ program, time: 'virtual' }, async ({ session }) => {
+    await createLessonScene(session, lesson, source, { cliPath: program.cliPath, folder: home, onLog() {} }).set();
+    expect(await session.get({ ...backup, name: 'daily', namespace: lesson.namespace })).toMatchObject(backup);
+  });
 });

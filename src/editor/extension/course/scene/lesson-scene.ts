@@ -269,18 +269,27 @@ async function setScene(context: SceneContext): Promise<void> {
     const applied: KubernetesObject[] = [];
     const text = decodeTextFile(await readFile(path.join(source, file)));
     const send = (body: KubernetesObject) => apply(body, `kubectl apply -f ${path.basename(file)}`);
-    for (const { body, withStrings } of readSceneManifests(text, file))
-      applied.push(
-        await send(body).catch((error: unknown) =>
-          withStrings !== undefined && error instanceof StatusError ? send(withStrings) : Promise.reject(error),
-        ),
+    for (const { body, withStrings } of readSceneManifests(text, file)) {
+      const object = await send(body).catch((error: unknown) =>
+        withStrings !== undefined && error instanceof StatusError ? send(withStrings) : Promise.reject(error),
       );
+      applied.push(object);
+      if (object.kind === 'CustomResourceDefinition') await untilServed(session, object);
+    }
     if (lesson.start.includes(file))
       for (const object of applied)
         await until(session, () => isReady(session, object), 'not ready', `${object.kind} ${object.metadata.name}`);
   }
   await inventory.claimNewItems();
   await applyNamespace(labels);
+}
+
+/** The next manifest may be of this definition's kind. */
+async function untilServed(session: ClusterSession, definition: KubernetesObject): Promise<void> {
+  const group = String(valueAt(definition, 'spec.group'));
+  const kind = String(valueAt(definition, 'spec.names.kind'));
+  const isServed = async () => (await session.refreshDiscovery()).ofGroupKind(group, kind) !== undefined;
+  await until(session, isServed, 'not ready', `${definition.kind} ${definition.metadata.name}`);
 }
 
 /** True if an object does its job. Most kinds have nothing to wait for. */
