@@ -167,7 +167,7 @@ it('sets a scene whose file has a definition, and then an object of its kind', a
   const backup = { apiVersion: `${group}/v1`, kind: 'Backup', metadata: { name: 'daily' } };
   writeFileSync(path.join(source, 'both.yaml'), [definition, backup].map((one) => JSON.stringify(one)).join('\n'));
   const lesson = { ...(await readLessonAt('pods', 'en')), start: ['both.yaml'] };
-  await withLab({ program, time: 'virtual' }, async ({ session }) => {
+  await withLab({ program, time: 'virtual', isOnDisk: false }, async ({ session }) => {
     await createLessonScene(session, lesson, source, { cliPath: program.cliPath, folder: home, onLog() {} }).set();
     expect(await session.get({ ...backup, name: 'daily', namespace: lesson.namespace })).toMatchObject(backup);
   });
