@@ -80,7 +80,8 @@ async function findDifferences(name: string, language: 'en' | 'ko', spoil?: () =
     const sentences = await (view === 'objects'
       ? readObjects(page, truth.objects)
       : readApps(page, view, truth.apps, rows));
-    expect(sentences.claimed).not.toEqual([]);
+    // Without pods, the coarse levels have nothing to say.
+    if (view === 'objects' || truth.apps.pods.length > 0) expect(sentences.claimed).not.toEqual([]);
     differences.push(...compareSentences(sentences).map((text) => `${view}: ${text}`));
   }
   return differences;
