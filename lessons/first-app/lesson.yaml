@@ -76,7 +76,7 @@ steps:
     checks:
       - { id: runs, condition: Ready, of: pods/typo }
       - { id: tunnel, after: runs, request: { command: kubectl port-forward, resource: pods, name: typo } }
-      - { id: page, after: tunnel, logs: run=typo, contains: GET /, grows: true }
+      - { id: page, after: runs, logs: run=typo, contains: GET /, grows: true }
   - id: recap
     type: recap
     questions:
