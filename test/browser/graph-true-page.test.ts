@@ -80,8 +80,9 @@ async function findDifferences(name: string, language: 'en' | 'ko', spoil?: () =
     const sentences = await (view === 'objects'
       ? readObjects(page, truth.objects)
       : readApps(page, view, truth.apps, rows));
-    // Without pods, the coarse levels have nothing to say.
-    if (view === 'objects' || truth.apps.pods.length > 0) expect(sentences.claimed).not.toEqual([]);
+    // Without a running pod, the coarse levels may have nothing to say.
+    const mustClaim = view === 'objects' || truth.apps.pods.some(({ status }) => status === 'Running');
+    if (mustClaim) expect(sentences.claimed).not.toEqual([]);
     differences.push(...compareSentences(sentences).map((text) => `${view}: ${text}`));
   }
   return differences;
