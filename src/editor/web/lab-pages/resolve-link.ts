@@ -7,6 +7,7 @@ interface PageWorker {
 
 interface Registration extends Readonly<Record<'active' | 'waiting' | 'installing', PageWorker | null>> {
   readonly scope: string;
+  update(): Promise<unknown>;
 }
 
 declare const navigator: {
@@ -31,6 +32,13 @@ export async function resolveLabLink(
   await startPageWorker(site).catch((error: unknown) => console.error(error));
   if (navigator.userActivation?.isActive === false) await askForClick(link);
   return toPageUrl(new URL(link), site);
+}
+
+/** Fetches this build's worker. The browser would do that only after the old one has answered a page. */
+export async function updatePageWorker(site: string): Promise<void> {
+  const scope = site + pagesFolder;
+  const known = await navigator.serviceWorker.getRegistration(scope);
+  if (known?.scope === scope) await known.update();
 }
 
 /** Registers the service worker of the lab's pages, and resolves when it is active. */

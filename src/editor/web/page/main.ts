@@ -3,7 +3,7 @@ import { lazyLoad, messageOf } from '../../../base/index.ts';
 import { acquireTabLock, takeOverTabLock } from '../../../platform/browser/storage/tab-lock.ts';
 import { realClock } from '../../../platform/real/clock.ts';
 import { listen } from '../lab-pages/exchange.ts';
-import { resolveLabLink, startPageWorker } from '../lab-pages/resolve-link.ts';
+import { resolveLabLink, startPageWorker, updatePageWorker } from '../lab-pages/resolve-link.ts';
 import { BuildCache } from '../offline/build-cache.ts';
 import { type DownloadNews, newsChannelOf } from '../offline/protocol.ts';
 import { startOfflineWorker } from '../offline/start-worker.ts';
@@ -56,6 +56,7 @@ async function start(): Promise<void> {
   void show('loading');
   const [hasWorker] = await Promise.all([startOfflineWorker(site), waitForOtherTab()]);
   if (hasWorker) await cache.open();
+  if (hasWorker && cache.state !== 'complete') void updatePageWorker(site).catch(() => undefined); // needs the host
   listen<DownloadNews>(new BroadcastChannel(newsChannelOf(site)), (news) => news !== 'arrived' && showFailedStart());
 
   const folders: Folders = { vscode: site + folderNameOf('vscode'), drydock: site + folderNameOf('drydock') };
