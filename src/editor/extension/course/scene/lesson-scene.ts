@@ -110,10 +110,7 @@ export function createLessonScene(
         const isHalfSetUp = (lesson.nodes?.setUp.length ?? 0) > 0 && owner === lesson.id;
         if (isHalfSetUp || (await hasLostFault(session, lesson))) await clearScene(context);
         await setScene(context);
-        const isServed = async () =>
-          (await session.refreshDiscovery()).ofGroupKind(applications.group, applications.kind);
-        if (lesson.repository)
-          await until(session, async () => (await isServed()) !== undefined, 'not ready', applications.kind);
+        if (lesson.repository) await untilServed(session, applications.group, applications.kind);
         await second?.start();
         const sceneId = (await namespaceOf(session, lesson.namespace))?.metadata.uid ?? '';
         if (lesson.nodes) {
@@ -274,7 +271,9 @@ async function setScene(context: SceneContext): Promise<void> {
         withStrings !== undefined && error instanceof StatusError ? send(withStrings) : Promise.reject(error),
       );
       applied.push(object);
-      if (object.kind === 'CustomResourceDefinition') await untilServed(session, object);
+      // The next manifest may be of this definition's kind.
+      if (object.kind === 'CustomResourceDefinition')
+        await untilServed(session, String(valueAt(object, 'spec.group')), String(valueAt(object, 'spec.names.kind')));
     }
     if (lesson.start.includes(file))
       for (const object of applied)
@@ -284,12 +283,10 @@ async function setScene(context: SceneContext): Promise<void> {
   await applyNamespace(labels);
 }
 
-/** The next manifest may be of this definition's kind. */
-async function untilServed(session: ClusterSession, definition: KubernetesObject): Promise<void> {
-  const group = String(valueAt(definition, 'spec.group'));
-  const kind = String(valueAt(definition, 'spec.names.kind'));
+/** Waits until the API server lists a kind. */
+async function untilServed(session: ClusterSession, group: string, kind: string): Promise<void> {
   const isServed = async () => (await session.refreshDiscovery()).ofGroupKind(group, kind) !== undefined;
-  await until(session, isServed, 'not ready', `${definition.kind} ${definition.metadata.name}`);
+  await until(session, isServed, 'not ready', kind);
 }
 
 /** True if an object does its job. Most kinds have nothing to wait for. */
