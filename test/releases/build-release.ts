@@ -21,7 +21,7 @@ export function buildRelease(release: Release): Program & { readonly checkout: s
   const checkout = path.join(root, '.vscode-test', 'releases', release);
   const mark = path.join(checkout, 'dist', 'is-built');
   if (!existsSync(mark)) {
-    console.log(`Building the release ${release}, once. That takes up to some minutes.`);
+    console.log(`Building the release ${release}. This happens once, and can take a few minutes.`);
     rmSync(checkout, { recursive: true, force: true });
     mkdirSync(checkout, { recursive: true });
     const input = execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 30 });
