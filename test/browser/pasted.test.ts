@@ -120,13 +120,12 @@ async function applyWithSkips(page: Page, { step }: Walk): Promise<void> {
   const { picture, lens, toast } = partsOf(page);
   await step('Apply of a folder names the document and the file that it skips', async () => {
     await applyInExplorer(page, 'mixed');
-    await toast(t('{0}, line {1}', 'mixed/words.yaml', 8))
-      .filter({ hasText: 'service.yaml.txt' })
-      .waitFor();
+    const place = t('{0}, line {1}', 'mixed/words.yaml', 8);
+    const dialog = page.locator('.monaco-dialog-box', { hasText: place }).filter({ hasText: 'service.yaml.txt' });
+    await dialog.waitFor();
     await picture('pasted-5-skipped');
-    await toast('words.yaml').getByText(t('Show all')).click();
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'words.yaml' }).click();
-    await page.locator('.tab.active', { hasText: 'words.yaml' }).waitFor();
+    await dialog.locator('.monaco-button', { hasText: t('Show the Problem') }).click();
+    await page.locator('.tab.active', { hasText: 'service.yaml.txt' }).waitFor();
   });
   await step('Apply refuses an open file in CP949, and says how to save it', async () => {
     await openFile(page, 'ansi.yaml');

@@ -120,7 +120,7 @@ Ports
     await writeFile(file, '');
     const { output, exitCode } = await run(['doctor', '--data-dir', file], { LANG: 'ko_KR.UTF-8' });
     expect(findings(output)).toBe(`[정상] 자식 프로세스: N ms 만에 응답합니다
-[참고] 격리: 격리되지 않습니다. 파드의 프로그램이 내 파일에 접근할 수 있으므로 신뢰하는 폴더의 것만 실행합니다
+[참고] 격리: 격리되지 않습니다. 파드의 프로그램이 내 파일에 접근할 수 있으므로 신뢰하는 프로그램만 실행하세요
 [정상] TLS: TLSv1.3, CIPHER, h2
 포트
 [실패] 디스크: ENOTDIR: not a directory, mkdtemp <path>
