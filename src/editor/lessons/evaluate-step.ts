@@ -34,7 +34,7 @@ export function evaluateStep(
   const tellsAnswer = step.type === 'do';
   const results = new Map<string, CheckResult>();
   for (const check of allChecksOf(step))
-    results.set(check.id, evaluateInOrder(check, isDue(check, results), view, baseline, tellsAnswer));
+    results.set(check.id, evaluateInOrder(check, results, view, baseline, tellsAnswer));
   for (const check of step.checks.filter(({ id }) => results.get(id)?.missing !== undefined)) {
     const nearMiss = describeNearMiss(check, step.checks, view, baseline.seen[check.id] ?? []);
     if (nearMiss !== undefined) results.set(check.id, { passed: false, missing: nearMiss });
@@ -78,17 +78,21 @@ function describeUnmet(
 
 function evaluateInOrder(
   check: LessonCheck,
-  due: boolean,
+  results: ReadonlyMap<string, CheckResult>,
   view: ClusterView,
   baseline: Baseline,
   tellsAnswer: boolean,
 ): CheckResult {
+  const due = isDue(check, results);
   if (baseline.observed?.includes(check.id)) return passed;
   if (!due && check.ifEarly === undefined) return { passed: false };
   if (kindsWatchedBy(check).some((kind) => view.lacksObjects?.(kind))) return pending;
   const result = evaluateCheck(check, view, baseline, tellsAnswer);
   if (check.ifEarly === undefined || !result.passed) return due ? result : { passed: false };
-  return wasEarly(check, view, baseline, due)
+  const isEarly = wasEarly(check, view, baseline);
+  // The earlier goal's command has been sent, and its result decides.
+  if (isEarly === undefined && results.get(check.after ?? '')?.isPending) return pending;
+  return (isEarly ?? !due)
     ? { ...missing('This came too early. The note above says what to do.'), order: 'early' }
     : { passed: due, order: 'right' };
 }

@@ -3,10 +3,10 @@ import { checkKindOf, type LessonCheck, targetOf } from './check-table.ts';
 import { type ClusterView, objectsOf } from './checks/shared/cluster-view.ts';
 import type { Baseline, CheckResult } from './lesson-check.ts';
 
-/** For a check whose goal is reached: true if that happened before its turn. */
-export function wasEarly(check: LessonCheck, view: ClusterView, { seen }: Baseline, isDue: boolean): boolean {
+/** For a check whose goal is reached: true if that happened before its turn. Undefined: it is not judged yet. */
+export function wasEarly(check: LessonCheck, view: ClusterView, { seen }: Baseline): boolean | undefined {
   const [uids, verdict] = seen[baselineKey(check)] ?? [];
-  return uids === uidsOf(check, view) ? verdict === 'early' : !isDue;
+  return uids === uidsOf(check, view) ? verdict === 'early' : undefined;
 }
 
 /** Records a check's verdict with the objects that it is about. Returns the same baseline if nothing is new. */

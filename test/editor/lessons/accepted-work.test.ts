@@ -187,5 +187,27 @@ describe('a check with inOrder', () => {
     expect(results.get('c')?.passed || adviceOf(step, results)[0]?.text).toBe(verdict);
   });
 
+  // Each moment has the state of the earlier goal's command, and says whether the pod exists.
+  it.each([
+    ['follows a command that then succeeds', ['running', 'running c', 'ended c'], true],
+    ['follows a command that then fails', ['running', 'running c', 'none c', 'ended c'], 'Again'],
+    ['precedes the command', ['none c', 'running c', 'ended c'], 'Again'],
+  ])('judges work that %s', (_, moments, verdict) => {
+    const ordered = checks.replace('object: pods/a', 'request: { command: kubectl diff }');
+    const step = lessonOf(ordered, '- check a: A\n- mistake c: Again').steps[0] as LessonStep;
+    let baseline = empty;
+    let results = new Map() as ReturnType<typeof evaluateStep>;
+    for (const [command, pod] of moments.map((moment) => moment.split(' '))) {
+      const view = {
+        list: () => (pod ? [{ metadata: { name: pod, uid: pod } }] : []),
+        requests: () => (command === 'none' ? [] : [{ metadata: { name: '1' }, spec: {}, status: { code: 200 } }]),
+        awaitedCommand: () => (command === 'running' ? 'kubectl diff' : undefined),
+      } as unknown as ClusterView;
+      results = evaluateStep(step, view, baseline);
+      baseline = renewBaseline(step, view, baseline, results);
+    }
+    expect(results.get('c')?.passed || adviceOf(step, results)[0]?.text).toBe(verdict);
+  });
+
   it('needs a text with the way out', () => expect(() => lessonOf(checks, '- check a: A')).toThrow('- mistake c'));
 });
