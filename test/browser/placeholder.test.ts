@@ -56,7 +56,8 @@ it('programs that the lab can’t run get placeholders', async ({ walk }) => {
   await step('it is a problem once an app needs it', async () => {
     await applyInExplorer(page, 'api.yaml');
     const graph = await webviewWith(page, '.problems');
-    await graph.locator('.pod', { hasText: t('needs {0}', 'MySQL') }).waitFor();
+    await graph.getByText(t('These apps need it: {0}.', 'api')).waitFor();
+    await graph.getByTitle(t('needs {0}', 'MySQL')).waitFor(); // a narrow card has no room for its note
     await picture('placeholder-needed');
     await graph.locator('[data-view=objects]').click();
     await graph

@@ -178,12 +178,14 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shortDetailOf(box, width));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   const hasStateRow = !isInCorner && state !== '' && !takesDetailRow(box, chipLines);
+  // A placeholder must not pass for a running program, so its note outlasts its STATUS.
+  const noted = [state, ...(reason?.id === 'placeholder' && ready ? [ready] : [])].map((text) => `${text} · ${note}`);
   if (!hasStateRow && containers.length > 1)
     addText(lowReady ? `READY ${lowReady}` : translate('{0} containers', containers.length), false, chipHeight);
   else if (!hasStateRow) addText(detail);
   else if (isTrouble || detail === '')
     addText(
-      longestFitting([...(note ? [`${state} · ${note}`] : []), ...states], room),
+      longestFitting([...(note ? noted : []), ...states], room),
       true,
       containers.length > 0 && !box.counts ? chipHeight : lineHeight,
     );
