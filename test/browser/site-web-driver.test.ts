@@ -51,8 +51,13 @@ it('behind Basic authentication, Firefox asks for the password at each visit', a
     await eventually(() => tab.run('return location.hash')).toBe('#pods/');
     await tab.find('body', 'kubectl');
   });
-  await steps.step('without the host, the site opens without a password', async () => {
+  await steps.step('without the host, that address and the site open without a password', async () => {
+    const handbook = await tab.send('GET', '/url');
+    await tab.send('POST', '/url', { url: 'about:blank' });
+    await eventually(() => tab.send('GET', '/url')).toBe('about:blank');
     host.connection = 'refusing';
+    await tab.send('POST', '/url', { url: handbook });
+    await tab.find('body', 'kubectl');
     await tab.send('POST', '/url', { url: host.url });
     await tab.find('html[data-notice=none]');
   });

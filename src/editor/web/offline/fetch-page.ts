@@ -6,20 +6,6 @@ const hostMsMax = 4000;
 /** A host that asks for a password, or that redirects, is still there. */
 const isHostGone = ({ status }: Response): boolean => status === 403 || status === 404 || status >= 500;
 
-/** Marks an address that the service worker leaves to the browser. */
-const signInParameter = 'sign-in';
-
-/** True if the browser must send this request itself, so that it can ask for the host's password. */
-export const isSignIn = (request: Request): boolean => new URL(request.url).searchParams.has(signInParameter);
-
-/** Firefox asks for a password only if no service worker has answered the navigation. So a 401 becomes a sign-in. */
-export function redirectToSignIn(request: Request, answer: Response): Response {
-  if (answer.status !== 401) return answer;
-  const url = new URL(request.url);
-  url.searchParams.set(signInParameter, '');
-  return Response.redirect(url, 307);
-}
-
 /**
  * Answers with the host's version of a file that has the same name in each build, so that an update arrives at once.
  * Without the host, it answers with what the cache has under the first of `keys`.

@@ -4,7 +4,7 @@
  */
 import { realClock } from '../../../platform/real/clock.ts';
 import { type Download, download } from './download.ts';
-import { fetchPage, isSignIn, redirectToSignIn } from './fetch-page.ts';
+import { fetchPage } from './fetch-page.ts';
 import { backgroundHeader, type BackgroundMode, type DownloadNews, holdMs, newsChannelOf } from './protocol.ts';
 import { findBuildFolder, indexKeysOf, readCached, writeCached } from './site-cache.ts';
 
@@ -38,6 +38,8 @@ const news = new BroadcastChannel(newsChannelOf(site));
 const running = new Map<string, RunningDownload>();
 /** The files that a tab waits for, and whose last download has failed. */
 const awaited = new Set<string>();
+/** The pages whose next navigation is left to the browser, because the host wants a password. */
+const signingIn = new Set<string>();
 
 scope.addEventListener('install', () => void scope.skipWaiting());
 scope.addEventListener('activate', (event) => event.waitUntil(scope.clients.claim()));
@@ -49,11 +51,17 @@ scope.addEventListener('fetch', (event) => {
   if (!url.startsWith(site) || !['GET', 'HEAD'].includes(request.method)) return;
   const name = url.slice(site.length);
   if (findBuildFolder(url, site) !== undefined) event.respondWith(answerFile(event, url));
-  else if (request.mode === 'navigate' && !name.includes('/') && !isSignIn(request)) {
-    const keys = ['', 'index.html'].includes(name) ? indexKeysOf(site) : [url];
-    event.respondWith(fetchPage(request, keys, site).then((answer) => redirectToSignIn(request, answer)));
-  }
+  else if (request.mode === 'navigate' && !name.includes('/') && !signingIn.delete(url))
+    event.respondWith(answerPage(request, url, ['', 'index.html'].includes(name) ? indexKeysOf(site) : [url]));
 });
+
+/** Firefox asks for a password only if no service worker has answered the navigation. So a 401 repeats it. */
+async function answerPage(request: Request, url: string, keys: readonly string[]): Promise<Response> {
+  const answer = await fetchPage(request, keys, site);
+  if (answer.status !== 401) return answer;
+  signingIn.add(url);
+  return Response.redirect(request.url, 307);
+}
 
 /** A failed `import()` stays failed, and VS Code loads each of its parts only once. So a request waits for the host. */
 async function answerFile(event: WorkerEvent, url: string): Promise<Response> {
