@@ -15,17 +15,25 @@ const replies: readonly (readonly [command: RegExp, shown: string, keys: string]
   [/ -it /, 'try pressing enter', 'exit\r'],
   [/^(?:drydock )?ssh \S+\s*(?:#|$)/, 'root@', 'exit\r'],
 ];
+/** What the reader of a page has done before its first command. */
+const preparations: Readonly<Record<string, readonly string[]>> = {
+  'add-ons.md': ['kubectl create namespace metallb-system'],
+  'asking-for-help.md': [
+    'kubectl create deployment web --image=nginx',
+    'kubectl set env deploy/web A=apple B=banana C=cherry D=grape E=lemon',
+  ],
+};
 const neverEnds = /^etcdctl watch|^kubectl .*proxy$/;
 
 /**
  * The commands of a page, with their heredocs.
- * Blocks for those who develop Drydock, or that need the reader's Go project or server, are left out.
+ * Blocks for those who develop Drydock, or that need the reader's own project or server, are left out.
  */
 function commandsOf(page: string): string[] {
   const blocks = [...fs.readFileSync(path.join(root, page), 'utf8').matchAll(/^```(?:sh|bash)\n([\s\S]*?)^```/gm)];
   return blocks
     .map(([, block = '']) => block)
-    .filter((block) => !/^(?:\w+=\S+ )*(?:npm|npx|node) | go test |\/\/\S*example\.com/m.test(block))
+    .filter((block) => !/^(?:\w+=\S+ )*(?:npm|npx|node|drydock run) | go test |\/\/\S*example\.com/m.test(block))
     .flatMap((block) => block.match(/^[^#\n].*<<'?(\w+)'?\n[\s\S]*?^\1$|^[^#\n](?:.*\\\n)*.*/gm) ?? []);
 }
 
@@ -59,7 +67,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
     terminal.on('edit', ({ id }) => terminal.send({ type: 'edited', id }));
     try {
       await terminal.next('prompt');
-      if (page.endsWith('add-ons.md')) await terminal.run('kubectl create namespace metallb-system');
+      for (const command of preparations[path.basename(page)] ?? []) await terminal.run(command);
       for (const command of commandsOf(page)) {
         if (command.startsWith('kubectl top'))
           await expect
