@@ -125,7 +125,7 @@ it('a teacher sees a class on the site', async ({ browser, scratch, steps: { ste
     const [, other, stuck] = readFileSync(file, 'utf8').split('\r\n');
     assert.equal(path.basename(file), 'drydock-class.csv');
     assert.ok(other?.startsWith(`"'=1+1`), other);
-    assert.ok(stuck?.endsWith(`"${failingGoal}","${inKorean('not solved')}"`), stuck);
+    assert.ok(stuck?.includes(`"${failingGoal}","${inKorean('not solved')}",,`), stuck);
   });
   await step('too many files are refused, and 30 pupils of several releases keep the code', async () => {
     const map = await classPage();
