@@ -62,15 +62,15 @@ interface FaceRow {
   readonly isState?: boolean;
 }
 
-/** Vite would rewrite a template in `import()`, and then find no file in a subfolder. */
-const panelFile = (name: string): string => `../../../webview/graph/${name}.ts`;
-const importFromPanel = (name: string): Promise<PanelFunctions> => import(/* @vite-ignore */ panelFile(name));
-const { podCardOf } = await importFromPanel('rows/pod-card');
-const { countText } = await importFromPanel('state-words');
-const { describeAddress, targetPortTexts } = await importFromPanel('service-words');
-const { stateOfBox } = await importFromPanel('objects/words');
-const { faceOf } = await importFromPanel('objects/box-face');
-const { describeNode } = await importFromPanel('overview/overview-words');
+// With `as string`, the type checker does not follow these into the DOM's types, and a bundler still does.
+const { podCardOf }: PanelFunctions = await import('../../../webview/graph/rows/pod-card.ts' as string);
+const { countText }: PanelFunctions = await import('../../../webview/graph/state-words.ts' as string);
+const { describeAddress, targetPortTexts }: PanelFunctions = await import(
+  '../../../webview/graph/service-words.ts' as string
+);
+const { stateOfBox }: PanelFunctions = await import('../../../webview/graph/objects/words.ts' as string);
+const { faceOf }: PanelFunctions = await import('../../../webview/graph/objects/box-face.ts' as string);
+const { describeNode }: PanelFunctions = await import('../../../webview/graph/overview/overview-words.ts' as string);
 const boxWidth = 200;
 
 /** What a tab draws now. Leaves out the system's namespaces and the Service `kubernetes`. */
