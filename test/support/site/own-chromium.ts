@@ -10,7 +10,7 @@ import { waitMsMax } from '../window/walk.ts';
 
 /** A Chromium that Playwright has not started, and whose hidden tabs are therefore throttled as a user's are. */
 export interface OwnChromium {
-  /** Attaches Playwright without its emulation of the focus. Closing `browser` only detaches it. */
+  /** Attaches Playwright. Closing `browser` only detaches it. */
   attach(): Promise<{ readonly browser: Browser; readonly page: Page }>;
   /** Sends SIGKILL to all its processes at once, and resolves when the main one has ended. */
   kill(): Promise<void>;
