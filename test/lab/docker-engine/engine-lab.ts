@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import https from 'node:https';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
+import { connect } from 'node:tls';
 import { tarEnd, writeEntry } from '../../../src/base/index.ts';
 import { dockerEngines } from '../../../src/kubernetes/api/index.ts';
 import { issueClientCertificate, loadOrCreateCertificates } from '../../../src/control-plane/apiserver/http/index.ts';
@@ -51,6 +52,7 @@ export async function startEngineLab() {
       const lastLine = async (sent: ReturnType<typeof send>) => JSON.parse((await sent).text.split('\n').at(-1) ?? '');
       return {
         send,
+        connect: () => connect({ host: '127.0.0.1', port: Number(running.port), ...tls }),
         build: async (name: string, files: Readonly<Record<string, string | Buffer>>) =>
           lastLine(send(`POST /build?t=${name}`, await tarOf(files))),
         push: (name: string) =>

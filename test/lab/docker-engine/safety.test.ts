@@ -12,6 +12,7 @@ import {
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import path from 'node:path';
+import { text } from 'node:stream/consumers';
 import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import {
@@ -304,6 +305,19 @@ it('survives an upgrade behind a request that has not been answered', async () =
   );
   await once(socket.resume(), 'close');
   expect((await docker.send('GET /_ping')).status).toBe(200);
+});
+
+it('sends all output of an exec to a client that has ended its input', async () => {
+  await docker.send('POST /containers/create?name=late', shell('sleep 60'));
+  await docker.send('POST /containers/late/start');
+  const exec = { Cmd: ['sh', '-c', 'sleep 0.3; echo last line'], AttachStdout: true };
+  const { Id } = JSON.parse((await docker.send('POST /containers/late/exec', exec)).text);
+  const socket = docker.connect();
+  const headers = 'Host: x\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Length: 2';
+  await new Promise((resolve) => socket.write(`POST /exec/${Id}/start HTTP/1.1\r\n${headers}\r\n\r\n`, resolve));
+  await docker.send('GET /_ping'); // so the body arrives after the headers, as that of the real docker does
+  expect(await text(socket.end('{}'))).toContain('last line');
+  await docker.send('DELETE /containers/late?force=1');
 });
 
 it('stops a Dockerfile whose variables double', async () => {

@@ -55,7 +55,8 @@ export async function openDoor(options: DoorOptions): Promise<DockerDoor> {
     );
     server.on('request', answer);
     server.on('upgrade', (request: http.IncomingMessage, socket: Socket, head: Buffer) => {
-      socket.allowHalfOpen = true; // a client ends its input, and reads on
+      // A client ends its input, and reads on. While the body is still to come, `socket` only wraps the connection.
+      socket.allowHalfOpen = request.socket.allowHalfOpen = true;
       socket
         .on('error', () => undefined)
         .on('finish', () => linger(socket))
