@@ -83,6 +83,7 @@ export function endpointsTargets(endpoints: Endpoints, service: Service | undefi
       ports.map((port) => ({
         ip,
         port: port.port,
+        protocol: port.protocol,
         pod: findPod(targetRef),
         meta: {
           endpoint_ready: index < addresses.length,
@@ -129,16 +130,18 @@ export function sliceTargets(slice: EndpointSlice, service: Service | undefined,
 interface End {
   readonly ip: string;
   readonly port: number | undefined;
+  /** Replaces the protocol of the container's first port with this number. */
+  readonly protocol?: string | undefined;
   readonly pod: Pod | undefined;
   readonly meta: Meta;
 }
 
 function* withPods(common: Meta, ends: readonly End[]): Iterable<Meta> {
   const served = new Map<Pod, Set<number | undefined>>();
-  for (const { ip, port, pod, meta } of ends) {
+  for (const { ip, port, protocol, pod, meta } of ends) {
     if (pod !== undefined) served.set(pod, (served.get(pod) ?? new Set()).add(port));
     const place = pod && placesOf(pod).find((each) => each.port?.containerPort === port);
-    const ofPod = pod && { ...podMeta(pod), ...(place && containerMeta(pod, place)) };
+    const ofPod = pod && { ...podMeta(pod), ...(place && containerMeta(pod, place, protocol)) };
     yield { ...ofPod, ...common, ...meta, address: port === undefined ? ip : `${ip}:${port}` };
   }
   for (const [pod, ports] of served)
@@ -175,7 +178,7 @@ function podMeta(pod: Pod): Meta {
   };
 }
 
-function containerMeta(pod: Pod, { container, port }: Place): Meta {
+function containerMeta(pod: Pod, { container, port }: Place, protocol?: string): Meta {
   const { podIP, containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
   return {
     address: port === undefined ? podIP : `${podIP}:${port.containerPort}`,
@@ -186,7 +189,7 @@ function containerMeta(pod: Pod, { container, port }: Place): Meta {
     pod_container_init: !pod.spec.containers.includes(container),
     pod_container_port_name: port?.name,
     pod_container_port_number: port?.containerPort,
-    pod_container_port_protocol: port?.protocol,
+    pod_container_port_protocol: protocol ?? port?.protocol,
   };
 }
 
