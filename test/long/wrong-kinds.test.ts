@@ -160,7 +160,6 @@ describe.skipIf(real === undefined)('our kubectl does the same as the real one (
   it.for(Object.keys(mistakes))('%s', { timeout: 600_000 }, async (mistake) => {
     const wanted = await play(mistake, (line, place) => playReal(real?.path ?? '', line, place));
     const ours = await play(mistake, playOurs);
-    writeFileSync(`/tmp/tools-k/${mistake}.real`, wanted.join('\n'));
     for (const [index, result] of ours.entries()) expect(result).toBe(wanted[index]);
   });
 });
