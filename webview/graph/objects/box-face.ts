@@ -178,7 +178,7 @@ export function faceOf(box: Box, width: number, frame: string, wording: Wording)
   const detail = box.kind === 'Pod' || box.form === 'stack' ? '' : withShortHash(shortDetailOf(box, width));
   const both = states.map((text) => `${text} · ${detail}`).find((text) => textWidth(text, 'note') <= room);
   const hasStateRow = !isInCorner && state !== '' && !takesDetailRow(box, chipLines);
-  // A placeholder must not pass for a running program, so its note outlasts its STATUS.
+  // A placeholder must not pass for a running program, so a narrow box shows its note in place of its STATUS.
   const noted = [state, ...(reason?.id === 'placeholder' && ready ? [ready] : [])].map((text) => `${text} · ${note}`);
   if (!hasStateRow && containers.length > 1)
     addText(lowReady ? `READY ${lowReady}` : translate('{0} containers', containers.length), false, chipHeight);

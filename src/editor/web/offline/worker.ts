@@ -55,7 +55,7 @@ scope.addEventListener('fetch', (event) => {
     event.respondWith(answerPage(request, url, ['', 'index.html'].includes(name) ? indexKeysOf(site) : [url]));
 });
 
-/** Firefox asks for a password only if no service worker has answered the navigation. So a 401 repeats it. */
+/** After a 401, the browser loads the page again by itself, because only then does Firefox ask for the password. */
 async function answerPage(request: Request, url: string, keys: readonly string[]): Promise<Response> {
   const answer = await fetchPage(request, keys, site);
   if (answer.status !== 401) return answer;
