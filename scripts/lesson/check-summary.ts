@@ -4,7 +4,8 @@ import path from 'node:path';
 import { inEnglish } from '../../src/base/index.ts';
 import type { LabSession } from '../../src/editor/extension/cluster/connection/session.ts';
 import { withRepositoryPath } from '../../src/editor/extension/course/scene/lesson-repository.ts';
-import { createLanguageWorkspace } from '../../src/editor/language/index.ts';
+// Not from index.ts: esbuild does not start a lazily loaded module that a browser's player reaches through `export *`.
+import { createLanguageWorkspace } from '../../src/editor/language/workspace.ts';
 import { loadApiSchema } from '../../src/editor/language/schema/api-schema.ts';
 import { type Lesson, type LessonSummary, readSceneManifests, valueAt } from '../../src/editor/lessons/index.ts';
 import type { ObjectRef } from '../../src/kubernetes/api/index.ts';
