@@ -6,6 +6,7 @@ import { formatTranscript } from '../tools/kubectl/transcript.ts';
 import { buildProgram, type Program } from '../support/program.ts';
 
 // Recorded with docker 28.2, Compose 2.40 and skopeo from the PATH. UPDATE=1 records again; read the diff.
+// Compose 2.40.1 itself fails in slow-compose-privileges: it takes the name of a user for a number.
 const [docker, compose, skopeo] = await Promise.all(
   ['docker', 'docker-compose', 'skopeo'].map((name) => findProgram(name, process.env['PATH'] ?? '')),
 );
