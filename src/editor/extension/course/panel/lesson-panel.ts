@@ -43,7 +43,7 @@ export interface LessonPanel extends Disposable {
   restore(panel: vscode.WebviewPanel): Promise<void>;
   /** Resolves when the user's layout is back. The lesson ends at once. */
   close(): Promise<void>;
-  /** The terminal of the lesson in sight, if that still has a namespace of its own and the lab is not stopped. */
+  /** The terminal of the lesson in sight, unless it is cleaned up or the lab is stopped. */
   terminalPlace(): Promise<TerminalPlace | undefined>;
   /** In Restricted Mode, offers a trusted window and cancels the caller. Call it before you prepare a lesson. */
   requireTrustedWindow(lessonId?: string): void;
@@ -159,10 +159,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       void offerTrustedWindow(context, { lessonId });
     },
     terminalPlace: async () =>
-      host?.panel.visible &&
-      host.lesson.namespace !== 'default' &&
-      !library.progressOf(host.lesson.id).isCleanedUp &&
-      cluster.state !== 'stopped'
+      host?.panel.visible && !library.progressOf(host.lesson.id).isCleanedUp && cluster.state !== 'stopped'
         ? terminalPlaceOf(tools, host.lesson)
         : undefined,
     requireTrustedWindow: (lessonId) => requireTrustedWindow(context, lessonId),

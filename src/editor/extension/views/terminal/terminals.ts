@@ -17,7 +17,15 @@ import { createLabTerminals, type LabTerminals } from './lab-terminals.ts';
 import { createPanelMemory, type PanelMemory } from './panel-memory.ts';
 import { quoteCommand, syntaxOf } from '../../../../formats/index.ts';
 import { ShellCommands } from './shell-commands.ts';
-import { closeTerminal, dockTerminal, hasLostTab, revealTerminal, showPrompt, showTerminal } from './terminal-dock.ts';
+import {
+  closeTerminal,
+  dockTerminal,
+  hasLostTab,
+  isDocked,
+  revealTerminal,
+  showPrompt,
+  showTerminal,
+} from './terminal-dock.ts';
 import { type CommandEvent, type TerminalPlace, type TerminalTab, workspacePlace } from './terminal-tab.ts';
 import { warnOfUnsavedFiles } from './unsaved-documents.ts';
 import { createUserTerminal, type UserTerminal } from './user-terminal.ts';
@@ -247,7 +255,11 @@ export class Terminals implements Disposable {
 
   /** Puts a terminal for a lesson below the graph, and leaves the focus where it is. */
   async prepare(place: TerminalPlace): Promise<void> {
-    await this.acquire(place, () => true, false);
+    const { terminal } = await this.acquire(place, () => true, false);
+    const front = vscode.window.activeTerminal;
+    // The lesson's commands would fail in a terminal that has another folder and namespace.
+    const isLessons = this.tabs.some((tab) => tab.terminal === front && isSameLesson(tab.place, place));
+    if (front !== undefined && isDocked(front) && !isLessons) revealTerminal(terminal, true);
   }
 
   /** For VS Code's list of profiles. Default: the kind of terminal that the settings choose. */
