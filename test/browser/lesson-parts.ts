@@ -14,7 +14,7 @@ export const visibleShare = `(node) => {
 const pinnedTop = `() => Math.min(
   document.querySelector('main').getBoundingClientRect().bottom,
   ...[...document.querySelectorAll('[data-pin]')]
-    .filter((row) => getComputedStyle(row).position === 'sticky')
+    .filter((row) => row.offsetHeight > 0 && getComputedStyle(row).position === 'sticky')
     .map((row) => row.getBoundingClientRect().top),
 )`;
 
