@@ -64,6 +64,16 @@ it.for(everyNth(8, Object.entries(scenarios)))(
   },
 );
 
+it('names the first of the repeated items that a merge has made one', async () => {
+  const podWith = (list: string) => `apiVersion: v1\nkind: Pod\nmetadata: {name: web, finalizers: ${list}}`;
+  const scenario = {
+    ...single('patches: [{path: more.yaml}]'),
+    'app.yaml': podWith('[e, e, a]'),
+    'more.yaml': podWith('[c]'),
+  };
+  expect((await findFaults(scenario, '/work', () => true)).faults).toEqual([]);
+});
+
 const shop: Scenario = {
   'base/': 'resources: [web.yaml]\nconfigMapGenerator:\n- name: env\n  literals: [A=1]\n  files: [page.txt]',
   'base/page.txt': 'hello',

@@ -72,8 +72,10 @@ function sourcePath(merged: unknown, path: FieldPath, side: unknown, tag: string
   const outer = sourcePath(merged, path.slice(0, -1), side, tag);
   if (Array.isArray(parent)) {
     const items = listOf(outer && valueAtField(side, outer));
-    const isSameList = items.length === parent.length && (typeof value === 'object' || items[Number(step)] === value);
-    const index = isSameList ? Number(step) : items.indexOf(value);
+    const first = items.indexOf(value);
+    // A merge keeps only the first of repeated items, and may add as many as it drops.
+    const hasStayed = typeof value === 'object' || (items[Number(step)] === value && parent[first] === value);
+    const index = items.length === parent.length && hasStayed ? Number(step) : first;
     return outer && index >= 0 ? [...outer, index] : undefined;
   }
   // A map that the patch has replaced has lost the object's tag.
