@@ -140,7 +140,7 @@ export async function closeLessonFiles({ library }: Pick<Workplace, 'library'>, 
 
 /** True if the command applies a file, and the learner has no unsaved one in sight. Then the graph has more to show. */
 export const isDoneWithFile = (command: string): boolean =>
-  /^\s*(?:kubectl|k) (?:apply|create|replace) .*-f\b/.test(command) && !showsUnsavedFile();
+  /^\s*(?:kubectl|k) (?:apply|create|replace) .*-(?:[fk]|-filename|-kustomize)\b/.test(command) && !showsUnsavedFile();
 
 /** True if the learner is still editing a file that is in sight. */
 export const showsUnsavedFile = (): boolean =>

@@ -27,6 +27,8 @@ const show = (file: string, isDirty = false) =>
 it('a file has done its work when it is saved and applied', () => {
   show('/jobs/files/a.yaml');
   expect(['kubectl apply -f files/a.yaml', 'kubectl logs -f pi'].map(isDoneWithFile)).toEqual([true, false]);
+  for (const flag of ['-k files', '--kustomize=files', '--filename files/a.yaml'])
+    expect(isDoneWithFile(`kubectl apply ${flag}`), flag).toBe(true);
   show('/jobs/files/a.yaml', true);
   expect(isDoneWithFile('kubectl apply -f files/a.yaml')).toBe(false);
 });
