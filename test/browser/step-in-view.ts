@@ -6,6 +6,7 @@ import { stageOf } from '../../src/editor/extension/course/scene/lesson-pointer.
 import { isAboutGraph, type LessonState, layoutOf } from '../../src/editor/lessons/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { findHiddenParts, findPinningFaults, visibleShare } from './lesson-parts.ts';
+import { inKorean } from '../support/window/korean.ts';
 import { partsOf, setTheme } from '../support/window/walk.ts';
 
 /** The panes move and the graph draws a little after the page. What is still hidden after this time is a finding. */
@@ -36,10 +37,11 @@ export class StepInspector {
   /** Records and prints what is out of view, with a picture. A finding does not reject. */
   async inspect(panel: Frame, cluster: LabSession, state: LessonState, moment: Moment): Promise<void> {
     const { lesson, step } = state;
-    const deadlineMs = performance.now() + settleMsMax;
+    let deadlineMs = performance.now() + settleMsMax;
     let hidden = await findHidden(panel, cluster, state, moment);
     while (hidden.length > 0 && performance.now() < deadlineMs) {
       await sleep(lookMs);
+      if (await isReplaying(panel.page(), this.language)) deadlineMs = performance.now() + settleMsMax;
       hidden = await findHidden(panel, cluster, state, moment);
     }
 
@@ -98,6 +100,13 @@ async function subjectExists({ client, discovery }: LabSession, state: LessonSta
   if (subject === undefined || served === undefined) return false;
   const read = unlessGone(client.resource(served).get(subject));
   return (await read.catch((error) => console.log(`    ${subject.name} is not measured: ${error}`))) !== undefined;
+}
+
+/** A replay in *Inside* hides a new pod until it comes to that pod's step. */
+async function isReplaying(page: Page, language: 'en' | 'ko'): Promise<boolean> {
+  const name = language === 'ko' ? inKorean('Pause') : 'Pause';
+  const buttons = page.frames().map((frame) => frame.locator('.inside-bar').getByRole('button', { name, exact: true }));
+  return (await Promise.all(buttons.map((button) => button.isVisible().catch(() => false)))).includes(true);
 }
 
 async function isSubjectInView(page: Page): Promise<boolean> {
