@@ -23,6 +23,7 @@ import type { ChosenCluster } from '../../cluster/other-cluster/chosen-cluster.t
 import { fileUri } from '../../ui/local-files.ts';
 import { readSmallFile } from '../../ui/user-text.ts';
 import { createAnswerWatch } from './answer-watch.ts';
+import { neighbourNames } from './outside-folders.ts';
 
 /** Answers what the language server asks. That server has neither the cluster's credentials nor the workspace's files. */
 export interface LanguageAnswers extends Disposable {
@@ -138,6 +139,6 @@ function toLive(object: KubernetesObject, kind: string): LiveObject {
 function patternAround(uri: vscode.Uri): vscode.RelativePattern {
   const folder = vscode.workspace.getWorkspaceFolder(uri);
   return folder === undefined
-    ? new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), '{*.yaml,*.yml,Kustomization}')
-    : new vscode.RelativePattern(folder, '**/{*.yaml,*.yml,Kustomization}');
+    ? new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), neighbourNames)
+    : new vscode.RelativePattern(folder, `**/${neighbourNames}`);
 }

@@ -45,6 +45,7 @@ import { currentLanguage } from '../../ui/l10n.ts';
 import { editorText } from '../../ui/user-text.ts';
 import { createEditorHelp, type EditorHelp } from './editor-help.ts';
 import type { LanguageAnswers } from './language-answers.ts';
+import { watchOutsideFolders } from './outside-folders.ts';
 import { createStructureProviders } from './structure-providers.ts';
 import { setPatches } from '../tool-files/patches.ts';
 import { onUnwatchedChange } from '../tool-files/tool-documents.ts';
@@ -170,6 +171,7 @@ export function createLanguageService(
     if (client?.isRunning() === true) void client.sendNotification(method);
   };
   const unwatched = onUnwatchedChange(() => notify(requests.rerunTools));
+  const outside = watchOutsideFolders(() => notify(requests.outsideChanged));
   const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
   const stringify = (object: unknown) => request<string>(requests.stringify, { object });
   return {
@@ -231,6 +233,7 @@ export function createLanguageService(
     dispose() {
       help.dispose();
       unwatched.dispose();
+      outside.dispose();
       structure.dispose();
       void client?.stop().catch(() => undefined); // it ends together with the window anyway
     },

@@ -11,6 +11,9 @@ vi.mock('vscode-languageclient', () => ({ State: {} }));
 vi.mock('../../../../../src/editor/extension/editing/language/editor-help.ts', () => ({
   createEditorHelp: () => ({}),
 }));
+vi.mock('../../../../../src/editor/extension/editing/language/outside-folders.ts', () => ({
+  watchOutsideFolders: () => ({}),
+}));
 vi.mock('../../../../../src/editor/extension/editing/language/structure-providers.ts', () => ({
   createStructureProviders: () => ({}),
 }));
