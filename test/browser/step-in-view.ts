@@ -103,7 +103,7 @@ async function subjectExists({ client, discovery }: LabSession, state: LessonSta
 }
 
 /** A replay in *Inside* hides a new pod until it comes to that pod's step. */
-async function isReplaying(page: Page, language: 'en' | 'ko'): Promise<boolean> {
+async function isReplaying(page: Page, language: string): Promise<boolean> {
   const name = language === 'ko' ? inKorean('Pause') : 'Pause';
   const buttons = page.frames().map((frame) => frame.locator('.inside-bar').getByRole('button', { name, exact: true }));
   return (await Promise.all(buttons.map((button) => button.isVisible().catch(() => false)))).includes(true);
