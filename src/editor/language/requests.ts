@@ -24,8 +24,6 @@ export const requests = {
   clusterChanged: 'drydock/clusterChanged',
   /** A notification: files that no watcher reports may have changed, so kustomize and Compose run again. */
   rerunTools: 'drydock/rerunTools',
-  /** YAML has changed beside an open file that is outside the workspace. */
-  outsideChanged: 'drydock/outsideChanged',
 } as const;
 
 /** The language server's requests to the extension, which has the cluster's credentials and the workspace's files. */

@@ -536,10 +536,6 @@ connection.onNotification(requests.customKinds, ({ kinds }: KindsParams) => {
 connection.onNotification(requests.clusterChanged, askClusterAgain);
 connection.onNotification(projectRequests.targetsChanged, () => projects.retarget());
 connection.onNotification(requests.rerunTools, changedDisk);
-connection.onNotification(requests.outsideChanged, () => {
-  void readNeighbours();
-  changedDisk();
-});
 
 function changedDisk(): void {
   renderings.outdateDisk();

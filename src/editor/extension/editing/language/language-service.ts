@@ -167,11 +167,11 @@ export function createLanguageService(
   };
   const request = async <Result>(method: string, params: object) => (await start()).sendRequest<Result>(method, params);
   const structure = createStructureProviders(request);
-  const notify = (method: string): void => {
-    if (client?.isRunning() === true) void client.sendNotification(method);
+  const notify = (method: string, ...params: readonly [object?]): void => {
+    if (client?.isRunning() === true) void client.sendNotification(method, ...params);
   };
   const unwatched = onUnwatchedChange(() => notify(requests.rerunTools));
-  const outside = watchOutsideFolders(() => notify(requests.outsideChanged));
+  const outside = watchOutsideFolders(() => notify('workspace/didChangeWatchedFiles', { changes: [] }));
   const list = (params: ManifestsParams) => request<ManifestsResult>(requests.manifests, params);
   const stringify = (object: unknown) => request<string>(requests.stringify, { object });
   return {

@@ -10,23 +10,26 @@ export const neighbourNames = '{*.yaml,*.yml,Kustomization}';
  * workspace's watchers don't report that.
  */
 export function watchOutsideFolders(listener: () => void): Disposable {
-  const watchers = new Map<vscode.TextDocument, vscode.Disposable>();
-  const watch = (document: vscode.TextDocument): void => {
-    const { uri, languageId } = document;
-    if (languageId !== 'yaml' || !isLocalFile(uri) || vscode.workspace.getWorkspaceFolder(uri) !== undefined) return;
-    const beside = new vscode.RelativePattern(vscode.Uri.joinPath(uri, '..'), neighbourNames);
-    const watcher = vscode.workspace.createFileSystemWatcher(beside);
+  const watchers = new Map<string, vscode.Disposable>();
+  const watch = (folder: vscode.Uri): vscode.Disposable => {
+    const watcher = vscode.workspace.createFileSystemWatcher(new vscode.RelativePattern(folder, neighbourNames));
     for (const on of [watcher.onDidCreate, watcher.onDidChange, watcher.onDidDelete]) on(listener);
-    watchers.set(document, watcher);
+    return watcher;
   };
-  const forget = (document: vscode.TextDocument): void => {
-    watchers.get(document)?.dispose();
-    watchers.delete(document);
+  const watchOnly = (documents: readonly vscode.TextDocument[]): void => {
+    const folders = documents.filter(isOutsideYaml).map(({ uri }) => vscode.Uri.joinPath(uri, '..'));
+    const wanted = new Map(folders.map((folder) => [folder.toString(), folder]));
+    for (const [key, watcher] of watchers) if (!wanted.has(key) && watchers.delete(key)) watcher.dispose();
+    for (const [key, folder] of wanted) if (!watchers.has(key)) watchers.set(key, watch(folder));
   };
-  for (const document of vscode.workspace.textDocuments) watch(document);
+  const update = (): void => watchOnly(vscode.workspace.textDocuments);
+  update();
   return vscode.Disposable.from(
-    vscode.workspace.onDidOpenTextDocument(watch),
-    vscode.workspace.onDidCloseTextDocument(forget),
-    { dispose: () => [...watchers.keys()].forEach(forget) },
+    vscode.workspace.onDidOpenTextDocument(update),
+    vscode.workspace.onDidCloseTextDocument(update),
+    { dispose: () => watchOnly([]) },
   );
 }
+
+const isOutsideYaml = ({ uri, languageId }: vscode.TextDocument): boolean =>
+  languageId === 'yaml' && isLocalFile(uri) && vscode.workspace.getWorkspaceFolder(uri) === undefined;
