@@ -24,6 +24,9 @@ type Language = 'en' | 'ko';
 /** The folder with all lessons. */
 export const lessonsFolder = path.join(root, 'lessons');
 
+/** By language and folder. Many tests need the whole course, which takes a second to parse. */
+const lessonsOfCourse = new Map<string, Promise<Lesson>>();
+
 /** Reads a file below it. */
 export const readCourseFile = (...parts: readonly string[]): string =>
   readFileSync(path.join(lessonsFolder, ...parts), 'utf8');
@@ -31,11 +34,15 @@ export const readCourse = (language: Language): Course => parseCourse(readCourse
 export const readGlossary = (language: Language): readonly Term[] =>
   parseGlossary(readCourseFile('glossary.md'), language);
 
-/** Reads a lesson of the course by its id, or a teacher's by its absolute path. */
+/** Reads a lesson of the course by its id, once for each process, or a teacher's by its absolute path. */
 export async function readLessonAt(folder: string, language: Language): Promise<Lesson> {
   const source = path.resolve(lessonsFolder, folder);
-  const read = path.dirname(source) === lessonsFolder ? readLesson : readTeachersLesson;
-  return read(await openTextFolder(source, decodeTextFile), language);
+  const open = () => openTextFolder(source, decodeTextFile);
+  if (path.dirname(source) !== lessonsFolder) return readTeachersLesson(await open(), language);
+  const key = `${language} ${source}`;
+  const lesson = lessonsOfCourse.get(key) ?? open().then((files) => readLesson(files, language));
+  lessonsOfCourse.set(key, lesson);
+  return lesson;
 }
 
 /** Reads the summary of a lesson, if it has one. `folder` is as for readLessonAt. */
