@@ -11,19 +11,22 @@ export const tags = [
   { name: 'rest', description: 'Only in test:all, though its folder is in npm test.' },
   { name: 'long', description: 'Only in test:long. Never for a test of stored data, or of what a release offered.' },
   { name: 'also-long', description: 'Runs again in test:long, where the variable LONG is set.' },
-  { name: 'isolated', description: 'Needs its own process: for virtual time, vi.setConfig, or to measure it.' },
+  { name: 'isolated', description: 'Needs its own process, for example to measure its memory.' },
+  { name: 'virtual-time', description: 'Puts its whole process into virtual time.' },
   { name: 'mocks', description: 'Replaces modules.' },
   { name: 'mocks-vscode', description: 'Replaces vscode, or modules of the extension.' },
   { name: 'cpu-bound', description: 'Takes seconds and never waits in real time, so it runs at a low priority.' },
+  { name: 'whole-machine', description: 'Measures real time, or keeps all cores busy. Runs alone in test:long.' },
   { name: 'browser-only', description: 'A walk that opens pages without VS Code.' },
+  { name: 'fixed-ports', description: 'Needs certain ports of the computer. test:long runs one such file at a time.' },
   { name: 'hours', description: 'A walk that may take three hours.', timeout: 10_800_000 },
 ] as const;
 
 type Tag = (typeof tags)[number]['name'];
 
-/** The folders of test/ for the cluster, the editor, the releases, and the rules for code and docs. */
+/** The folders of test/ for the cluster, the YAML support, the graph, and the rules for code and docs. */
 const coreFolders: readonly string[] =
-  'base control-plane differential docs editor formats kubernetes nodes platform releases tidy why'.split(' ');
+  'base control-plane differential docs editor/graph editor/language formats kubernetes nodes platform tidy'.split(' ');
 
 /** The folders of test/ whose files are in the long suite, unless a tag names another. */
 const longFolders: readonly string[] = ['browser', 'long'];
@@ -50,11 +53,13 @@ export const nameOfWalk = (file: string): string => `walks/${path.basename(file,
 /** vitest's configuration for the walks. */
 export const walksConfig = 'test/browser/vitest.config.ts';
 
-/** The suite that a file's tag names, or else that of its folder. */
+/** The suite that a file's tag names, or else that of its folder. The core takes no file that computes for seconds. */
 export function suiteOf(file: string): Suite {
-  const folder = file.split('/')[1] ?? '';
+  const isIn = (folder: string): boolean => file.startsWith(`test/${folder}/`);
   const tagged = (['core', 'rest', 'long'] as const).find((suite) => hasTag(file, suite));
-  return tagged ?? (longFolders.includes(folder) ? 'long' : coreFolders.includes(folder) ? 'core' : 'rest');
+  if (tagged !== undefined) return tagged;
+  if (longFolders.some(isIn)) return 'long';
+  return coreFolders.some(isIn) && !hasTag(file, 'cpu-bound') ? 'core' : 'rest';
 }
 
 /** True if npm run test:long runs a test file. */

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { root } from './root.ts';
@@ -11,6 +12,7 @@ import { exitWithTallies } from './test-tally.ts';
  * test-long [NAME …] [--resume] [--list] [--shard 2/8] [-t PATTERN]: runs the tests that take minutes (kills, soaks,
  * many seeds, walks); with a NAME, only the files and walks whose names contain it. The whole name of a walk
  * also selects one of another suite. -t selects walks by these names too. Other flags go to vitest, as --flag=value.
+ * Without a NAME, each sweep takes a sample: see test/long/sample.ts.
  * The top of each test says which environment variable makes it longer or shorter.
  */
 const { values, positionals: names } = parseArgs({
@@ -26,6 +28,7 @@ const [shardNumber = 0, shardCount = 0] = /^(\d+)\/(\d+)$/.exec(String(shard))?.
 const vitestFlags = Object.entries(others).map(([flag, value]) =>
   value === true ? `--${flag}` : `--${flag}=${value}`,
 );
+const laneCount = 2;
 const extensionHostMsMax = 1_800_000;
 const interruption = new AbortController();
 const { signal } = interruption;
@@ -38,7 +41,8 @@ const walks = [
     .map(walkPart),
   extensionHostPart(),
 ].filter(({ name }) => new RegExp(String(values.testNamePattern ?? '')).test(name));
-const all = [...findTestFiles().filter(isInLongSuite).map(filePart), ...walks];
+// The walks come first, because they run one after another, and the other parts fill the time beside them.
+const all = [...walks, ...findTestFiles().filter(isInLongSuite).map(filePart)];
 const matches = (part: Part, name: string): boolean =>
   part.name.includes(path.normalize(name).replaceAll(path.sep, '/'));
 const parts = all
@@ -54,14 +58,21 @@ if (failures.length > 0) exitWithTallies([{ passed: 0, failures, skips: [] }]);
 else if (list) console.log(parts.map(({ name }) => name).join('\n'));
 else {
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
+  if (names.length === 0) process.env['SAMPLE'] ??= String(readSeedOfCommit());
   const folder = path.join(root, '.vscode-test', 'long');
   const readTree = (): ((part: Part) => string) => {
     const fingerprintOf = readFingerprints(root, process.env);
     return ({ entries = [] }) => [fingerprintOf(entries), ...vitestFlags].join(' ');
   };
-  exitWithTallies(
-    await runParts(parts, { folder, resumes: resume === true, readFingerprints: readTree, signal, log: console.log }),
-  );
+  const options = { folder, resumes: resume === true, laneCount, readFingerprints: readTree, signal, log: console.log };
+  const tallies = await runParts(parts, options);
+  console.log(`\nThis took ${Math.round(process.uptime() / 60)} minutes.`);
+  exitWithTallies(tallies);
+}
+
+/** The same on every day and machine. */
+function readSeedOfCommit(): number {
+  return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).slice(0, 6), 16);
 }
 
 /** Each file gets its own vitest, which reports unhandled errors only at its end. */
@@ -69,10 +80,9 @@ function filePart(file: string): Part {
   return {
     name: file,
     entries: [file],
+    needs: hasTag(file, 'whole-machine') ? 'machine' : hasTag(file, 'fixed-ports') ? 'ports' : undefined,
     async run() {
-      if (process.env['DRYDOCK_TEST_DIST'] === undefined)
-        built ??= import('./build.ts').then(({ buildAll }) => buildAll());
-      await built;
+      if (process.env['DRYDOCK_TEST_DIST'] === undefined) await build();
       const env = { DRYDOCK_TEST_DIST: path.join(root, 'dist'), ...process.env }; // tests copy these bundles
       return runVitest(file, ['--config', 'test/long/vitest.config.ts', file, ...vitestFlags], { env, signal });
     },
@@ -84,6 +94,7 @@ function walkPart(file: string): Part {
   return {
     name: nameOfWalk(file),
     entries: [file, walksConfig],
+    needs: 'ports',
     async run() {
       await prepareEditor();
       const env = { ...process.env, ...(hasTag(file, 'also-long') && { LONG: '1' }) };
@@ -97,6 +108,7 @@ function extensionHostPart(): Part {
   return {
     name,
     entries: [extensionHostScript],
+    needs: 'ports',
     async run() {
       await prepareEditor();
       // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.
@@ -106,9 +118,15 @@ function extensionHostPart(): Part {
   };
 }
 
+/** Builds once, also for parts that start at the same time. */
+function build(): Promise<void> {
+  return (built ??= import('./build.ts').then(({ buildAll }) => buildAll()));
+}
+
 /** Installs a browser if there is none, and packages the extension once. */
 async function prepareEditor(): Promise<void> {
   (await import('./test-editor.ts')).ensureChromium();
+  await build();
   packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
   await packaged;
 }

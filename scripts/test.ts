@@ -13,6 +13,7 @@ import { type EditorNeed, ensureChromium, findObstacle, tallyOfObstacle } from '
 import { findTestFiles, findWalks, hasTag, nameOfWalk, type Suite, suiteOf, walksConfig } from './test-kinds.ts';
 import { runExtensionHost, runVitest } from './test-process.ts';
 import { exitWithTallies, type Tally } from './test-tally.ts';
+import { typeChecks } from './type-checks.ts';
 
 /** A walk, or the extension host's tests. */
 interface EditorTest {
@@ -72,8 +73,8 @@ function describeLeftOut(): string {
   if (suites.includes('rest')) return 'Left out: kills, soaks, real tools and most browser tests (npm run test:long).';
   const count = findTestFiles().filter((file) => suiteOf(file) === 'rest').length;
   return (
-    `Left out: ${count} test files, among them most lessons, the releases' stored data, the puzzles, and the details ` +
-    'of tools and images; the extension host; the panels, the site and typing in a browser. npm run test:all adds them.'
+    `Left out: ${count} test files, among them most lessons, the extension, Why?, the releases' stored data, and the ` +
+    'details of tools and images; the panels, the site and typing in a browser. npm run test:all adds them.'
   );
 }
 
@@ -112,14 +113,12 @@ async function downloadVsCode(): Promise<void> {
 }
 
 async function checkInBackground(): Promise<void> {
-  const tsc = ['typescript/bin/tsc', '--noEmit', '--singleThreaded', '-p'] as const; // more threads repeat work
   if (suites.includes('core'))
     await Promise.all([
-      part('types', () => run(...tsc, '.')),
-      part('format and lint', () => run('@biomejs/biome/bin/biome', 'check', '.')),
-      part('types of the webviews', () => run(...tsc, 'webview')),
+      ...typeChecks.map(({ name, args }) => part(name, () => run(...args))),
+      part('format and lint', () => run('node_modules/@biomejs/biome/bin/biome', 'check', '.')),
     ]);
-  await vitest('background');
+  if (suites.includes('rest')) await vitest('background');
 }
 
 /** Runs one check. It passes if it does not throw. */
@@ -164,15 +163,11 @@ async function testEditor(tests: readonly EditorTest[]): Promise<void> {
   }
 }
 
-/** Runs a program of a package at a low priority. If it fails, the error has what it printed. */
-function run(program: string, ...args: readonly string[]): Promise<void> {
+/** Runs a script at a low priority. If it fails, the error has what it printed. */
+function run(...args: readonly string[]): Promise<void> {
   return new Promise((resolve, reject) => {
-    const child = execFile(
-      process.execPath,
-      [path.join(root, 'node_modules', program), ...args],
-      { cwd: root },
-      (error, stdout, stderr) =>
-        error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim() || error.message)),
+    const child = execFile(process.execPath, args, { cwd: root }, (error, stdout, stderr) =>
+      error === null ? resolve() : reject(new Error(`${stdout}${stderr}`.trim() || error.message)),
     );
     lowerPriority(child);
   });

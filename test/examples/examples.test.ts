@@ -1,5 +1,4 @@
 // @module-tag core
-// @module-tag cpu-bound
 import { describe } from 'vitest';
 import { playScripts } from '../control-plane/controllers/play-scripts.ts';
 

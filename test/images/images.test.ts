@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { catalogWithAddOns } from '../../src/add-ons/index.ts';
 import { similarImage } from '../../src/why/similar-images.ts';
 import { afterAll, describe, expect, it, vi } from 'vitest';

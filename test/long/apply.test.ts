@@ -4,9 +4,10 @@ import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
 import { startLabServer } from '../editor/extension/cluster/other-cluster/lab-server.ts';
 import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
+import { shareOf } from './sample.ts';
 
 /* The editor's Apply beside the real kubectl. SEEDS is the number of series of edits. */
-const runs = Number(process.env['SEEDS'] ?? 40);
+const runs = Number(process.env['SEEDS'] ?? shareOf(40));
 const kubectl = findKubectls()[0]?.path;
 const lab = await startLabServer();
 const kubernetes = hasKubernetes && kubectl !== undefined ? await startKubernetes() : undefined;

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 /**
  * Apps as the readers of a course write them: from a Dockerfile and a Compose file, and then from manifests. They need
  * the npm registry, for their packages and their versions of Node.js.

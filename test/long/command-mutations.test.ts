@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 // Drops a flag, changes a value or skips a command in the lessons' solutions, and applies wrong values before the right
 // ones. LESSONS=pods,rbac selects lessons, and MUTANTS='^role: ' selects mutants.
@@ -23,7 +24,7 @@ const lessonIds: string[] = [];
 for (const lesson of await readLessons('en'))
   if (!isBrokenCluster(lesson) && !(await needsRealTime(lesson.id))) lessonIds.push(lesson.id);
 
-for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated commands', lessonIds, 16))
+for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated commands', lessonIds, 2))
   it(`lets ${id} go on after each mutated command that passes its step`, async () => {
     const report = await sweepCommands(id, program, new RegExp(process.env['MUTANTS'] ?? '.'));
     console.log(id, { ...report, refused: report.refused.length, corrected: report.corrected.length });

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

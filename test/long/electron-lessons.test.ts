@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import { it, onTestFinished } from 'vitest';
 import { readLessons } from '../../scripts/lesson/course.ts';

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import { readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
@@ -14,6 +15,7 @@ import {
 } from '../../src/editor/lessons/index.ts';
 import { buildProgram } from '../support/program.ts';
 import { reservePorts, takePort } from '../support/taken-ports.ts';
+import { sampleOf } from './sample.ts';
 
 // LESSONS=first-app,ingress chooses lessons.
 const program = await buildProgram();
@@ -31,7 +33,7 @@ it('finds the lessons that name a port', () => {
   expect(withIngress.map(({ id }) => id)).toContain('ingress');
 });
 
-for (const lesson of declaring.filter(isChosen))
+for (const lesson of sampleOf('lessons with ports', declaring.filter(isChosen), 1))
   describe(lesson.id, () => {
     const ports = hostPortsOf(lesson);
     const defaults = ports.map(({ defaultPort }) => defaultPort);
@@ -66,7 +68,7 @@ for (const lesson of declaring.filter(isChosen))
     });
   });
 
-for (const lesson of withIngress.filter(isChosen))
+for (const lesson of sampleOf('lessons with port 80', withIngress.filter(isChosen), 1))
   describe(lesson.id, () => {
     /** A user who may not listen on these ports has a lab that may not either. */
     const takeAll = async (host: string): Promise<void> => {

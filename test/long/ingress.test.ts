@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 /** A real browser opens Ingresses, on a computer that does not give the lab the ports 80 and 443. */
 import { cpSync } from 'node:fs';
 import { createServer } from 'node:net';

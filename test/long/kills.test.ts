@@ -5,9 +5,10 @@ import { spawnLab } from '../support/spawned-lab.ts';
 import { configMaps, connectTo } from '../support/load-client.ts';
 import { buildProgram, type Program } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { shareOf } from './sample.ts';
 
 /** KILLS=20 npm run test:long kills */
-const kills = Number(process.env['KILLS'] ?? 200);
+const kills = Number(process.env['KILLS'] ?? shareOf(200));
 const writerCount = 8;
 /** So many names a writer: each is created, changed and deleted over and over. */
 const names = 20;

@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';

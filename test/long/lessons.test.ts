@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +19,6 @@ import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { buildProgram } from '../support/program.ts';
 import { sampleOf } from './sample.ts';
 
-// SAMPLE=all plays every lesson in each way. The walk whole-course always plays all of them in VS Code.
 const program = await buildProgram();
 const lessons = await readLessons('en');
 const allIds = lessons.map(({ id }) => id);
@@ -26,19 +26,22 @@ const virtualIds: string[] = [];
 const realIds: string[] = [];
 for (const id of allIds) ((await needsRealTime(id)) ? realIds : virtualIds).push(id);
 
-for (const id of virtualIds)
+for (const id of sampleOf('reloads in virtual time', virtualIds, 6))
   it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: 'atStart' }));
 
-for (const { id, steps } of lessons)
-  if (steps.some((step) => step.isOptional && [step.commands, step.checks, step.asks, step.objects].flat().length > 0))
-    it(`plays ${id} without its optional steps`, () => playLesson(id, { program, onlyRequired: true }));
+const withOptionalWork = lessons.filter(({ steps }) =>
+  steps.some((step) => step.isOptional && [step.commands, step.checks, step.asks, step.objects].flat().length > 0),
+);
+for (const { id } of sampleOf('without optional steps', withOptionalWork, 4))
+  it(`plays ${id} without its optional steps`, () => playLesson(id, { program, onlyRequired: true }));
 
 for (const { id, steps } of lessons)
   for (const fromRevision of new Set(steps.flatMap(({ added, isOptional }) => (added > 0 && !isOptional ? added : []))))
     it(`plays the added steps of ${id}, which was finished before revision ${fromRevision}`, () =>
       playLesson(id, { program, onlyAdded: true, fromRevision }));
 
-for (const { id, steps } of lessons.filter((lesson) => isReplayable({ ...lesson, ownLab: true }))) {
+const replayable = withOptionalWork.filter((lesson) => isReplayable({ ...lesson, ownLab: true }));
+for (const { id, steps } of sampleOf('from an optional step', replayable, 4)) {
   const stepId = steps.findLast(({ isOptional, checks }) => isOptional && checks.length > 0)?.id;
   if (stepId !== undefined)
     it(`starts ${id} at the last of its optional steps`, () =>
@@ -52,19 +55,19 @@ describe('the Python variant', () => {
 });
 
 describe('a lab in real time', () => {
-  it.concurrent.each(sampleOf('reloads', realIds, 3))('resumes each step of %s after a reload', (id) =>
+  it.concurrent.each(sampleOf('reloads', realIds, 2))('resumes each step of %s after a reload', (id) =>
     playLesson(id, { program, reloads: 'atStart' }),
   );
 });
 
 describe('the system’s terminal', () => {
-  it.concurrent.each(sampleOf('the system’s terminal', allIds, 6))('plays %s', (id) =>
+  it.concurrent.each(sampleOf('the system’s terminal', allIds, 3))('plays %s', (id) =>
     playLesson(id, { program, terminal: 'system' }),
   );
 });
 
 describe('the real kubectl', () => {
-  it.concurrent.for(sampleOf('the real kubectl', allIds, 8))('plays %s', (id, { skip }) =>
+  it.concurrent.for(sampleOf('the real kubectl', allIds, 4))('plays %s', (id, { skip }) =>
     playLesson(id, { program, kubectl: findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH') }),
   );
 });

@@ -1,12 +1,14 @@
+// @module-tag whole-machine
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, connectTo, mergePatch, podsPath } from '../support/load-client.ts';
 import { type LongLab, startLab } from './lab.ts';
+import { shareOf } from './sample.ts';
 
 /** MINUTES=4 npm run test:long mixed */
-const minutes = Number(process.env['MINUTES'] ?? 20);
+const minutes = Number(process.env['MINUTES'] ?? shareOf(20));
 const parts = 8;
 
 let lab: LongLab;

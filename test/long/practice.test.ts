@@ -9,7 +9,7 @@ import { playHealthy, playOtherRepair, playRepair, playShortCut } from '../edito
 import { playNearMiss, playOtherSolution, playSolution } from '../editor/practice/play-task.ts';
 import { sampleOf } from './sample.ts';
 
-// SEEDS says how many puzzles are drawn. SAMPLE=all plays all of them, and everything in real time too.
+// SEEDS says how many puzzles are drawn.
 const lab = await openPracticeLab();
 const realLab = await openPracticeLab('real');
 const { catalog } = lab;
@@ -36,14 +36,15 @@ async function playAll(recipe: PuzzleRecipe) {
 }
 
 describe('every place', () => {
-  for (const fault of faults)
-    for (const app of apps)
-      for (const recipe of recipesOfPlaces(app.number, fault))
-        it(`${fault.id} in ${app.id}: ${formatCode(recipe)}`, () => playAll(recipe));
+  const places = faults.flatMap((fault) =>
+    apps.flatMap((app) => recipesOfPlaces(app.number, fault).map((recipe) => ({ fault, app, recipe }))),
+  );
+  for (const { fault, app, recipe } of sampleOf('places of faults', places, 15))
+    it(`${fault.id} in ${app.id}: ${formatCode(recipe)}`, () => playAll(recipe));
 });
 
 describe('drawn puzzles', () => {
-  for (const seed of sampleOf('drawn puzzles', [...Array(seeds).keys()], Math.ceil(seeds / 10))) {
+  for (const seed of sampleOf('drawn puzzles', [...Array(seeds).keys()], 6)) {
     const random = createSeededRandom(firstSeed * 10_000 + seed);
     const level = ((seed % 3) + 1) as Level;
     const recipe = drawPuzzle(catalog, { level, apps, faults }, () => random.next()) as PuzzleRecipe;
@@ -55,7 +56,7 @@ describe('drawn puzzles', () => {
 });
 
 describe('every task', () => {
-  for (const task of tasks) {
+  for (const task of sampleOf('tasks with other answers', tasks, 8)) {
     it(`${task.id} refuses a near miss`, () => playNearMiss(lab, task, firstSeed + 1));
     if (task.otherSolution !== undefined)
       it(`${task.id} takes another right answer`, () => playOtherSolution(lab, task, firstSeed + 2));

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 // Changes one field of each milestone's solution at a time. The guestbook needs real time, so each step tries a sample
 // of MUTANTS valid changes, which SEED draws.

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';

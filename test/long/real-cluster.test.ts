@@ -1,3 +1,4 @@
+// @module-tag mocks-vscode
 import { execFile } from 'node:child_process';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import { writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

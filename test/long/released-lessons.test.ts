@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 /** Lets each release take half of a lesson. UPDATE=1 records what it stores, which core-real.test.ts finishes. */
 import { it } from 'vitest';

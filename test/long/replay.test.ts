@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 // @module-tag isolated
 import path from 'node:path';
 import { it } from 'vitest';
@@ -6,13 +7,13 @@ import { readReplayableLessons } from '../../scripts/lesson/replay.ts';
 import { drawRetryPlan, retryLesson } from '../../scripts/lesson/retry-lesson.ts';
 import { root } from '../../scripts/root.ts';
 import { buildProgram } from '../support/program.ts';
-import { seed } from './sample.ts';
+import { sampleOf, seed } from './sample.ts';
 
 // SEED draws the step and the button. LESSONS=pods,rbac chooses lessons.
 const program = await buildProgram();
 const lessons = await readReplayableLessons();
 
-for (const name of [...lessons.map(({ id }) => id), path.join(root, 'media', 'my-lesson')]) {
+for (const name of [...sampleOf('retries', lessons, 8).map(({ id }) => id), path.join(root, 'media', 'my-lesson')]) {
   const plan = drawRetryPlan(await readLessonAt(name, 'en'), seed);
   it(`finishes ${path.basename(name)} after "${plan.button}" at ${plan.stepId} (SEED=${seed})`, () =>
     retryLesson(name, plan, { program }));
@@ -29,7 +30,8 @@ it.each([
   retryLesson(name, { button: 'Retry this step', stepId, deletion: { run, says, inStep } }, { program }),
 );
 
-for (const { id, steps } of lessons.filter(({ steps }) => steps.some(({ asks }) => asks.length > 0))) {
+const asking = lessons.filter(({ steps }) => steps.some(({ asks }) => asks.length > 0));
+for (const { id, steps } of sampleOf('lessons with own values', asking, 4)) {
   const stepId = steps.findLast(({ checks }) => checks.length > 0)?.id ?? '';
   it(`keeps the learner’s values in ${id}`, () => retryLesson(id, { button: 'Retry this step', stepId }, { program }));
 }

@@ -1,3 +1,4 @@
+// @module-tag whole-machine
 // All sample apps of `drydock trial`. ROUNDS=20 repeats each sound one so often while all cores are busy.
 import { spawn } from 'node:child_process';
 import { availableParallelism } from 'node:os';

@@ -1,55 +1,27 @@
 import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
-import { findTestFiles, hasTag, isInLongSuite, tags } from '../../scripts/test-kinds.ts';
+import { findTestFiles, isInLongSuite, tags } from '../../scripts/test-kinds.ts';
+import { projectsOf } from '../../scripts/test-projects.ts';
 
-/** One file at a time: each of these tests keeps the machine busy by itself. */
-const common = { root, env: { LONG: '1' }, fileParallelism: false, testTimeout: 1_800_000, hookTimeout: 120_000 };
+const files = findTestFiles().filter(isInLongSuite);
+const isOwn = (file: string): boolean => file.startsWith('test/long/');
 
-/** Virtual time can't tell that a thread is idle, or that it waits for Vite. So Node.js loads these itself, in a process. */
-const lessons = {
-  ...common,
-  name: 'lessons',
-  include: findTestFiles().filter((file) => file.startsWith('test/long/') && hasTag(file, 'isolated')),
-  experimental: { viteModuleRunner: false, nodeLoader: false },
-  setupFiles: ['test/compile-cache.ts', 'test/resolve-sources.ts', 'test/support/setup.ts'],
-  pool: 'forks',
-};
-
-const long = {
-  ...common,
-  name: 'long',
-  include: ['test/long/**/*.test.ts'],
-  exclude: lessons.include,
-  setupFiles: ['test/support/setup.ts'],
-  pool: 'threads',
-};
-
-const slowFiles = findTestFiles().filter((file) => isInLongSuite(file) && !file.startsWith('test/long/'));
-
-/** With the settings of the main configuration that they rely on. */
-const slow = {
-  ...common,
-  name: 'slow',
-  include: slowFiles.filter((file) => !hasTag(file, 'isolated')),
-  env: { ...common.env, DRYDOCK_DOWNLOADS: 'off' },
-  setupFiles: ['test/fixed-seed.ts', 'test/support/setup.ts'],
-  expect: { poll: { timeout: 40_000, interval: 20 } },
-  pool: 'forks',
-};
-
-const slowIsolated = {
-  ...slow,
-  name: 'slow-isolated',
-  include: slowFiles.filter((file) => hasTag(file, 'isolated')),
-  experimental: lessons.experimental,
-  setupFiles: [...lessons.setupFiles, 'test/fixed-seed.ts'],
-};
+/** Each file gets its own process. Only the files of this folder may download packages. */
+const projects = [
+  ...projectsOf(files.filter(isOwn)).map((project) => ({ ...project, name: `long-${project.name}`, env: {} })),
+  ...projectsOf(files.filter((file) => !isOwn(file))),
+].map((project) => ({
+  ...project,
+  root,
+  env: { ...project.env, LONG: '1' },
+  isolate: true,
+  execArgv: [],
+  maxWorkers: 1,
+  testTimeout: 1_800_000,
+  hookTimeout: 120_000,
+}));
 
 export default defineConfig({
   root,
-  test: {
-    tags: [...tags],
-    globalSetup: ['test/generate-first.ts'],
-    projects: [{ test: lessons }, { test: long }, { test: slow }, { test: slowIsolated }],
-  },
+  test: { tags: [...tags], globalSetup: ['test/generate-first.ts'], projects: projects.map((test) => ({ test })) },
 });

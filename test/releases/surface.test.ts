@@ -1,3 +1,4 @@
+// @module-tag core
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';

@@ -1,4 +1,4 @@
-// @module-tag isolated
+// @module-tag virtual-time
 /** Plays teachers' lessons as `lesson check` and as a replay do. */
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

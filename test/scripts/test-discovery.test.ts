@@ -62,10 +62,14 @@ it('has each file that mentions the variable of the long suite in that suite, so
   ]);
 });
 
-it('has the tag isolated on each file that calls for virtual time', () => {
+it('keeps out of the shared workers each file that calls for virtual time', () => {
   const call = /\b(inVirtualTime|withLab|playLessons?|retryLesson|replayInNewLab|openPracticeLab)\(/;
-  const sharing = findTestFiles().filter((file) => !hasTag(file, 'isolated', 'mocks', 'mocks-vscode'));
+  const sharing = findTestFiles().filter((file) => !hasTag(file, 'virtual-time', 'isolated', 'mocks', 'mocks-vscode'));
   expect(sharing.filter((file) => call.test(readFileSync(path.join(root, file), 'utf8')))).toEqual([]);
+});
+
+it('has no file for the background in npm test, which would not run it', () => {
+  expect(findTestFiles().filter((file) => hasTag(file, 'cpu-bound') && suiteOf(file) === 'core')).toEqual([]);
 });
 
 it('has each long test in one shard, and refuses a shard that does not exist', () => {

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { readFingerprints } from '../../scripts/test-fingerprint.ts';
 import { type Part, type RunOptions, runParts } from '../../scripts/test-resume.ts';
@@ -31,6 +32,7 @@ async function play(results: Record<string, Part['run']>, options: Partial<RunOp
   const tallies = await runParts(parts, {
     folder,
     resumes: true,
+    laneCount: 1,
     readFingerprints: () => () => 'one',
     signal,
     log: () => undefined,
@@ -58,6 +60,26 @@ it('names the failures so far when it is interrupted', async () => {
   expect((await play({ a, b: pass }, { signal: interruption.signal })).summary).toBe(
     'failed: wrong\nfailed: interrupted before b; go on with --resume\n\n1 passed, 2 failed, 0 skipped\n',
   );
+});
+
+it('keeps both lanes busy, but shares neither the fixed ports nor the machine', async () => {
+  const needs = { a: 'ports', b: 'ports', c: undefined, d: 'machine', e: undefined, f: undefined } as const;
+  const running = new Set<string>();
+  const together: string[] = [];
+  const parts = Object.entries(needs).map(([name, needs]) => ({
+    name,
+    needs,
+    async run() {
+      together.push([...running.add(name)].join(''));
+      await setImmediate();
+      running.delete(name);
+      return pass();
+    },
+  }));
+  const { signal } = new AbortController();
+  const options = { folder, resumes: false, laneCount: 2, readFingerprints: () => () => 'one', signal, log() {} };
+  expect(await runParts(parts, options)).toHaveLength(6);
+  expect(together).toEqual(['a', 'ac', 'cb', 'be', 'ef', 'd']);
 });
 
 it('forgets a pass after a later failure', async () => {

@@ -1,4 +1,5 @@
 import { it } from 'vitest';
+import { sampleOf, shareOf } from '../long/sample.ts';
 
 /*
  * Repetition belongs in npm run test:long. The other suites run a sample of it, which is the same in every run.
@@ -15,8 +16,15 @@ export const everyNth = <T>(stride: number, rows: readonly T[]): T[] =>
 /** Whether a case runs now. In the long suite, all do. */
 export const isSampled = (name: string, sample: readonly string[]): boolean => takesAll || sample.includes(name);
 
+/** The cases of a sweep that is too large for the long suite too, which takes about `countMax` more than the gate. */
+export function sweepOf<T>(what: string, cases: readonly T[], inGate: readonly T[], countMax: number): readonly T[] {
+  const drawn = takesAll ? sampleOf(what, cases, countMax) : [];
+  return cases.filter((one) => inGate.includes(one) || drawn.includes(one));
+}
+
 /** How many seeds or random cases to try. */
-export const countOf = (inGate: number, inLongSuite: number): number => (takesAll ? inLongSuite : inGate);
+export const countOf = (inGate: number, whole: number): number =>
+  takesAll ? Math.max(inGate, shareOf(whole)) : inGate;
 
 /** Adds a test only in the long suite. It is for a further variant of what the file's other tests show. */
 export function itIfLong(title: string, run: () => Promise<void>): void {

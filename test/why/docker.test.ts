@@ -1,5 +1,4 @@
 // @module-tag rest
-// @module-tag isolated
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 // @module-tag rest
-// @module-tag isolated
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, afterEach, expect, it, onTestFinished, vi } from 'vitest';

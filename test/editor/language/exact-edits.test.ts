@@ -9,8 +9,9 @@ import { readManifestDocuments } from '../../../src/formats/index.ts';
 import { deployment, edited, ingress, object, openProject, type Project, policy, service } from './project.ts';
 import { type Pick, rightObjects, withMistake, writeProject } from './random-projects.ts';
 import { fileSlips, goodFiles, lineSlips } from './slips.ts';
+import { countOf } from '../../support/gate-sample.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] === '1' ? 5000 : 40));
+const seedCount = Number(process.env['SEEDS'] ?? countOf(40, 5000));
 const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
 
 interface Difference {

@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { type Lab, withLab } from '../../../scripts/lesson/lab.ts';
 import { shellOptionsOf } from '../../../scripts/lesson/play-lesson.ts';

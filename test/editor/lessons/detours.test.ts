@@ -1,6 +1,7 @@
+// @module-tag fixed-ports
 // @module-tag also-long
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { readLessons } from '../../../scripts/lesson/course.ts';

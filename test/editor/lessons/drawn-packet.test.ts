@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { playLesson } from '../../../scripts/lesson/play-lesson.ts';
 import { until } from '../../../scripts/lesson/until.ts';

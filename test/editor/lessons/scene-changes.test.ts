@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';

@@ -1,11 +1,13 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag also-long
+// @module-tag virtual-time
 import { describe, it, vi } from 'vitest';
 import { drawPuzzle, type Fault } from '../../../src/editor/practice/index.ts';
 import { placeFaults } from '../../../src/editor/practice/puzzle.ts';
 import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playHealthy, playRepair, playShortCut } from './play-puzzle.ts';
+import { everyNth } from '../../support/gate-sample.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
@@ -23,11 +25,10 @@ describe('the scripted learner', () => {
     it(`finds the app ${app.id} healthy without a fault`, () => playHealthy(lab, draw(undefined, [app])));
   // test/long/practice.test.ts tries the short cut of each fault, in each of its places.
   const tricked = faults.filter(({ shortCut }) => shortCut !== undefined).filter((_, index) => index % 10 === 0);
-  for (const fault of faults) {
+  for (const fault of everyNth(6, faults))
     it(`finds ${fault.id} broken, and repairs it`, () => playRepair(lab, draw(fault), fault.shortCut === undefined));
-    if (tricked.includes(fault))
-      it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));
-  }
+  for (const fault of everyNth(3, tricked))
+    it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));
 
   it("can't solve a fault of the template by repairing only its pods", () => {
     const recipe = draw(

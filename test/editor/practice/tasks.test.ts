@@ -1,5 +1,6 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag also-long
+// @module-tag virtual-time
 import { describe, expect, it, vi } from 'vitest';
 import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
 import { createLessonScene } from '../../../src/editor/extension/course/scene/lesson-scene.ts';
@@ -7,13 +8,14 @@ import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
 import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
+import { isSampled } from '../../support/gate-sample.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
 
-/** A few with different actions and checks. `test:long` plays all tasks, and so does TASKS=all. */
+/** A few with different actions and checks. */
 const sample = ['create-deployment', 'kustomize-overlay', 'find-in-logs', 'least-rights', 'repair-service'];
-const tasks = lab.catalog.tasks.filter(({ id }) => process.env['TASKS'] === 'all' || sample.includes(id));
+const tasks = lab.catalog.tasks.filter(({ id }) => isSampled(id, sample));
 
 describe('the scripted learner', () => {
   for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));

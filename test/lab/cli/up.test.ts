@@ -1,5 +1,4 @@
 // @module-tag also-long
-// @module-tag isolated
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node';
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, readlinkSync, statSync } from 'node:fs';
@@ -16,6 +15,7 @@ import { homeVariables, shownMode, tempVariables } from '../../support/portable.
 import { type Program, buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { startLabInProcess } from '../../support/in-process-lab.ts';
+import { countOf } from '../../support/gate-sample.ts';
 
 const namespace = 'default';
 
@@ -325,7 +325,7 @@ require(${JSON.stringify(program.cliPath)});`,
   }, 60_000);
 });
 
-const starts = process.env['LONG'] === '1' ? 50 : 3;
+const starts = countOf(3, 50);
 
 it(`starts and stops ${starts} times and leaves no port, timer or process behind`, async () => {
   const folder = temporaryFolder();

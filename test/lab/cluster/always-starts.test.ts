@@ -7,8 +7,9 @@ import { createSeededRandom, createSimulatedWorld } from '../../../src/platform/
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 import { type Damage, deletions, policy, quota, randomDamage, redirectedApi, webhook } from './cluster-damage.ts';
+import { countOf } from '../../support/gate-sample.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? (process.env['LONG'] ? 100 : 2));
+const seedCount = Number(process.env['SEEDS'] ?? countOf(2, 100));
 const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
 
 async function openLab() {

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ciphers } from '../../../src/control-plane/apiserver/http/index.ts';
 import { readEncryptionConfiguration } from '../../../src/control-plane/apiserver/index.ts';

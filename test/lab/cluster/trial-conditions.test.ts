@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { expect, it, onTestFinished } from 'vitest';
 import { messageOf } from '../../../src/base/index.ts';
 import type { Endpoints, Pod, Service } from '../../../src/kubernetes/api/index.ts';

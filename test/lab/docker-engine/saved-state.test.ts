@@ -1,5 +1,4 @@
 // @module-tag core
-// @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../../src/base/index.ts';
 import { parseImageReference } from '../../../src/formats/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { describe, expect, it, vi } from 'vitest';
 import { createBytePipe, decodeText, encodeText } from '../../../src/base/index.ts';
 import type { ContainerEvent } from '../../../src/nodes/containers/index.ts';

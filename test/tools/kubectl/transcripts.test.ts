@@ -1,5 +1,4 @@
 // @module-tag also-long
-// @module-tag isolated
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';

@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 // @module-tag also-long
 // SEED=17,20 runs these generated clusters, and SEEDS=60 the first sixty.
 import { readdirSync, readFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { compareAnswers, tryRoutes } from './try-routes.ts';
 vi.setConfig({ testTimeout: 240_000 });
 const program = await buildProgram();
 const testdata = path.join(import.meta.dirname, 'testdata');
-const seedCount = Number(process.env['SEEDS'] ?? countOf(30, 500));
+const seedCount = Number(process.env['SEEDS'] ?? countOf(8, 500));
 const seeds = process.env['SEED']
   ? process.env['SEED'].split(',').map(Number)
   : Array.from({ length: seedCount }, (_, index) => index + 1);

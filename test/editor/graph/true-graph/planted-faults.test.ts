@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { describeFinding } from '../../../../scripts/lesson/true-graph/compare-claims.ts';
 import { GraphCheck } from '../../../../scripts/lesson/true-graph/graph-check.ts';

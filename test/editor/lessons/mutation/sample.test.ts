@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { lessonsFolder, readLessons } from '../../../../scripts/lesson/course.ts';

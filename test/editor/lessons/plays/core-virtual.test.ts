@@ -1,4 +1,5 @@
-// @module-tag isolated
+// @module-tag core
+// @module-tag virtual-time
 import { playLessons } from './play-lessons.ts';
 
 await playLessons('core', 'virtual');

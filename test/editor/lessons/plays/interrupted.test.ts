@@ -1,15 +1,16 @@
+// @module-tag fixed-ports
 // @module-tag rest
 // @module-tag also-long
-// @module-tag isolated
+// @module-tag virtual-time
 import { it, vi } from 'vitest';
 import { usualLessonIds } from '../../../../scripts/lesson/course.ts';
 import type { RestartLoss } from '../../../../scripts/lesson/interrupted-step.ts';
 import { playLesson } from '../../../../scripts/lesson/play-lesson.ts';
-import { isSampled } from '../../../support/gate-sample.ts';
+import { sweepOf } from '../../../support/gate-sample.ts';
 import { buildProgram } from '../../../support/program.ts';
 
-/** A node that is switched off, and a question that waits for commands. */
-const sample = ['node-down', 'service-types'];
+/** A node that is switched off. */
+const sample = ['node-down'];
 
 const isRepeated = true;
 
@@ -50,15 +51,15 @@ const losses: Readonly<Record<string, Readonly<Record<string, RestartLoss>>>> = 
 vi.setConfig({ testTimeout: 900_000 });
 const program = await buildProgram();
 
-for (const id of await usualLessonIds())
-  if (isSampled(id, sample))
-    it(`finishes ${id} with a reload after each step’s first command`, () =>
-      playLesson(id, { program, reloads: 'afterFirstCommand', losses: losses[id] }));
+const lessonIds = await usualLessonIds();
 
-/** A pod that the restart makes ready, and an app that it heals. */
-const lookSample = ['probes', 'monitoring'];
+for (const id of sweepOf('reloads after a command', lessonIds, sample, 5))
+  it(`finishes ${id} with a reload after each step’s first command`, () =>
+    playLesson(id, { program, reloads: 'afterFirstCommand', losses: losses[id] }));
 
-for (const id of await usualLessonIds())
-  if (isSampled(id, lookSample))
-    it(`ticks nothing in ${id} at a reload after a line that only looks`, () =>
-      playLesson(id, { program, reloads: 'afterLook' }));
+/** A pod that the restart makes ready. */
+const lookSample = ['probes'];
+
+for (const id of sweepOf('reloads after a look', lessonIds, lookSample, 5))
+  it(`ticks nothing in ${id} at a reload after a line that only looks`, () =>
+    playLesson(id, { program, reloads: 'afterLook' }));

@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { readLessons } from '../../../../scripts/lesson/course.ts';
 import type { LessonStep } from '../../../../src/editor/lessons/index.ts';

@@ -1,5 +1,5 @@
 // @module-tag rest
-// @module-tag isolated
+// @module-tag virtual-time
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { it, vi } from 'vitest';

@@ -1,5 +1,4 @@
 // @module-tag core
-// @module-tag cpu-bound
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
   certificateSigningRequests,

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { truncateSync, utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, assert, expect, it, onTestFinished, vi } from 'vitest';

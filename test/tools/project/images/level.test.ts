@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { describe, it, vi } from 'vitest';
 import { chart, deployment, documents, service, startRunLab } from './run-fixture.ts';
 

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { describe, expect, it, vi } from 'vitest';
 import { configMap, deployment, documents, startRunLab } from './run-fixture.ts';
 

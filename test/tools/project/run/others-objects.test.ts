@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { releaseJobs } from '../../../../src/tools/project/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag isolated
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';

@@ -1,4 +1,5 @@
 // @module-tag mocks-vscode
+// @module-tag isolated
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
