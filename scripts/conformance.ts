@@ -1,4 +1,4 @@
-// Runs the conformance specs of upstream's e2e.test against labs. docs/testing.md describes it.
+// Runs the conformance specs of upstream's e2e.test against labs. test/conformance/README.md describes it.
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

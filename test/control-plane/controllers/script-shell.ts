@@ -24,7 +24,7 @@ import { admin, type SimulatedLab } from '../../support/simulated-lab.ts';
 import { createFakeMachine } from '../../tools/kubectl/fake-machine.ts';
 import type { Loose } from '../../support/resource.ts';
 
-/** Runs the commands of golden scripts. docs/testing.md lists them. */
+/** Runs the commands of golden scripts. */
 export interface ScriptShell {
   /** Runs one or more lines. Resolves with all that they print, and each exit code that is not 0. */
   run(lines: string): Promise<string>;

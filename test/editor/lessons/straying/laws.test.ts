@@ -2,7 +2,7 @@
 // @module-tag rest
 // @module-tag also-long
 // @module-tag virtual-time
-// The three laws for a learner who strays: see docs/testing.md. LESSONS=pods,rbac selects lessons.
+// The three laws for a learner who strays: see ../README.md. LESSONS=pods,rbac selects lessons.
 import { expect, it, vi } from 'vitest';
 import { readLessons } from '../../../../scripts/lesson/course.ts';
 import { sweepOf } from '../../../support/gate-sample.ts';
