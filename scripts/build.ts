@@ -13,6 +13,7 @@ import { pyodideModules } from './python/python-files.ts';
 import { root } from './root.ts';
 import { notAtStart } from './split/not-at-start.ts';
 import { splitChunks } from './split/split-chunks.ts';
+import { refuseUninitializedModules } from './uninitialized-modules.ts';
 
 const common: BuildOptions = {
   absWorkingDir: root,
@@ -196,7 +197,9 @@ const buildSources = [
     'webview/tsconfig.json',
     'src/platform/real/systems/busy-files.ts',
   ],
-  ...['build.ts', 'postgres-files.ts', 'runtime-files.ts', 'python', 'split'].map((name) => `scripts/${name}`),
+  ...['build.ts', 'postgres-files.ts', 'runtime-files.ts', 'uninitialized-modules.ts', 'python', 'split'].map(
+    (name) => `scripts/${name}`,
+  ),
 ];
 const step = openBuildCache(root, buildSources);
 
@@ -243,7 +246,8 @@ async function buildBundles(chosen = bundles): Promise<StepFiles[]> {
 
 /** Runs esbuild. Resolves with the files that it has read and written. */
 export async function buildBundle(options: BuildOptions): Promise<StepFiles> {
-  const { metafile, outputFiles } = await withFewerCollections(() => build(options));
+  const plugins = [...(options.plugins ?? []), refuseUninitializedModules];
+  const { metafile, outputFiles } = await withFewerCollections(() => build({ ...options, plugins }));
   return {
     inputs: Object.keys(metafile?.inputs ?? {}).filter((file) => !file.includes(':')), // plugins make the others
     outputs: outputFiles?.map((file) => file.path) ?? Object.keys(metafile?.outputs ?? {}),

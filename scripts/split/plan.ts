@@ -118,14 +118,14 @@ function folderOf(file: string): string {
 }
 
 /** What stands before `from` in each import and export of the specifier. The formatter gives them one form. */
-function importClauses(source: string, specifier: string): string[] {
+export function importClauses(source: string, specifier: string): string[] {
   return [...source.matchAll(/^(?:import|export) (?!type )(?:([^';=(]+) from )?'([^']+)';/gm)]
     .filter((match) => match[2] === specifier)
     .map(([, clause = '']) => clause);
 }
 
 /** The values between the braces. Undefined if a clause has another form. */
-function importedNames(clauses: readonly string[]): string[] | undefined {
+export function importedNames(clauses: readonly string[]): string[] | undefined {
   if (clauses.length === 0 || !clauses.every((clause) => /^\{[\w$\s,]*\}$/.test(clause))) return undefined;
   return clauses
     .flatMap((clause) => clause.slice(1, -1).split(','))

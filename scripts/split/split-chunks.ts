@@ -46,12 +46,13 @@ async function split(
   deferred: readonly string[],
 ): Promise<OutputFile[]> {
   const root = options.absWorkingDir ?? process.cwd();
-  const [, built] = Object.entries(outputs).find(([file]) => path.resolve(root, file) === whole.path) ?? [];
+  const [key = '', built] = Object.entries(outputs).find(([file]) => path.resolve(root, file) === whole.path) ?? [];
   if (built?.entryPoint === undefined) return [whole];
   const entry = built.entryPoint;
   const links = planLinks({ root, entry, inputs, live: built.inputs }, deferred);
   const chunks = new Set([mainChunk, ...links.flatMap(({ to }) => to ?? [])]);
   if (chunks.size === 1 && !links.some(({ isDead }) => isDead)) return [whole];
+  delete outputs[key]; // the chunks replace this file, so later plugins must not judge it
   const buildId = hash('sha256', whole.hash + JSON.stringify(links)).slice(0, 16);
   const program = { options, root, entry, output: whole.path.replace(/\.js$/, ''), buildId, links };
   return (await Promise.all([...chunks].map((chunk) => buildChunk(program, chunk)))).flat();

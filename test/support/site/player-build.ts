@@ -1,6 +1,6 @@
-import { build } from 'esbuild';
 import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { buildBundle } from '../../../scripts/build.ts';
 import { root } from '../../../scripts/root.ts';
 import { browserOptions, type Swaps } from '../../../scripts/site/browser-build.ts';
 
@@ -34,7 +34,7 @@ export async function buildPlayer(outdir: string): Promise<void> {
     jq: 'src/lab/jq/jq-worker.ts',
   };
   // The clock can't see that a chunk is loading, and would run on meanwhile. Names make a stack readable.
-  await build({ ...browserOptions({ entryPoints, outdir, swaps }), splitting: false, minify: false });
+  await buildBundle({ ...browserOptions({ entryPoints, outdir, swaps }), splitting: false, minify: false });
 
   const files = globSync(readFiles, { cwd: root })
     .filter((file) => statSync(path.join(root, file)).isFile())
