@@ -1,11 +1,11 @@
-/** Real clients on the lab of each release, after today's Drydock has opened it. */
+/** Real clients on the lab of a sample of the releases, after today's Drydock has opened it. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
-import { releases } from '../releases/releases.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { sampleSince } from './sample-releases.ts';
 
 const today = await buildProgram();
 
@@ -24,6 +24,9 @@ try:
 except ssl.SSLCertVerificationError as error:
     print(error.verify_message)
 `;
+
+// The authority of b1c1bcab has to be renewed.
+const releases = sampleSince('d8aef317', 'b1c1bcab');
 
 it.for(releases)("a lab of %s passes Python's strict mode, and its old kubeconfig works", async (release, { skip }) => {
   skip(!hasReleases || !hasClients, 'needs the released commits, python3 and kubectl');

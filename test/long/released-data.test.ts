@@ -1,6 +1,6 @@
 /**
- * Builds each release, lets it store data, and opens that with today's Drydock. Then it goes back: the release must
- * refuse the migrated lab, or lose nothing of it.
+ * Builds a sample of the releases, lets each store data, and opens that with today's Drydock. Then it goes back: the
+ * release must refuse the migrated lab, or lose nothing of it. SAMPLE=all takes all releases.
  * UPDATE=1 also records the data for test/releases.
  */
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,26 +18,37 @@ import {
   checkRaft,
   checkTools,
 } from '../releases/check-lab.ts';
-import { fillNodeConfig, fillPostgres, fillRaft, fillStore, fillTools, noteObjects } from '../releases/fill-lab.ts';
-import { formerAlpine } from '../releases/former-alpine.ts';
+import { importFromExtension } from '../releases/extension-module.ts';
+import {
+  fillFormerNames,
+  fillNodeConfig,
+  fillPostgres,
+  fillRaft,
+  fillStore,
+  fillTools,
+  noteObjects,
+} from '../releases/fill-lab.ts';
 import { practiseIn } from '../releases/practice.ts';
+import { applyProjects, projectsArchive } from '../releases/projects.ts';
 import { record } from '../releases/record-archive.ts';
-import { hasNodeConfig, type Release, recordedFile, releases, releasesSince } from '../releases/releases.ts';
+import { hasNodeConfig, newestLabFormatOf, type Release, recordedFile, releasesSince } from '../releases/releases.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { beginLesson, begunLessons } from '../releases/teachers-pack.ts';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { buildProgram } from '../support/program.ts';
+import { isOfSample, sampledReleases, sampleSince } from './sample-releases.ts';
 
 const isRecording = process.env['UPDATE'] === '1';
 const today = await buildProgram();
 beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
 
-/** Starts a release on a migrated lab. Only those of 0.1.0 do not read its format. */
+/** Starts a release on a lab that today's Drydock has used. It must refuse a format that it does not know. */
 async function goBack(lab: StoredLab, release: Release): Promise<void> {
+  const format = Number(readFileSync(lab.file('lab', 'format-version'), 'utf8'));
   const starting = lab.start(buildRelease(release));
-  if (!releasesSince('3bbbc089').includes(release)) await starting;
-  else await expect(starting).rejects.toThrow('was made by a newer Drydock, nothing was changed. It has format 3');
+  if (format <= newestLabFormatOf(release)) await starting;
+  else await expect(starting).rejects.toThrow(`by a newer Drydock, nothing was changed. It has format ${format}`);
 }
 
 it('opens a lab of d8aef317, and loses nothing on the way back and forward', async () => {
@@ -62,7 +73,7 @@ it('opens a lab of d8aef317, and loses nothing on the way back and forward', asy
   expect(await lab.run('kubectl get configmap by-old -o name')).toBe('configmap/by-old\n');
 });
 
-it('loses nothing of a lab that each release has used in turn', async () => {
+it('loses nothing of a lab that releases have used in turn', async () => {
   const lab = new StoredLab(today);
   const [first, second] = [buildRelease('d8aef317'), buildRelease('b1c1bcab')];
   await lab.start(first);
@@ -72,9 +83,9 @@ it('loses nothing of a lab that each release has used in turn', async () => {
   const revision = await lab.run('kubectl get configmap between -o jsonpath={.metadata.resourceVersion}');
   await lab.run('kubectl delete configmap between');
   await noteObjects(lab);
-  for (const release of releasesSince('3bbbc089')) await lab.start(buildRelease(release));
+  for (const release of sampleSince('3bbbc089')) await lab.start(buildRelease(release));
   await lab.start(today);
-  for (const release of releases) {
+  for (const release of sampleSince('d8aef317', 'd8aef317', 'b1c1bcab')) {
     await goBack(lab, release);
     await lab.start(today);
   }
@@ -83,7 +94,7 @@ it('loses nothing of a lab that each release has used in turn', async () => {
   expect(await lab.soon('kubectl get configmap between -o jsonpath={.data.word}')).toBe('past');
 });
 
-it.each(releasesSince('b1c1bcab'))(
+it.each(sampleSince('b1c1bcab'))(
   'opens a lab of %s, and loses nothing on the way back and forward',
   async (release) => {
     const old = buildRelease(release);
@@ -109,7 +120,7 @@ it.each(releasesSince('b1c1bcab'))(
   },
 );
 
-it.each(releasesSince('b1c1bcab'))(
+it.each(sampleSince('b1c1bcab'))(
   'opens three control planes of %s, also after d8aef317 has run there',
   async (release) => {
     const old = buildRelease(release);
@@ -150,7 +161,7 @@ it.each([[[]], [['3a4ebb62']]] as const)(
   },
 );
 
-it.each(releasesSince('b1c1bcab'))('opens a PostgreSQL database of %s', async (release) => {
+it.each(sampleSince('b1c1bcab'))('opens a PostgreSQL database of %s', async (release) => {
   const lab = new StoredLab(today);
   await addRuntime(today, 'postgres');
   await lab.start(buildRelease(release));
@@ -163,10 +174,7 @@ it('keeps a digest of 3bbbc089 and a failed Helm release working, also after a r
   const old = buildRelease('3bbbc089');
   const lab = new StoredLab(old);
   await lab.start(old);
-  await lab.run(`kubectl create deployment pinned --image=${formerAlpine.inPod} -- sleep 1d`);
-  await lab.run('helm create chart');
-  writeFileSync(lab.file('chart', 'templates', 'job.yaml'), 'apiVersion: v1\nkind: Job\nmetadata: {name: once}\n');
-  await expect(lab.run('helm install failed ./chart')).rejects.toThrow();
+  await fillFormerNames(lab);
   const pod = (await lab.soon('kubectl get pods -l app=pinned -o jsonpath={.items[0].metadata.name}')).trim();
   await lab.run('etcdctl snapshot save backup.db');
 
@@ -179,12 +187,35 @@ it('keeps a digest of 3bbbc089 and a failed Helm release working, also after a r
   }
 });
 
-it.each(begunLessons)("$release takes half of the teacher's lesson $name", async (begun) => {
+it.each(sampleSince('64255d3e'))('%s migrates a lab of 3bbbc089', async (release) => {
+  const old = buildRelease('3bbbc089');
+  const lab = new StoredLab(old).unpack('3bbbc089', 'lab.tar.gz');
+  await lab.start(old);
+  await fillFormerNames(lab);
+  await lab.run('kubectl create deployment metallb --image=quay.io/metallb/controller:v0.13.12');
+  await lab.soon('kubectl wait pod -l app=metallb --for=condition=PodScheduled');
+
+  await lab.start(buildRelease(release));
+  await lab.run('kubectl wait pod -l app=metallb --for=jsonpath={.status.conditions[0].reason}=SchedulingGated');
+  await lab.run('kubectl get configmap drydock-pinned-digests -n kube-system');
+  await lab.stop();
+  record(lab, release, 'migrated-lab.tar.gz', ['lab', 'objects.json', 'revision', 'backup.db']);
+});
+
+it.each(sampleSince('64255d3e'))('%s applies and runs projects', async (release) => {
+  const old = buildRelease(release);
+  const lab = new StoredLab(old);
+  await lab.start(old);
+  record(lab, release, projectsArchive, await applyProjects(lab));
+});
+
+it.each(begunLessons.filter(isOfSample))("$release takes half of the teacher's lesson $name", async (begun) => {
   const lab = new StoredLab(today);
   record(lab, begun.release, `begun-${begun.name}.tar.gz`, await beginLesson(lab, begun));
 });
 
-it.each(releasesSince('204befc7'))(
+// Only the machines of 204befc7 need a migration, and no recording has a cluster of kubeadm.
+it.each(sampleSince('204befc7', '204befc7'))(
   'opens a cluster that kubeadm has built on empty machines of %s',
   async (release) => {
     const old = buildRelease(release);
@@ -218,7 +249,7 @@ it.each(releasesSince('204befc7'))(
   },
 );
 
-it.each(releases)('the recorded progress is what %s stores when all lessons are done', async (release) => {
+it.each(sampledReleases)('the recorded progress is what %s stores when all lessons are done', async (release) => {
   const { checkout } = buildRelease(release);
   const source = ['editor/lessons', 'lessons'].map((folder) => path.join(checkout, 'src', folder)).find(existsSync);
   const entry = releasesSince('204befc7').includes(release) ? 'index' : 'progress';
@@ -248,7 +279,25 @@ it.each(releases)('the recorded progress is what %s stores when all lessons are 
   }
 });
 
-it.each(releases)('reads every lesson of %s with all its steps', async (release) => {
+it.each(sampleSince('64255d3e'))('%s packs all work of a learner', async (release) => {
+  const { checkout } = buildRelease(release);
+  const { packWork, unpackWork } = await importFromExtension(checkout, 'work-archive');
+  const { formatProgressFile } = await import(pathToFileURL(`${checkout}/src/editor/lessons/index.ts`).href);
+  const files = Object.entries({
+    'lessons/helm': 'files/웹.yaml',
+    'lessons/teacher.week-9': 'mine.yaml',
+    project: 'files/db.yaml',
+    'own-lessons': 'tour/lesson.yaml',
+    'terminal-home': '.bashrc',
+  }).map(([folder, file]) => ({ folder, path: file, content: Buffer.from(`of ${folder}`) }));
+  const progress = readFileSync(recordedFile(release, 'progress-export.json'), 'utf8');
+  const work = { progress, exercises: formatProgressFile(new Map()), latestExercise: undefined, files };
+  const archive = await packWork(work, []);
+  expect(await unpackWork(archive)).toMatchObject({ type: 'work', work });
+  if (isRecording) writeFileSync(recordedFile(release, 'work.tar.gz'), archive);
+});
+
+it.each(sampledReleases)('reads every lesson of %s with all its steps', async (release) => {
   const { checkout } = buildRelease(release);
   const files = globSync('lessons/*/lesson.yaml', { cwd: checkout }).map((file) => path.join(checkout, file));
   expect(files).not.toEqual([]);

@@ -1,15 +1,18 @@
 /** Lets the last release with folder marks store some. UPDATE=1 records them for test/releases/folder-marks.test.ts. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { buildRelease, hasReleases } from '../releases/build-release.ts';
 import { record } from '../releases/record-archive.ts';
 import { StoredLab } from '../releases/stored-lab.ts';
 import { buildProgram } from '../support/program.ts';
+import { spawnLab } from '../support/spawned-lab.ts';
+import { sampleSince } from './sample-releases.ts';
 
 const release = '3a4ebb62';
+beforeEach(({ skip }) => skip(!hasReleases, 'this clone lacks the released commits'));
 
-it.skipIf(!hasReleases)(`${release} marks what untrusted folders write`, async () => {
+it(`${release} marks what untrusted folders write`, async () => {
   const old = buildRelease(release);
   const lab = new StoredLab(old);
   await lab.start(old);
@@ -23,7 +26,6 @@ it.skipIf(!hasReleases)(`${release} marks what untrusted folders write`, async (
   await lab.run('etcdctl snapshot save backup.db');
   await lab.stop();
   record(lab, release, 'trusted-marks.tar.gz', ['lab', 'backup.db']);
-  rmSync(lab.file('recorded'), { recursive: true, force: true });
 
   await lab.start(old);
   await lab.run('kubectl create namespace argocd');
@@ -51,6 +53,17 @@ it.skipIf(!hasReleases)(`${release} marks what untrusted folders write`, async (
   writeFileSync(lab.file('kubeconfig'), theirs);
   await expect(lab.run('kubectl create configmap late')).rejects.toThrow('for an untrusted folder');
   expect(existsSync(lab.file('lab', 'pki', 'etcd', 'guest.key'))).toBe(false);
+});
+
+it.each(sampleSince('64255d3e'))('%s migrates a lab with marks, which is then trusted', async (later) => {
+  const program = buildRelease(later);
+  const lab = new StoredLab(program).unpack(release, 'untrusted-marks.tar.gz');
+  expect((await lab.start(program)).log()).toContain('drydock up --trust');
+  await lab.stop();
+  record(lab, later, 'migrated-held.tar.gz', ['lab']);
+
+  await (await spawnLab(program, lab.home, ['--data-dir', lab.file('lab'), '--trust'])).stop();
+  record(lab, later, 'migrated-trusted.tar.gz', ['lab']);
 });
 
 /** Works as a window in Restricted Mode did: it names its folder to the lab, and uses that folder's kubeconfig. */

@@ -41,6 +41,8 @@ export const begunInWindow: readonly BegunInWindow[] = [
   { release: 'ff99b666', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
   { release: '3a4ebb62', name: 'rollout', owner: 'course', labFolder: 'lesson-labs/rollout/lab', lastStep: 'stuck' },
   { release: '3a4ebb62', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
+  { release: '64255d3e', name: 'rollout', owner: 'course', labFolder: 'lesson-labs/rollout/lab', lastStep: 'stuck' },
+  { release: '64255d3e', name: 'by-name', owner: 'teacher', labFolder: 'lab', lastStep: 'begin' },
 ];
 
 /** The source and the build of a release, or today's. */

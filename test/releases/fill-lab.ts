@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
+import { formerAlpine } from './former-alpine.ts';
 import type { StoredLab } from './stored-lab.ts';
 
 const manifest = (name: string) => path.join(import.meta.dirname, 'testdata', name);
@@ -60,6 +61,15 @@ export async function fillNodeConfig(lab: StoredLab): Promise<void> {
   await lab.run('ssh node-2', `echo '${pod}' >/etc/kubernetes/manifests/static.json`);
   await lab.run('ssh node-2', 'echo "maxPods: 42" >>/var/lib/kubelet/config.yaml; systemctl restart kubelet');
   await lab.soon('kubectl exec static-node-2 -- true');
+}
+
+/** What 3bbbc089 takes and later releases refuse: its digest of an image, and a release with a Job of `v1`. */
+export async function fillFormerNames(lab: StoredLab): Promise<void> {
+  await lab.run(`kubectl create deployment pinned --image=${formerAlpine.inPod} -- sleep 1d`);
+  await lab.run('helm create wrong');
+  writeFileSync(lab.file('wrong', 'templates', 'job.yaml'), 'apiVersion: v1\nkind: Job\nmetadata: {name: wrong}\n');
+  await expect(lab.run('helm install failed ./wrong')).rejects.toThrow();
+  await lab.run('helm status failed');
 }
 
 /** A table in PostgreSQL. Its files have several MB. */

@@ -12,6 +12,7 @@ import { parseTrustRecord, trustRecordFile, withTrusted } from '../../src/format
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { buildProgram } from '../support/program.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
+import { releasesSince } from './releases.ts';
 import { StoredLab } from './stored-lab.ts';
 
 const today = await buildProgram();
@@ -110,6 +111,20 @@ describe('the marks of a folder that is still untrusted', { timeout: 240_000 }, 
     await expectHeld(lab);
     expect(started.log()).toMatch(/From the untrusted folder \/home\/kim\/stranger: .*Job default\/once/);
     await started.stop();
+  });
+});
+
+describe.each(releasesSince('64255d3e'))('the marks in a lab that %s has migrated', { timeout: 120_000 }, (release) => {
+  it('still hold it', async () => {
+    const lab = new StoredLab(today).unpack(release, 'migrated-held.tar.gz');
+    await lab.start(today);
+    await expectHeld(lab);
+  });
+
+  it('hold nothing if the user has trusted the folder in that release', async () => {
+    const lab = new StoredLab(today).unpack(release, 'migrated-trusted.tar.gz');
+    await lab.start(today);
+    expect(await lab.run('docker run --rm node:24-alpine node -p 6*7')).toBe('42\n');
   });
 });
 

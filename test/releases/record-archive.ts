@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { type Release, recordedFile } from './releases.ts';
 import { removeKeys } from './remove-keys.ts';
@@ -9,6 +9,7 @@ import type { StoredLab } from './stored-lab.ts';
 export function record(lab: StoredLab, release: Release, name: string, parts: readonly string[]): void {
   if (process.env['UPDATE'] !== '1') return;
   const copy = lab.file('recorded');
+  rmSync(copy, { recursive: true, force: true });
   for (const part of parts) cpSync(lab.file(part), path.join(copy, part), { recursive: true });
   const [labFolder = ''] = parts;
   removeKeys(path.join(copy, labFolder));

@@ -1,6 +1,7 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { promisify } from 'node:util';
 import { onTestFinished, vi } from 'vitest';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { homeVariables } from '../support/portable.ts';
@@ -45,9 +46,9 @@ export class StoredLab {
     this.running = undefined;
   }
 
-  /** Runs `drydock` with these words, which are split at spaces, and further ones. Rejects if it fails. */
-  run(words: string, ...more: readonly string[]): Promise<string> {
-    const env = {
+  /** The variables that lead `drydock` to this lab. */
+  get environment(): NodeJS.ProcessEnv {
+    return {
       PATH: process.env['PATH'],
       SystemRoot: process.env['SystemRoot'],
       ...homeVariables(this.home),
@@ -56,13 +57,20 @@ export class StoredLab {
       DRYDOCK_LAB: this.file('lab'),
       DRYDOCK_KUBECONFIG: this.file('kubeconfig'),
     };
+  }
+
+  /** Runs `drydock` with these words, which are split at spaces, and further ones. Rejects if it fails. */
+  run(words: string, ...more: readonly string[]): Promise<string> {
+    return this.runIn('.', words, ...more);
+  }
+
+  /** Like `run`, in a subfolder. The error of a failure has the exit `code`, `stdout` and `stderr`. */
+  async runIn(folder: string, words: string, ...more: readonly string[]): Promise<string> {
     const args = ['--', this.tools.cliPath, ...words.split(' '), ...more];
-    return new Promise((resolve, reject) => {
-      const options = { cwd: this.home, env, timeout: 90_000 };
-      execFile(process.execPath, args, options, (error, output) =>
-        error ? reject(error) : resolve(output),
-      ).stdin?.end();
-    });
+    const options = { cwd: this.file(folder), env: this.environment, timeout: 90_000 };
+    const running = promisify(execFile)(process.execPath, args, options);
+    running.child.stdin?.end();
+    return (await running).stdout;
   }
 
   /** Repeats a command until it succeeds. */

@@ -28,6 +28,7 @@ import { runtime, setRuntime } from '../../../../../src/editor/extension/runtime
 import { answerQuestionsWith, type Question } from '../../../../../src/editor/extension/ui/ask.ts';
 import { formatProgressFile, type LessonProgress, noProgress } from '../../../../../src/editor/lessons/index.ts';
 import { availableInTab } from '../../../../../src/editor/web/available.ts';
+import { recordedFile, releasesSince } from '../../../../releases/releases.ts';
 import { screen, workspace } from '../../../../support/fake-vscode.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
@@ -481,6 +482,19 @@ describe('an export of an earlier release', () => {
       await learner.import(readFileSync(path.join(testdata, file)));
       expect([learner.progress.size > 0, learner.questions], file).toEqual([true, []]);
     }
+  });
+
+  it.each(releasesSince('64255d3e'))('brings all work of %s', async (release) => {
+    const learner = createLearner();
+    await learner.import(readFileSync(recordedFile(release, 'work.tar.gz')));
+    expect(learner.read()).toEqual({
+      [`${helm}/files/웹.yaml`]: 'of lessons/helm',
+      'storage/lessons/teacher.week-9/mine.yaml': 'of lessons/teacher.week-9',
+      'drydock-guestbook/files/db.yaml': 'of project',
+      'work/.drydock/lessons/tour/lesson.yaml': 'of own-lessons',
+      [`${terminal}/trusted/home/.bashrc`]: 'of terminal-home',
+    });
+    expect(learner.progress.get('helm')?.note).toBe('메모');
   });
 
   it('brings its files', async () => {

@@ -1,0 +1,2 @@
+# A tag with a mistake.
+image: redis:7-alpnie

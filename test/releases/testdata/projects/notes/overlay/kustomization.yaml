@@ -1,0 +1,4 @@
+resources: [pod.yaml]
+images:
+  - name: redis
+    newTag: 7-alpien

@@ -1,0 +1,3 @@
+{apiVersion: v1, kind: ConfigMap, metadata: {name: leaving}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: taken-over}}
