@@ -1,6 +1,7 @@
 import { type BuildOptions, build, type Metafile, type Plugin } from 'esbuild';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { addTo } from '../src/base/add-to.ts';
 import { importClauses, importedNames } from './split/plan.ts';
 
 type Import = Metafile['inputs'][string]['imports'][number];
@@ -49,7 +50,8 @@ async function findProblems({ inputs, outputs }: Metafile, options: BuildOptions
   const edges = Object.entries(inputs).flatMap(([importer, { imports }]) =>
     imports.filter(({ kind }) => kind === 'import-statement').map((item): Edge => ({ importer, item })),
   );
-  const edgesTo = Map.groupBy(edges, ({ item }) => item.path);
+  const edgesTo = new Map<string, Edge[]>();
+  for (const edge of edges) addTo(edgesTo, edge.item.path, edge);
 
   const clausesOf = ({ importer, item }: Edge): string[] => {
     const file = path.join(root, importer);
