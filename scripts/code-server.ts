@@ -6,6 +6,7 @@ import net from 'node:net';
 import path from 'node:path';
 import { system } from '../src/platform/real/systems/index.ts';
 import { ended, guardProcessGroup, spawnCommand, waitFor } from './command.ts';
+import { describeSlowDownload, downloadLimit } from './download-limit.ts';
 import { root } from './root.ts';
 import { waitFactor } from './wait-limits.ts';
 
@@ -52,8 +53,11 @@ async function installCodeServer(folder: string, log: (line: string) => void): P
   const temporary = await mkdtemp(path.join(cache, 'install-'));
   const npm = async (what: string, cwd: string, ...args: string[]) => {
     const options = ['--no-fund', '--no-audit', '--loglevel=error'];
-    const child = spawnCommand('npm', [...args, ...options], { cwd, stdio: ['ignore', 'ignore', 2] });
-    await waitFor(what, ended(child, `npm ${args.join(' ')}`), log);
+    const child = spawnCommand('npm', [...args, ...options], { ...downloadLimit, cwd, stdio: ['ignore', 'ignore', 2] });
+    const command = `npm ${args.join(' ')}`;
+    await waitFor(what, ended(child, command), log).catch((error: unknown) => {
+      throw child.killed ? new Error(describeSlowDownload(command)) : error;
+    });
   };
   log(`Downloading code-server ${version}: about ${downloadMb} MB, ${diskMb} MB on disk, once`);
   try {

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { findChromium } from './browser.ts';
+import { describeSlowDownload, downloadLimit } from './download-limit.ts';
 import { root } from './root.ts';
 import type { Tally } from './test-tally.ts';
 
@@ -45,12 +46,19 @@ export function ensureChromium(): boolean {
 function installWithApt(): void {
   const packages = 'chromium fonts-nanum zsh fish';
   console.log(`There is no Chromium. Installing these system packages with apt-get: ${packages}`);
-  const command = `apt-get update -qq && apt-get install -y -qq --no-install-recommends ${packages}`;
-  spawnSync('sh', ['-c', command], { stdio: ['ignore', 'ignore', 'inherit'] });
+  const aptGet = (words: string): boolean => download('apt-get', 'apt-get', words.split(' '), 'ignore');
+  if (aptGet('update -qq')) aptGet(`install -y -qq --no-install-recommends ${packages}`);
 }
 
 function downloadWithPlaywright(): void {
   console.log('There is no Chromium. Playwright downloads one into its cache.');
   const cli = path.join(root, 'node_modules', 'playwright-core', 'cli.js');
-  spawnSync(process.execPath, [cli, 'install', '--no-shell', 'chromium'], { stdio: 'inherit' });
+  download('Playwright', process.execPath, [cli, 'install', '--no-shell', 'chromium'], 'inherit');
+}
+
+/** True if the program has succeeded within the limit. */
+function download(name: string, program: string, args: readonly string[], output: 'ignore' | 'inherit'): boolean {
+  const { status, signal } = spawnSync(program, args, { ...downloadLimit, stdio: ['ignore', output, 'inherit'] });
+  if (signal === downloadLimit.killSignal) console.log(describeSlowDownload(name));
+  return status === 0;
 }

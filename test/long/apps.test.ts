@@ -9,13 +9,16 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Terminal, createTerminal } from '../../scripts/lesson/terminal.ts';
+import { downloadLimit } from '../../scripts/download-limit.ts';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { root } from '../../scripts/root.ts';
+import { needsNpmRegistry } from '../support/registries.ts';
 import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { type Program, buildParts, buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type Project, dockerfileOf, nodeStage, projects, writeProject } from './build-projects.ts';
 
+const needsRegistry = needsNpmRegistry();
 const patience = { timeout: 120_000, interval: 500 };
 
 const home = temporaryFolder();
@@ -84,7 +87,7 @@ async function deploy(app: string): Promise<string> {
   return port;
 }
 
-describe('express with redis', () => {
+describe('express with redis', needsRegistry, () => {
   beforeAll(() => enter('visits'));
 
   it('counts visits with Compose, in the Node.js of its Dockerfile', async () => {
@@ -116,7 +119,7 @@ describe('express with redis', () => {
   });
 });
 
-describe('express with postgres', () => {
+describe('express with postgres', needsRegistry, () => {
   beforeAll(() => enter('todos'));
   const todo = { id: 1, title: '우유 사기' };
 
@@ -139,7 +142,7 @@ describe('express with postgres', () => {
   });
 });
 
-describe('a nightly backup of postgres', () => {
+describe('a nightly backup of postgres', needsRegistry, () => {
   beforeAll(() => enter('backup'));
   const sql = (text: string) => type(`kubectl exec shop-db-0 -- psql -U postgres -tAc "${text}"`);
   const startDatabase = async () => {
@@ -166,9 +169,10 @@ describe('a nightly backup of postgres', () => {
   });
 });
 
-describe('multi-stage builds', () => {
+describe('multi-stage builds', needsRegistry, () => {
   const outside = (name: string, line: string) =>
     execSync(line, {
+      ...downloadLimit,
       cwd: path.join(home, name),
       encoding: 'utf8',
       stdio: 'pipe',
@@ -185,6 +189,7 @@ describe('multi-stage builds', () => {
   async function serve(name: string): Promise<void> {
     // A build may take longer than a command of the terminal may.
     await promisify(execFile)(process.execPath, [program.cliPath, 'docker', 'build', '-t', `reader/${name}`, name], {
+      ...downloadLimit,
       cwd: home,
       env: { HOME: home, DRYDOCK_KUBECONFIG: cluster.kubeconfig },
     }).catch((error) => expect.fail(error.stdout + error.stderr));

@@ -6,8 +6,11 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { downloadLimit } from '../../scripts/download-limit.ts';
 import { packageVsix } from '../../scripts/package.ts';
 import { root } from '../../scripts/root.ts';
+import { needsGoProxy, needsNpmRegistry, needsPythonIndex } from '../support/registries.ts';
+import { needs, needsPrograms } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { filesOfApp, soundApps } from '../tools/project/trial/sample-apps.ts';
 
@@ -16,7 +19,9 @@ const tarball = path.join(scratch, `drydock-${manifest.version}.tgz`);
 const page = readFileSync(path.join(root, 'docs', 'in-tests.md'), 'utf8');
 const example = (language: string, start = '') =>
   new RegExp(`\`\`\`${language}\n(${start}[^\`]*)`).exec(page)?.[1] ?? '';
-const lacks = (command: string) => spawnSync('sh', ['-c', command]).status !== 0;
+const needsRegistry = needsNpmRegistry();
+const needsIndex = await needsPythonIndex();
+const needsVenv = needs(spawnSync('python3', ['-m', 'venv', '-h']).status === 0, 'Python with venv');
 
 /** Makes a project. Returns a function that runs a script in it, with the project's commands on the PATH. */
 function project(name: string, files: Readonly<Record<string, string>> = {}) {
@@ -27,7 +32,8 @@ function project(name: string, files: Readonly<Record<string, string>> = {}) {
   }
   const own = Object.entries(process.env).filter(([variable]) => !/^(?:npm_|VITEST)/.test(variable));
   const env = { ...Object.fromEntries(own), PATH: `${cwd}/node_modules/.bin:${process.env['PATH']}`, NO_COLOR: '1' };
-  return async (script: string) => (await promisify(execFile)('sh', ['-ec', script], { cwd, env })).stdout;
+  return async (script: string) =>
+    (await promisify(execFile)('sh', ['-ec', script], { ...downloadLimit, cwd, env })).stdout;
 }
 
 const kubia = (drydock: string) => `export DRYDOCK_LAB=$PWD/lab DRYDOCK_KUBECONFIG=$PWD/lab/kubeconfig
@@ -40,7 +46,7 @@ ${drydock} shell -c 'echo [1] | jq length; helm list -q; etcdctl get /registry/p
 const answers = "You've hit kubia\n42\n1\n/registry/pods/default/kubia\n\n";
 
 beforeAll(async () => {
-  await promisify(execFile)('npm', ['pack', '--pack-destination', scratch], { cwd: root });
+  await promisify(execFile)('npm', ['pack', '--pack-destination', scratch], { ...downloadLimit, cwd: root });
 }, 600_000);
 
 it('the tarball gives the command, and holds only what runs', async () => {
@@ -55,7 +61,10 @@ it('the tarball gives the command, and holds only what runs', async () => {
   ).toEqual([]);
 });
 
-it('the last commit of the repository gives the command, with pip and Flask, on a computer without Python', async () => {
+it('the last commit of the repository gives the command, with pip and Flask, on a computer without Python', {
+  ...needsIndex,
+  ...needsRegistry,
+}, async () => {
   const sh = project('git');
   await sh(`git clone -q ${root} clone
 mkdir bin; for name in node npm git sh sed basename uname; do ln -s "$(command -v $name)" bin; done # git needs the last four
@@ -66,7 +75,7 @@ PATH=$PWD/bin npm install git+${pathToFileURL(path.join(scratch, 'git', 'clone')
   expect(await sh(kubia('drydock'))).toBe(answers);
 });
 
-it("the VSIX runs, and its page links to the repository's address", async () => {
+it("the VSIX runs, and its page links to the repository's address", needsPrograms('unzip'), async () => {
   const sh = project('vsix');
   await sh(`unzip -q ${await packageVsix({ repository: 'https://git.example.com/team/drydock', isRelease: true })}`);
   expect(await sh(kubia('node -- extension/dist/cli.js'))).toBe(answers);
@@ -77,7 +86,7 @@ it("the VSIX runs, and its page links to the repository's address", async () => 
   expect(bugs).toEqual({ url: 'https://git.example.com/team/drydock/issues' });
 });
 
-it('the example for vitest passes, and the library has types', async () => {
+it('the example for vitest passes, and the library has types', needsRegistry, async () => {
   const types =
     "import { startCluster } from 'drydock'; export const file: number = (await startCluster()).kubeconfig;";
   const sh = project('vitest', { 'a.test.js': example('js'), 'types.ts': types });
@@ -89,8 +98,7 @@ it('the example for vitest passes, and the library has types', async () => {
   );
 });
 
-it('the example for pytest passes', async ({ skip }) => {
-  skip(lacks('python3 -m venv -h'), 'there is no Python with venv');
+it('the example for pytest passes', { ...needsIndex, ...needsVenv }, async () => {
   const sh = project('pytest', { 'test_a.py': example('python') });
   await sh(`npm install ${tarball}; python3 -m venv venv; venv/bin/pip install -q pytest kubernetes`);
   expect(await sh('venv/bin/pytest -q')).toMatch(/1 passed/);
@@ -119,8 +127,7 @@ func TestNodes(t *testing.T) {
 }
 `;
 
-it('the example for envtest passes', async ({ skip }) => {
-  skip(lacks('go version'), 'there is no Go');
+it('the example for envtest passes', needsGoProxy('sigs.k8s.io/controller-runtime'), async () => {
   const sh = project('envtest', { 'a_test.go': goTest });
   await sh(`npm install ${tarball}; go mod init a; go get sigs.k8s.io/controller-runtime@v0.22.4; go mod tidy`);
   expect(await sh(example('sh', 'rm -f ready.json'))).toMatch(/^ok\s+a\s/);

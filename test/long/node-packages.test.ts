@@ -5,7 +5,9 @@ import { root } from '../../scripts/root.ts';
 import { createPackages } from '../../src/platform/real/index.ts';
 import { type Lab, createLab, filesMount } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
+import { needsNpmRegistry } from '../support/registries.ts';
 
+const needsRegistry = needsNpmRegistry();
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let lab: Lab;
 beforeAll(async () => {
@@ -34,6 +36,7 @@ fs.promises.writeFile('public/version', process.version.split('.')[0]).then(() =
 
 it.each([14, 16, 18, 20, 22, 24, 26])(
   'node:%i runs express in that version, as CommonJS and as a module',
+  needsRegistry,
   async (major) => {
     const files = {
       'app.js': `const express = require('express'), fs = require('fs'), http = require('http'); ${app}`,
@@ -45,7 +48,7 @@ it.each([14, 16, 18, 20, 22, 24, 26])(
   },
 );
 
-it('builds with a global TypeScript, and tests with mocha', async () => {
+it('builds with a global TypeScript, and tests with mocha', needsRegistry, async () => {
   const files = {
     'package.json': JSON.stringify({
       scripts: { build: 'tsc --outDir dist sum.ts', test: 'mocha -R json' },
@@ -58,7 +61,7 @@ it('builds with a global TypeScript, and tests with mocha', async () => {
   expect(await run('node:24-alpine', files, script)).toBe('    "passes": 1,\n');
 });
 
-it("runs the app of express's generator", async () => {
+it("runs the app of express's generator", needsRegistry, async () => {
   const script = `npx express-generator@4 --view=ejs -f > /dev/null; npm i -s; npm start > /dev/null &
     for i in $(seq 100); do curl -s localhost:3000 > page && break; sleep 0.2; done; grep Welcome page`;
   expect(await run('node:24', {}, script)).toBe(
@@ -66,7 +69,7 @@ it("runs the app of express's generator", async () => {
   );
 });
 
-it.each([14, 18, 24])('node:%i has children, forks and threads', async (major) => {
+it.each([14, 18, 24])('node:%i has children, forks and threads', needsRegistry, async (major) => {
   const main = `
     const { execSync, fork } = require('child_process'), threads = require('worker_threads');
     if (!threads.isMainThread) threads.parentPort.postMessage('thread');
@@ -75,7 +78,7 @@ it.each([14, 18, 24])('node:%i has children, forks and threads', async (major) =
   expect(await run(`node:${major}`, { 'main.js': main }, 'node main.js')).toBe('fork, thread, shell\n');
 });
 
-it('has stand-ins for sqlite3 and bcrypt', async () => {
+it('has stand-ins for sqlite3 and bcrypt', needsRegistry, async () => {
   const main = `
     const db = new (require('sqlite3').verbose().Database)('users.db'), bcrypt = require('bcrypt');
     db.serialize(() => {
@@ -89,7 +92,7 @@ it('has stand-ins for sqlite3 and bcrypt', async () => {
   expect(await run('node:18', { 'main.js': main }, script)).toBe('1\ntrue\nSQLITE_CONSTRAINT\ntrue\n');
 });
 
-it('builds with Vite', async () => {
+it('builds with Vite', needsRegistry, async () => {
   const files = {
     'package.json': '{"type":"module"}',
     'vite.config.js':

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { filesMount } from '../nodes/containers/lab.ts';
 import { usePython } from '../images/python/python-lab.ts';
+import { needsPythonIndex } from '../support/registries.ts';
 import { buildParts } from '../support/program.ts';
 
 const flaskApp = `cat > app.py <<'END'
@@ -61,7 +62,7 @@ pip install -q . && cd / && own; printf 'def f():\\n  return 6 * 7\\n\\nf()\\n' 
   });
 });
 
-describe('Python with downloads', () => {
+describe('Python with downloads', await needsPythonIndex(), () => {
   const { lab, run, shell, dist } = usePython(process.env);
   const ipOf = (id: string) => lab.containerOf(id).system.network.ip;
 

@@ -1,11 +1,12 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { findObstacle, tallyOfObstacle } from '../../scripts/test-editor.ts';
+import { needsLinux } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 it.each([
@@ -35,14 +36,25 @@ it.for([
     (file) => `--add-virtual-file=${file}:#!/bin/sh\nexit ${status}\n`,
   );
   const zip = execFileSync('git', ['archive', '--format=zip', ...files, 'HEAD:.ci'], { cwd: root });
-  const server = createServer((_, response) => response.end(zip)).listen(0, '127.0.0.1');
+  const { home, stdout } = await ensureChromiumFrom((_, response) => response.end(zip));
+  expect(stdout).toContain(`downloaded to ${home}`);
+  expect(stdout.trim().split('\n').at(-1)).toBe(String(works));
+});
+
+it('goes on without a browser if its download never ends', needsLinux, async () => {
+  const { stdout } = await ensureChromiumFrom(() => undefined, { DOWNLOAD_MINUTES: '0.02' });
+  expect(stdout).toMatch(/Playwright did not end within 0.02 minutes.*\nfalse\n/);
+});
+
+/** Runs ensureChromium as an ordinary user without a browser, whose downloads this listener answers. */
+async function ensureChromiumFrom(listener: RequestListener, variables = {}) {
+  const server = createServer(listener).listen(0, '127.0.0.1');
   await once(server, 'listening');
   onTestFinished(() => void server.close());
   const home = temporaryFolder();
   const host = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const script = `process.getuid = () => 1000; console.log((await import('./scripts/test-editor.ts')).ensureChromium())`;
-  const env = { HOME: home, PATH: home, PLAYWRIGHT_DOWNLOAD_HOST: host };
+  const env = { HOME: home, PATH: home, PLAYWRIGHT_DOWNLOAD_HOST: host, ...variables };
   const { stdout } = await promisify(execFile)(process.execPath, ['-e', script], { cwd: root, env });
-  expect(stdout).toContain(`downloaded to ${home}`);
-  expect(stdout.trim().split('\n').at(-1)).toBe(String(works));
-});
+  return { home, stdout };
+}

@@ -21,7 +21,7 @@ export const needs = (isMet: boolean, what: string): Need =>
 /** Each of these programs must start. */
 export function needsPrograms(...names: readonly string[]): Need {
   const missing = names.filter((name) => spawnSync(name, ['--help'], { stdio: 'ignore' }).error !== undefined);
-  return needs(missing.length === 0, `${missing.join(' and ')} on the PATH`);
+  return needs(missing.length === 0, `${missing.join(', ')} on the PATH`);
 }
 
 export const needsLinux: Need = needs(process.platform === 'linux', 'Linux');
