@@ -4,6 +4,7 @@ import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stepsBetween, unifiedDiff } from '../../src/base/index.ts';
+import { needsPrograms } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const numbers = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, index) => `${from + index}\n`);
@@ -24,10 +25,8 @@ const pairs = {
   nothing: [text, text],
 } as const;
 
-const hasDiff = spawnSync('diff', ['--version']).status === 0;
-
 describe('the difference of two texts, where there is no diff', () => {
-  it.skipIf(!hasDiff)('is what diff -u prints', () => {
+  it('is what diff -u prints', needsPrograms('diff'), () => {
     const folder = temporaryFolder();
     for (const [name, [before, after]] of Object.entries(pairs)) {
       writeFileSync(path.join(folder, 'a'), before);

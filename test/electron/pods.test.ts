@@ -6,10 +6,11 @@ import { createProcesses } from '../../src/platform/real/processes.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { createLab, filesMount } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
+import { needsPosix } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type StandInOptions, writeStandIn } from './stand-in.ts';
 
-describe.skipIf(process.platform === 'win32')('Node.js programs on the stand-in for Electron', () => {
+describe('Node.js programs on the stand-in for Electron', needsPosix, () => {
   let preload: Awaited<ReturnType<typeof buildPreload>>;
   let folder: string;
   beforeAll(async () => {

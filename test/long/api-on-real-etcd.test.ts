@@ -4,7 +4,8 @@ import type { Store } from '../../src/control-plane/etcd/index.ts';
 import { openRemoteStore } from '../../src/control-plane/etcd/remote/index.ts';
 import { realClock } from '../../src/platform/real/index.ts';
 import { defaults } from '../control-plane/apiserver/harness.ts';
-import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
+import { type RealEtcd, startRealEtcd } from './etcd-members.ts';
+import { needsEtcd } from './etcd-program.ts';
 
 const suites: string[] = [
   'admission/resource-quota',
@@ -27,7 +28,7 @@ const suites: string[] = [
 const onlyInProcess =
   /^(keeps what is not the client's|ends at timeoutSeconds|in the field selector|gives a running pod)/;
 
-describe.skipIf(!hasEtcd)('the API on a real etcd (skipped if etcd or etcdctl is not installed)', () => {
+describe('the API on a real etcd', needsEtcd, () => {
   let etcd: RealEtcd;
   let store: Store | undefined;
   beforeAll(async () => {

@@ -9,6 +9,7 @@ import { root } from '../../scripts/root.ts';
 import { findViolations } from '../browser/axe.ts';
 import { argoCdManifest } from '../add-ons/argo-cd/argo-cd-manifest.ts';
 import { deployment, manifest, service } from '../add-ons/manifests.ts';
+import { needs } from '../support/needs.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { startGitServer } from '../add-ons/argo-cd/repo-server/git-server.ts';
 import { buildProgram, sharedCacheFolder } from '../support/program.ts';
@@ -65,11 +66,12 @@ async function inspect(page: Page, name: string): Promise<void> {
 }
 
 // Without Chromium there is no browser to test in.
-it.skipIf(findChromium() === undefined).each([
+it.each([
   ['en', 'https', 'light', 'This is not Argo CD.'],
   ['ko', 'http', 'dark', '로그인'],
 ] as const)(
   'creates, syncs, edits and deletes an Application in %s over %s',
+  needs(findChromium() !== undefined, 'Chromium'),
   async (locale, scheme, colorScheme, greeting) => {
     const { git, kubectl, port, password } = await install();
     const browser = await launchChromium();

@@ -8,7 +8,7 @@ import { spawnLab } from '../support/spawned-lab.ts';
 import { fileOf, noPause, plain, sampleContents } from '../control-plane/etcd/backup-samples.ts';
 import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { etcdctl, isMissing, startEtcd } from './etcd-program.ts';
+import { etcdctl, needsEtcd, startEtcd } from './etcd-program.ts';
 
 const statusOf = (file: string) => JSON.parse(etcdctl(['snapshot', 'status', file, '-w', 'json']));
 
@@ -24,7 +24,7 @@ function served(run: (words: string) => string) {
   return { revision: header.revision, items };
 }
 
-describe.skipIf(isMissing)('snapshot files and the real etcd (needs etcd and etcdctl)', () => {
+describe('snapshot files and the real etcd', needsEtcd, () => {
   it('etcdctl restores ours, and etcd serves it', async () => {
     const folder = temporaryFolder();
     const [file, data] = [path.join(folder, 'ours.db'), path.join(folder, 'data')];

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { copyPythonFiles } from '../../scripts/python/python-files.ts';
-import { canPlay, playDocker } from '../tools/docker/play-docker.ts';
+import { needsGnuTools, playDocker } from '../tools/docker/play-docker.ts';
 import { buildParts, buildProgram } from '../support/program.ts';
 
 const build = (lines: string, flags = '') =>
@@ -73,7 +73,7 @@ const cases: readonly (readonly [command: string, output: RegExp])[] = [
   ],
 ];
 
-it.skipIf(!canPlay)('fails on mistakes in Dockerfiles, and builds their repairs', { timeout: 900_000 }, async () => {
+it('fails on mistakes in Dockerfiles, and builds their repairs', { ...needsGnuTools, timeout: 900_000 }, async () => {
   const program = await buildProgram();
   const folder = path.dirname(program.cliPath);
   await buildParts(['jq'], folder);

@@ -7,13 +7,14 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { root } from '../../scripts/root.ts';
 import { terminalShell } from '../../src/editor/extension/views/terminal/terminal-shell.ts';
 import { writeStandIn } from '../electron/stand-in.ts';
+import { needsLinux } from '../support/needs.ts';
 import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-describe.runIf(process.platform === 'linux')("the tools in the system's terminal, on Electron", async () => {
+describe("the tools in the system's terminal, on Electron", needsLinux, async () => {
   const program = await buildProgram();
   const folder = temporaryFolder();
   const lab = path.join(folder, 'lab');

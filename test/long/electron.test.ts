@@ -10,6 +10,7 @@ import { copyPostgresFiles } from '../../scripts/postgres-files.ts';
 import { createProcesses } from '../../src/platform/real/processes.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { realElectron, type StandInOptions, writeStandIn } from '../electron/stand-in.ts';
+import { needsPosix } from '../support/needs.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildParts, buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -56,7 +57,7 @@ async function computerWith(options: StandInOptions = {}) {
 
 const patiently = { timeout: 60_000, interval: 500 };
 
-describe.skipIf(process.platform === 'win32')('Drydock on Electron', () => {
+describe('Drydock on Electron', needsPosix, () => {
   it("explains BoringSSL's error for a server without TLS", async () => {
     const { drydock } = await computerWith();
     const server = createServer().listen(0, '127.0.0.1');

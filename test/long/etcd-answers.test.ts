@@ -7,7 +7,7 @@ import { digestOf, Peer, recording } from '../control-plane/etcd/wire/peer.ts';
 import { randomRequests } from '../control-plane/etcd/wire/random-requests.ts';
 import { connect, eventually, serveEtcd } from '../control-plane/etcd/wire/served-etcd.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { isMissing, startEtcd } from './etcd-program.ts';
+import { needsEtcd, startEtcd } from './etcd-program.ts';
 
 /** Sends the same requests to ours and to a real etcd, and compares every answer. Returns the real one's. */
 async function compare(members: Members | undefined, seed: number, count: number): Promise<readonly string[]> {
@@ -35,7 +35,7 @@ const watchersHaveCaughtUp = (url: string) =>
     expect(await (await fetch(`${url}/metrics`)).text()).toMatch(/^etcd_debugging_mvcc_slow_watcher_total 0$/m),
   );
 
-describe.skipIf(isMissing)('ours and a real etcd give the same answers (needs etcd and etcdctl)', () => {
+describe('ours and a real etcd give the same answers', needsEtcd, () => {
   const seed = Number(process.env['SEED'] ?? 2);
 
   it('in memory, to the requests that npm test plays', async () => {

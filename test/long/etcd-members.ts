@@ -9,9 +9,6 @@ import type { EtcdAddress } from '../../src/control-plane/etcd/wire/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-/** False if etcd or etcdctl is not installed. */
-export const hasEtcd = ['etcd', 'etcdctl'].every((name) => spawnSync(name, ['--help']).error === undefined);
-
 /** The members of a real etcd on loopback. They want client certificates. */
 export interface RealEtcd {
   readonly folder: string;

@@ -1,9 +1,10 @@
-import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { onTestFinished, vi } from 'vitest';
+import { needsPrograms } from '../support/needs.ts';
 
-export const isMissing = ['etcd', 'etcdctl'].some((program) => spawnSync(program, ['--help']).error !== undefined);
+export const needsEtcd = needsPrograms('etcd', 'etcdctl');
 
 export const etcdctl = (args: string[], input = '') =>
   execFileSync('etcdctl', args, { input, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 28 });

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { type Etcdctl, ours, play, real, transcripts } from '../tools/etcdctl/play.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
-import { isMissing, startEtcd } from './etcd-program.ts';
+import { needsEtcd, startEtcd } from './etcd-program.ts';
 
-describe.skipIf(isMissing).each(transcripts)('$name on a real etcd (needs etcd and etcdctl 3.4)', (transcript) => {
+describe.each(transcripts)('$name on a real etcd', needsEtcd, (transcript) => {
   const { file, comment, exchanges } = transcript;
   const playBy = async (etcdctl: Etcdctl) => {
     const { url } = await startEtcd(temporaryFolder());

@@ -5,6 +5,7 @@ import { findProgram } from '../../src/editor/extension/views/terminal/find-prog
 import { playRepositories, repositoryScript, serveRepository } from '../tools/helm/commands/chart-server.ts';
 import { copyCharts, play, testdata, withoutExtras } from '../tools/helm/commands/play.ts';
 import { firstTurns, releasesIn, saveLine, starterObjects } from '../tools/helm/commands/stored.ts';
+import { needs } from '../support/needs.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { runCommand } from '../tools/kubectl/transcript.ts';
 import { buildProgram } from '../support/program.ts';
@@ -36,7 +37,7 @@ function compareOrRecord<T>(name: string, text: string, read: (text: string) => 
   expect(read(text)).toEqual(read(readFileSync(path.join(testdata, name), 'utf8')));
 }
 
-describe.skipIf(helm4 === undefined)('with the real Helm 4 from the PATH', () => {
+describe('with the real Helm 4 from the PATH', needs(helm4 !== undefined, 'Helm 4'), () => {
   describe.each(readdirSync(testdata).filter((name) => name.endsWith('.txt')))('%s', (name) => {
     const script = () => readFileSync(path.join(testdata, name), 'utf8');
     const playBy = async (...helms: readonly (string | undefined)[]) => {
@@ -90,13 +91,13 @@ describe.each([
   ['the built-in helm', ours],
   ['the real helm', helm4],
 ])('in a lab, %s', (_, helm) => {
-  it.skipIf(helm === undefined)('warns once of an add-on that the lab cannot run', async () => {
+  it('warns once of an add-on that the lab cannot run', needs(helm !== undefined, 'Helm 4'), async () => {
     const { runWithHints } = await openLab(helm);
     const output = await runWithHints('helm install door ./front-door');
     expect(output.match(/This lab can\S+ run \w+/g)).toEqual(['This lab cannot run Traefik']);
   });
 
-  it.skipIf(helm === undefined)('names the images that the lab lacks, and installs', async () => {
+  it('names the images that the lab lacks, and installs', needs(helm !== undefined, 'Helm 4'), async () => {
     const { run, runWithHints } = await openLab(helm);
     const upgrade = (image: string) => runWithHints(`helm upgrade -i door ./front-door --set image=${image}`);
     expect(await upgrade('me/app:1')).toMatch(
@@ -120,30 +121,34 @@ describe.each([
   ['helm4', helm4],
   ['helm3', helm3],
 ])('%s', (name, helm) => {
-  it.skipIf(helm === undefined)('stores the recorded release; UPDATE=1 records it', async () => {
+  it('stores the recorded release; UPDATE=1 records it', needs(helm !== undefined, 'Helm 4'), async () => {
     const { run } = await openLab(helm);
     for (const line of firstTurns) await run(line);
     compareOrRecord(`${name}.json`, await run(saveLine), releasesIn);
   });
 });
 
-it.skipIf(helm3 === undefined).each([
+it.each([
   ['Helm 3', [helm3, ours]],
   ['ours', [ours, helm3]],
-])('takes turns with the Helm 3 that HELM3 names, %s first', async (_, helms) => {
-  const { run } = await openLab(...helms);
-  const state = () =>
-    run('kubectl get deployments,configmaps -o "jsonpath={..workingDir} {..colour} {..spec.replicas}"');
-  for (const line of firstTurns) expect(await run(line)).toContain('STATUS: deployed');
-  expect(await run('helm upgrade shop ./web --reuse-values --set directory=/ --wait')).toContain('REVISION: 3');
-  expect(await state()).toBe('/ blue 0\n');
-  expect(await run('helm test shop')).toMatch(/Phase: +Succeeded/);
-  await run('helm rollback shop 1');
-  expect(await state()).toBe('  0\n');
-  expect((await run('helm history shop')).match(/superseded|deployed/g)).toEqual([
-    ...Array(3).fill('superseded'),
-    'deployed',
-  ]);
-  await run('helm uninstall shop');
-  expect(await run('kubectl get deployments,secrets -o name')).toBe('secret/shop\n');
-});
+])(
+  'takes turns with the Helm 3 that HELM3 names, %s first',
+  needs(helm3 !== undefined, 'the path of Helm 3 in HELM3'),
+  async (_, helms) => {
+    const { run } = await openLab(...helms);
+    const state = () =>
+      run('kubectl get deployments,configmaps -o "jsonpath={..workingDir} {..colour} {..spec.replicas}"');
+    for (const line of firstTurns) expect(await run(line)).toContain('STATUS: deployed');
+    expect(await run('helm upgrade shop ./web --reuse-values --set directory=/ --wait')).toContain('REVISION: 3');
+    expect(await state()).toBe('/ blue 0\n');
+    expect(await run('helm test shop')).toMatch(/Phase: +Succeeded/);
+    await run('helm rollback shop 1');
+    expect(await state()).toBe('  0\n');
+    expect((await run('helm history shop')).match(/superseded|deployed/g)).toEqual([
+      ...Array(3).fill('superseded'),
+      'deployed',
+    ]);
+    await run('helm uninstall shop');
+    expect(await run('kubectl get deployments,secrets -o name')).toBe('secret/shop\n');
+  },
+);

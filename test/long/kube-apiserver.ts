@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
@@ -10,11 +10,13 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import type { Client } from '../../src/kubernetes/client/index.ts';
 import { createRealWorld } from '../../src/platform/real/index.ts';
 import { base64, type Entry, kubeconfigOf } from '../editor/extension/cluster/other-cluster/home.ts';
-import { freePorts, hasEtcd, startRealEtcd } from './etcd-members.ts';
+import { needsPrograms } from '../support/needs.ts';
+import { freePorts, startRealEtcd } from './etcd-members.ts';
 
 const programs = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+export const needsKubernetes = needsPrograms(...programs, 'etcd', 'etcdctl');
 /** False unless etcd and Kubernetes' own control plane are on the PATH. */
-export const hasKubernetes = hasEtcd && programs.every((name) => spawnSync(name, ['--version']).error === undefined);
+export const hasKubernetes = !needsKubernetes.skip;
 
 /** Starts Kubernetes' own control plane on loopback. It has no nodes, so its pods stay Pending. */
 export async function startKubernetes(moreControllers: readonly string[] = []) {

@@ -17,10 +17,11 @@ import { crowdedStorage, hostileRequests } from '../images/prometheus/hostile.ts
 import { randomQuery } from '../images/prometheus/random-query.ts';
 import { realVersion, startRealPrometheus } from '../images/prometheus/real-prometheus.ts';
 import { storageOf, testSeries } from '../images/prometheus/samples.ts';
+import { needs } from '../support/needs.ts';
 
 const version = realVersion();
 
-describe.skipIf(version === undefined)('beside the real Prometheus (needs prometheus and promtool)', () => {
+describe('beside the real Prometheus', needs(version !== undefined, 'prometheus and promtool'), () => {
   it('ours gives the same answers to 2,000 random queries, at a moment and over a range', async () => {
     const real = await startRealPrometheus(testSeries());
     onTestFinished(real.stop);

@@ -5,13 +5,13 @@ import { apply, open } from '../editor/extension/cluster/other-cluster/any-serve
 import { startLabServer } from '../editor/extension/cluster/other-cluster/lab-server.ts';
 import { describeAnyTarget } from '../editor/extension/views/real-cluster/any-target.ts';
 import { buildProgram } from '../support/program.ts';
-import { addNode, hasKubernetes, startKubernetes } from './kube-apiserver.ts';
+import { addNode, hasKubernetes, needsKubernetes, startKubernetes } from './kube-apiserver.ts';
 
 vi.mock('vscode', () => import('../support/fake-vscode.ts'));
 
 const patient = { timeout: 60_000, interval: 1000 };
 
-describe.skipIf(!hasKubernetes)('Kubernetes’ own control plane (needs it and etcd on the PATH)', async () => {
+describe('Kubernetes’ own control plane', needsKubernetes, async () => {
   if (!hasKubernetes) return it.skip('is not installed');
   const lab = await startLabServer();
   const { home } = lab;

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { findProgram } from '../../src/editor/extension/views/terminal/find-program.ts';
-import { canPlay, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
+import { needsGnuTools, dockerTranscripts, playDocker } from '../tools/docker/play-docker.ts';
 import { formatTranscript } from '../tools/kubectl/transcript.ts';
 import { buildProgram, type Program } from '../support/program.ts';
 
@@ -11,7 +11,7 @@ const [docker, compose, skopeo] = await Promise.all(
   ['docker', 'docker-compose', 'skopeo'].map((name) => findProgram(name, process.env['PATH'] ?? '')),
 );
 
-describe.skipIf(!canPlay)("the real docker works with the lab's engine", () => {
+describe("the real docker works with the lab's engine", needsGnuTools, () => {
   let program: Program;
   beforeAll(async () => {
     program = await buildProgram();

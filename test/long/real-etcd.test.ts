@@ -8,7 +8,8 @@ import { realClock } from '../../src/platform/real/index.ts';
 import { describeStore, putNow } from '../control-plane/etcd/store-conformance.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram, type Program } from '../support/program.ts';
-import { hasEtcd, type RealEtcd, startRealEtcd } from './etcd-members.ts';
+import { type RealEtcd, startRealEtcd } from './etcd-members.ts';
+import { needsEtcd } from './etcd-program.ts';
 import { connectTo } from '../support/load-client.ts';
 
 const patience = { timeout: 60_000, interval: 200 };
@@ -25,7 +26,7 @@ async function open({ addresses }: Pick<RealEtcd, 'addresses'>) {
   return store;
 }
 
-describe.skipIf(!hasEtcd)('a real etcd (skipped if etcd or etcdctl is not installed)', () => {
+describe('a real etcd', needsEtcd, () => {
   describeStore('a real etcd', async () => open(await newEtcd(1)));
   describeStore('a real etcd of three', async () => open(await newEtcd(3)));
 

@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
+import { needs } from '../support/needs.ts';
 import { type Exchange, typeKeys } from '../support/type-keys.ts';
 import { findWindowsNode, wineEnvironment } from '../lab/cli/windows-host.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
@@ -9,8 +10,9 @@ import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const node = findWindowsNode();
+const needsWine = needs(node !== undefined, 'Wine and a Node.js for Windows (WINDOWS_NODE)');
 
-describe.skipIf(node === undefined)('drydock shell on Windows (needs Wine and a Node.js for Windows)', async () => {
+describe('drydock shell on Windows', needsWine, async () => {
   if (node === undefined) return void it('is skipped');
   const program = await buildProgram();
   const folder = temporaryFolder();

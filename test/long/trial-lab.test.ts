@@ -4,7 +4,8 @@ import { mkdirSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
-import { homeVariables, isWindows, tempVariables } from '../support/portable.ts';
+import { needsPosix, needsPrograms } from '../support/needs.ts';
+import { homeVariables, tempVariables } from '../support/portable.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const cli = path.join(process.env['DRYDOCK_TEST_DIST'] ?? path.join(root, 'dist'), 'cli.js');
@@ -61,7 +62,7 @@ function descendantsOf(pid: number) {
 }
 
 // Windows has no such signals, and ends a process's children with it.
-describe.skipIf(isWindows)('a trial leaves no process and no file', () => {
+describe('a trial leaves no process and no file', { ...needsPrograms('ps'), ...needsPosix }, () => {
   const neverReady = { readinessProbe: { tcpSocket: { port: 9 }, initialDelaySeconds: 600 } };
   const files = {
     'k8s/node.json': deployment('node', {

@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { needs } from '../support/needs.ts';
 import { buildParts } from '../support/program.ts';
 import { type LongLab, startLab } from './lab.ts';
 
@@ -16,7 +17,9 @@ const [setUp = '', ...scripts] = readFileSync(
   'utf8',
 ).split('\n\n');
 
-describe.runIf(hasRealTools)("the lab's terminal answers as bash with the real tools", () => {
+const needsRealTools = needs(hasRealTools, 'Linux, kubectl, jq, envsubst and column');
+
+describe("the lab's terminal answers as bash with the real tools", needsRealTools, () => {
   let lab: LongLab;
 
   function run(command: readonly string[], script: string) {

@@ -4,11 +4,12 @@ import { drawFrame, followCursor } from '../../src/linux/commands/vi/screen.ts';
 import { randomCase } from '../linux/commands/vi/random-keys.ts';
 import { runInVim } from '../linux/commands/vi/real-vim.ts';
 import { runInLab, typeKeys } from '../linux/commands/vi/type-keys.ts';
+import { needs } from '../support/needs.ts';
 
 const hasVim = /IMproved 9\..*\+eval/s.test(spawnSync('vim', ['--version'], { encoding: 'utf8' }).stdout ?? '');
 const cases = Array.from({ length: 10_000 }, (_, index) => randomCase(100_000 + index));
 
-it.skipIf(!hasVim)('agrees with Vim on 98% of random key sequences (needs Vim 9)', { timeout: 600_000 }, async () => {
+it('agrees with Vim on 98% of random key sequences', { ...needs(hasVim, 'Vim 9'), timeout: 600_000 }, async () => {
   const results = runInVim(cases);
   const differing = [];
   for (const [index, each] of cases.entries()) if ((await runInLab(each)) !== results[index]) differing.push(each);

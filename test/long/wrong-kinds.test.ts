@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { needs } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { showResult } from '../tools/kubectl/invocation.ts';
 import { startInvocationServer } from '../tools/kubectl/invocation-server.ts';
@@ -156,7 +157,7 @@ async function play(mistake: string, run: (line: string, place: Place) => Return
   }
 }
 
-describe.skipIf(real === undefined)('our kubectl does the same as the real one (needs kubectl) for', () => {
+describe('our kubectl does the same as the real one for', needs(real !== undefined, 'kubectl'), () => {
   it.for(Object.keys(mistakes))('%s', { timeout: 600_000 }, async (mistake) => {
     const wanted = await play(mistake, (line, place) => playReal(real?.path ?? '', line, place));
     const ours = await play(mistake, playOurs);

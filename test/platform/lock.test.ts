@@ -10,6 +10,7 @@ import { realClock } from '../../src/platform/real/clock.ts';
 import { createRealDisk } from '../../src/platform/real/disk.ts';
 import { DiskError } from '../../src/platform/index.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { needsPosix } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { askFor, killHolder, startHolder, startTwice } from './double-start.ts';
 
@@ -40,7 +41,7 @@ describe('the lock of a folder', { timeout: 60_000 }, () => {
   });
 
   // On Windows, a folder with an open file can't be renamed.
-  it.skipIf(process.platform === 'win32')('stays with a folder that gets another name', async () => {
+  it('stays with a folder that gets another name', needsPosix, async () => {
     const [own, renamed] = [path.join(folder, 'old name'), path.join(folder, 'new name')];
     const lock = await createRealDisk(own).lock();
     await rename(own, renamed);

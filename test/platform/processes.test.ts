@@ -9,6 +9,7 @@ import { createProcesses } from '../../src/platform/real/processes.ts';
 import { confiningFlags } from '../../src/platform/real/program-flags.ts';
 import { system } from '../../src/platform/real/systems/index.ts';
 import { windows } from '../../src/platform/real/systems/windows.ts';
+import { needsPosix } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 let folder: string;
@@ -33,38 +34,32 @@ function isRunning(processId: number): boolean {
 }
 
 describe('programs of Node.js', () => {
-  it.skipIf(process.platform === 'win32')(
-    'end after the process that started them is killed, even if they are busy',
-    async () => {
-      const busy = await writeProgram('busy.js', 'while (true);');
-      const host = fork(path.join(import.meta.dirname, 'busy-host.ts'), [busy, path.join(folder, 'programs')], {
-        execArgv: ['--disable-warning=ExperimentalWarning'],
-      });
-      const [programs] = (await once(host, 'message')) as [number[]];
-      expect(programs.map(isRunning)).toEqual([true, true]);
-      host.kill('SIGKILL');
-      await expect.poll(() => programs.map(isRunning), { interval: 100 }).toEqual([false, false]);
-    },
-  );
+  it('end after the process that started them is killed, even if they are busy', needsPosix, async () => {
+    const busy = await writeProgram('busy.js', 'while (true);');
+    const host = fork(path.join(import.meta.dirname, 'busy-host.ts'), [busy, path.join(folder, 'programs')], {
+      execArgv: ['--disable-warning=ExperimentalWarning'],
+    });
+    const [programs] = (await once(host, 'message')) as [number[]];
+    expect(programs.map(isRunning)).toEqual([true, true]);
+    host.kill('SIGKILL');
+    await expect.poll(() => programs.map(isRunning), { interval: 100 }).toEqual([false, false]);
+  });
 
-  it.skipIf(process.platform === 'win32')(
-    'are not killed by number after they have ended, because another process may have it',
-    async () => {
-      const stranger = spawn('sleep', ['60']);
-      const child = spawn('sleep', ['60']);
-      const code = `
+  it('are not killed by number after they have ended, because another process may have it', needsPosix, async () => {
+    const stranger = spawn('sleep', ['60']);
+    const child = spawn('sleep', ['60']);
+    const code = `
       import { system } from ${JSON.stringify(path.join(import.meta.dirname, '../../src/platform/real/systems/index.ts'))};
       system.killWithThis([${stranger.pid}, ${child.pid}]);
       system.killWithThis([${child.pid}]);
       setImmediate(() => process.kill(process.pid, 'SIGKILL'));`;
-      const ended = once(child, 'exit');
-      const strangerEnded = once(stranger, 'exit');
-      spawn(process.execPath, ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', code]);
-      expect((await ended)[1]).toBe('SIGKILL');
-      stranger.kill();
-      expect((await strangerEnded)[1]).toBe('SIGTERM');
-    },
-  );
+    const ended = once(child, 'exit');
+    const strangerEnded = once(stranger, 'exit');
+    spawn(process.execPath, ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', code]);
+    expect((await ended)[1]).toBe('SIGKILL');
+    stranger.kill();
+    expect((await strangerEnded)[1]).toBe('SIGTERM');
+  });
 
   it('find their files in their own folder, which is removed after them', async () => {
     for (const driver of [system, windows]) {

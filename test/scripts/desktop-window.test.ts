@@ -4,10 +4,12 @@ import { utimesSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/root.ts';
+import { needsPosix } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
-it.skipIf(process.platform === 'win32')(
+it(
   'Ctrl-C in npm start ends a VS Code that is still starting, and not the process in an old lock file',
+  needsPosix,
   async () => {
     const folder = temporaryFolder();
     const lock = path.join(folder, 'code.lock');

@@ -6,6 +6,7 @@ import { parse } from 'yaml';
 import manifest from '../../package.json' with { type: 'json' };
 import { root } from '../../scripts/root.ts';
 import { drydockVersion } from '../../src/base/index.ts';
+import { needsPosix } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 interface Job {
@@ -65,7 +66,7 @@ it('puts no expression into shell code', () => {
 });
 
 // The workflow runs only on Linux, and Windows may have no bash.
-describe.skipIf(process.platform === 'win32')("the release's commands", () => {
+describe("the release's commands", needsPosix, () => {
   const files = 'drydock-1.2.3.vsix drydock-1.2.3.tgz drydock-site-1.2.3.zip --repo https://example.test/team/drydock';
   const create = `release create v1.2.3 ${files} --verify-tag --title Drydock 1.2.3 --notes-file notes.md`;
 

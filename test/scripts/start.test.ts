@@ -7,6 +7,7 @@ import { findDesktopCode } from '../../scripts/desktop-code.ts';
 import { profileFolder } from '../../scripts/profile-folder.ts';
 import { trustFolder } from '../../scripts/trust.ts';
 import { setVariable } from '../../scripts/user-shell.ts';
+import { needsPosix } from '../support/needs.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'start-'));
 afterEach(() => {
@@ -54,17 +55,14 @@ describe('npm start', () => {
     expect(told({ SHELL: '/opt/homebrew/bin/fish' }, false)).toBe('set -gx KUBECONFIG "a b"');
   });
 
-  it.skipIf(process.platform === 'win32')(
-    'finds the VS Code that is on the PATH, and none where there is none',
-    async () => {
-      const empty = mkdtempSync(folder);
-      vi.stubEnv('PATH', empty);
-      vi.stubEnv('HOME', empty);
-      expect(await findDesktopCode()).toBeUndefined();
-      writeFileSync(path.join(empty, 'code'), '#!/bin/sh\necho 1.139.1\necho 53c2f3253bcf\necho x64\n');
-      chmodSync(path.join(empty, 'code'), 0o755);
-      expect(await findDesktopCode()).toEqual({ command: 'code', version: [1, 139] });
-      rmSync(empty, { recursive: true });
-    },
-  );
+  it('finds the VS Code that is on the PATH, and none where there is none', needsPosix, async () => {
+    const empty = mkdtempSync(folder);
+    vi.stubEnv('PATH', empty);
+    vi.stubEnv('HOME', empty);
+    expect(await findDesktopCode()).toBeUndefined();
+    writeFileSync(path.join(empty, 'code'), '#!/bin/sh\necho 1.139.1\necho 53c2f3253bcf\necho x64\n');
+    chmodSync(path.join(empty, 'code'), 0o755);
+    expect(await findDesktopCode()).toEqual({ command: 'code', version: [1, 139] });
+    rmSync(empty, { recursive: true });
+  });
 });

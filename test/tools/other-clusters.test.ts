@@ -17,6 +17,7 @@ import { createNodeMachine } from '../../src/tools/shared/index.ts';
 import { findProxy } from '../../src/platform/real/outbound/index.ts';
 import { base64, createHome } from '../editor/extension/cluster/other-cluster/home.ts';
 import { createFakeMachine } from './kubectl/fake-machine.ts';
+import { needsLinux } from '../support/needs.ts';
 import '../support/run-here.ts';
 
 const world = createRealWorld('/nonexistent');
@@ -151,22 +152,19 @@ describe.each(Object.entries(clients))('%s on another cluster', (_, ask) => {
     expect(await through({ https_proxy: proxy.url, NO_PROXY: '::ffff:0:0/96' })).toEqual(['ok', false]);
   });
 
-  it.skipIf(process.platform !== 'linux')(
-    "trusts the system's authorities, unless the kubeconfig names one",
-    async () => {
-      const { cluster } = await serve();
-      use(cluster);
-      expect(await ask()).toContain('certificate signed by unknown authority');
-      const file = home.write('certs/company.pem', authority.certificatePem);
-      vi.stubEnv('SSL_CERT_FILE', file);
-      expect(await ask()).toBe('ok');
-      vi.stubEnv('SSL_CERT_FILE', '/nonexistent');
-      vi.stubEnv('SSL_CERT_DIR', `/nonexistent:${path.dirname(file)}`);
-      expect(await ask()).toBe('ok');
-      use({ ...cluster, 'certificate-authority-data': base64((await createAuthority('other', world)).certificatePem) });
-      expect(await ask()).toContain('certificate signed by unknown authority');
-    },
-  );
+  it("trusts the system's authorities, unless the kubeconfig names one", needsLinux, async () => {
+    const { cluster } = await serve();
+    use(cluster);
+    expect(await ask()).toContain('certificate signed by unknown authority');
+    const file = home.write('certs/company.pem', authority.certificatePem);
+    vi.stubEnv('SSL_CERT_FILE', file);
+    expect(await ask()).toBe('ok');
+    vi.stubEnv('SSL_CERT_FILE', '/nonexistent');
+    vi.stubEnv('SSL_CERT_DIR', `/nonexistent:${path.dirname(file)}`);
+    expect(await ask()).toBe('ok');
+    use({ ...cluster, 'certificate-authority-data': base64((await createAuthority('other', world)).certificatePem) });
+    expect(await ask()).toContain('certificate signed by unknown authority');
+  });
 });
 
 /** A proxy that leads every tunnel to one server of the test. */

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type Lab, createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
+import { needsLinux } from '../../support/needs.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let lab: Lab;
@@ -65,7 +66,7 @@ else if (process.send) process.on('message', (map) => process.send([...map, proc
 else main();`;
 
 describe('the children of a Node.js program', () => {
-  it.skipIf(process.platform !== 'linux')('behave as on Linux', async () => {
+  it('behave as on Linux', needsLinux, async () => {
     const file = path.join(preload.rootFolder, 'main.cjs');
     mkdirSync(preload.rootFolder, { recursive: true });
     writeFileSync(file, tour);

@@ -6,6 +6,7 @@ import type { ContainerConfig } from '../../../src/nodes/containers/index.ts';
 import { fsTour } from './fs-tour.ts';
 import { type Lab, containerConfig, createLab, filesMount, logHas } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
+import { needsLinux } from '../../support/needs.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let lab: Lab;
@@ -25,7 +26,7 @@ async function output(script: string, more: Partial<ContainerConfig> = {}): Prom
 
 describe('the files of a Node.js program', () => {
   // Other systems have other errors and rights than a container.
-  it.runIf(process.platform === 'linux')('behave as real files do', async () => {
+  it('behave as real files do', needsLinux, async () => {
     const cwd = mkdtempSync(`${preload.rootFolder}-real`);
     const real = execFileSync(process.execPath, ['-e', fsTour], { cwd, encoding: 'utf8' });
     expect(await output(fsTour, { workingDir: '/work' })).toBe(real);

@@ -5,6 +5,7 @@ import { createPackages } from '../../../src/platform/real/index.ts';
 import { createLab } from '../../nodes/containers/lab.ts';
 import { buildPreload } from './node-lab.ts';
 import { startRegistry } from '../npm/npm-registry.ts';
+import { needsPosix } from '../../support/needs.ts';
 
 let preload: Awaited<ReturnType<typeof buildPreload>>;
 let registry: Awaited<ReturnType<typeof startRegistry>>;
@@ -38,7 +39,7 @@ const own = process.versions.node;
 
 describe('the version of Node.js', () => {
   // The test's Node.js is a shell script.
-  it.skipIf(process.platform === 'win32')('is fetched once, and warns that it protects less', async () => {
+  it('is fetched once, and warns that it protects less', needsPosix, async () => {
     const { notes, versionOf } = open();
     expect(await Promise.all([versionOf('node:18'), versionOf('node:18-alpine')])).toEqual(['fetched\n', 'fetched\n']);
     expect(await versionOf('node:18-slim')).toBe('fetched\n');

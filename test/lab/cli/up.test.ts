@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createRealWorld } from '../../../src/platform/real/index.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
+import { needsLinux, needsPosix } from '../../support/needs.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { anyKubectl, kubectlEnvironment, kubectlOutput } from '../../tools/kubectl/kubectl.ts';
 import { homeVariables, shownMode, tempVariables } from '../../support/portable.ts';
@@ -134,7 +135,7 @@ describe('drydock up', () => {
     expect(await cluster.stop()).toBe(0);
   });
 
-  it.skipIf(process.platform === 'win32')('prints the command that points the tools at its lab', async () => {
+  it('prints the command that points the tools at its lab', needsPosix, async () => {
     const env = { PATH: process.env['PATH'] ?? '', HOME: await newHome() };
     const args = [program.cliPath, 'up', '--nodes=1', '--data-dir', "Ann's lab", '--kubeconfig', 'config'];
     const lab = spawn(process.execPath, args, { cwd: env.HOME, env, stdio: ['ignore', 'ignore', 'pipe'] });
@@ -151,7 +152,7 @@ describe('drydock up', () => {
     }
   });
 
-  it.skipIf(process.platform === 'win32')('opens no debugger, whoever asks for it', async () => {
+  it('opens no debugger, whoever asks for it', needsPosix, async () => {
     const cluster = await spawnLab(program, await newHome(), ['--memory']);
     cluster.process.kill('SIGUSR1');
     await coreOf(cluster.kubeconfig).listNode();
@@ -160,7 +161,7 @@ describe('drydock up', () => {
   });
 
   // Only Linux tells of a process's sockets without more tools.
-  it.skipIf(!existsSync('/proc/self/net/tcp'))('listens on 127.0.0.1 and nowhere else', async () => {
+  it('listens on 127.0.0.1 and nowhere else', needsLinux, async () => {
     const cluster = await spawnLab(program, await newHome());
     const core = coreOf(cluster.kubeconfig);
     await core.createNamespacedService({

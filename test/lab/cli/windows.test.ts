@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { needs } from '../../support/needs.ts';
 import type { LabProcess } from '../../support/spawned-lab.ts';
 import { kubectlEnvironment, ourKubectl } from '../../tools/kubectl/kubectl.ts';
 import { runCommand } from '../../tools/kubectl/transcript.ts';
@@ -29,8 +30,9 @@ node a.js
 `;
 
 const node = findWindowsNode();
+const needsWine = needs(node !== undefined, 'Wine and a Node.js for Windows (WINDOWS_NODE)');
 
-describe.skipIf(node === undefined)('drydock up as a Windows process', () => {
+describe('drydock up as a Windows process', needsWine, () => {
   let program: Program;
   let folder: string;
   const started: LabProcess[] = [];
@@ -47,7 +49,6 @@ describe.skipIf(node === undefined)('drydock up as a Windows process', () => {
 
   it('runs a Node.js image that answers, tells how a program ended, and goes on after it was killed', {
     timeout: 120_000,
-    meta: { skipReason: 'there is no Wine with a Node.js for Windows (WINDOWS_NODE)' },
   }, async () => {
     const args = ['--nodes', '1', '--data-dir', path.join(folder, 'lab')];
     const first = await start(args);

@@ -26,6 +26,7 @@ import { readTar } from '../../../src/lab/docker-engine/files/tar-archive.ts';
 import { FileSystem, Volume } from '../../../src/linux/kernel/index.ts';
 import { asCp949, savedForms } from '../../saved-forms.ts';
 import { startEngineLab, tarOf } from './engine-lab.ts';
+import { needsPosix } from '../../support/needs.ts';
 import { shownMode } from '../../support/portable.ts';
 
 const lab = await startEngineLab();
@@ -92,8 +93,6 @@ it('takes no push under the address of a mirror, but serves pushed images there'
 
 /** A mounted folder neither shows nor replaces a named pipe. Windows has none among its files. */
 const makeUnwritable = (place: string) => execFileSync('mkfifo', [place]);
-const itWithPipes = it.skipIf(process.platform === 'win32');
-
 it('carries changes of a mounted folder out, but never through its links', async () => {
   const [site, secrets] = [path.join(lab.home, 'site'), path.join(lab.home, 'secrets')];
   for (const folder of [site, secrets]) mkdirSync(folder);
@@ -109,7 +108,7 @@ it('carries changes of a mounted folder out, but never through its links', async
   expect(await docker.run(shell('rm /s/key', `${site}:/s:ro`))).toMatch(/Read-only file system$/);
 });
 
-itWithPipes('says why docker cp fails in a mounted folder', async () => {
+it('says why docker cp fails in a mounted folder', needsPosix, async () => {
   const linked = path.join(lab.home, 'linked');
   mkdirSync(linked);
   makeUnwritable(path.join(linked, 'key'));
@@ -156,7 +155,7 @@ it('removes nothing behind a link when the user deletes the folder that it hides
   expect(readFileSync(path.join(moved, 'new', 'data'), 'utf8')).toBe('text');
 });
 
-itWithPipes("keeps a file whose move can't be carried out, even if a new file takes its name", async () => {
+it("keeps a file whose move can't be carried out, even if a new file takes its name", needsPosix, async () => {
   const logs = path.join(lab.home, 'logs');
   mkdirSync(logs);
   writeFileSync(path.join(logs, 'log'), 'text');
@@ -203,14 +202,14 @@ it('changes no file if the archive of docker cp is cut off or refused', async ()
   expect(names.map((name) => readFileSync(path.join(whole, name), 'utf8'))).toEqual(names);
 });
 
-itWithPipes.each([
+it.each([
   ['mv /in/a /out/b; rm -r /in/d', { 'out/b': 'a' }],
   ['mv /in/a /out/link', { 'in/a': 'a', 'in/d/s': 's' }],
   ['mv /in/a /out/link; printf new > /in/a', { 'in/a': 'new', 'in/a.1.drydock': 'a', 'in/d/s': 's' }],
   ['mv /in/a /twice/a; mv /in/d /twice/d/', { 'in/a': 'a', 'in/d/s': 's' }],
   ['mv /in/a /all/in/a', { 'in/a': 'a', 'in/d/s': 's' }],
   ['rm -rf "$UNSET"; mv /in/a "$UNSET"', { 'in/a': 'a', 'in/d/s': 's' }],
-])('loses no file between mounted folders: %s', async (script, expected) => {
+])('loses no file between mounted folders: %s', needsPosix, async (script, expected) => {
   const all = mkdtempSync(path.join(lab.home, 'all'));
   for (const name of ['in/d', 'out']) mkdirSync(path.join(all, name), { recursive: true });
   for (const name of ['in/a', 'in/d/s']) writeFileSync(path.join(all, name), path.basename(name));
@@ -239,7 +238,7 @@ it('copies onto a file that is mounted alone', async () => {
   await docker.send('DELETE /containers/alone');
 });
 
-itWithPipes("copies while a container's own file can't be carried out, and loses no file", async () => {
+it("copies while a container's own file can't be carried out, and loses no file", needsPosix, async () => {
   const stuck = path.join(lab.home, 'stuck');
   mkdirSync(stuck);
   writeFileSync(path.join(stuck, 'old'), 'text');
@@ -255,22 +254,26 @@ itWithPipes("copies while a container's own file can't be carried out, and loses
   expect(readdirSync(stuck)).toEqual(['key', 'last', 'next', 'old']);
 });
 
-itWithPipes("never takes back a file that the container changes meanwhile and that can't be carried out", async () => {
-  const busy = path.join(lab.home, 'busy');
-  mkdirSync(busy);
-  makeUnwritable(path.join(busy, 'key'));
-  const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
-  await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
-  await docker.send('POST /containers/busy/start');
-  const from = async () => (await docker.send('GET /containers/busy/archive?path=/s/key')).status;
-  await expect.poll(from, patient).toBe(200);
-  const large = await tarOf({ large: 'x'.repeat(4_000_000) });
-  for (let round = 0; round < 5; round++)
-    expect([(await docker.send('PUT /containers/busy/archive?path=/s', large)).status, await from()]).toEqual([
-      200, 200,
-    ]);
-  await docker.send('DELETE /containers/busy?force=1');
-});
+it(
+  "never takes back a file that the container changes meanwhile and that can't be carried out",
+  needsPosix,
+  async () => {
+    const busy = path.join(lab.home, 'busy');
+    mkdirSync(busy);
+    makeUnwritable(path.join(busy, 'key'));
+    const script = 'exec 3>/s/key; while true; do echo line >&3; sleep 0.001; done';
+    await docker.send('POST /containers/create?name=busy', shell(script, `${busy}:/s`));
+    await docker.send('POST /containers/busy/start');
+    const from = async () => (await docker.send('GET /containers/busy/archive?path=/s/key')).status;
+    await expect.poll(from, patient).toBe(200);
+    const large = await tarOf({ large: 'x'.repeat(4_000_000) });
+    for (let round = 0; round < 5; round++)
+      expect([(await docker.send('PUT /containers/busy/archive?path=/s', large)).status, await from()]).toEqual([
+        200, 200,
+      ]);
+    await docker.send('DELETE /containers/busy?force=1');
+  },
+);
 
 it('copies a file with a very long name into a mounted folder', async () => {
   const [folder, name] = [path.join(lab.home, 'long'), 'n'.repeat(250)];

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
+import { needs } from '../../support/needs.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -60,7 +61,7 @@ subjectAltName = @names
 await ours('openssl req -x509 -newkey ec -keyout ca.key -out ca.crt -subj /CN=ca -set_serial 200');
 await ours('openssl req -newkey ec -keyout key -out csr -subj /CN=jane -addext subjectAltName=DNS:jane');
 
-describe.skipIf(!real('openssl version').startsWith('OpenSSL 3'))('openssl (needs bash and OpenSSL 3)', () => {
+describe('openssl', needs(real('openssl version').startsWith('OpenSSL 3'), 'bash and OpenSSL 3'), () => {
   it.each([
     ['req', 'openssl req -new -key key -utf8 -subj "/C=KR/CN=김철수😀/O=개발팀/O=a,b\\/c/O=#1+OU=yy/emailAddress=a@b"'],
     ['req', 'openssl req -new -key key -subj /CN=a -addext "subjectAltName = DNS:*.a,IP:::ffff:1.2.3.4,URI:a://b"'],
@@ -150,7 +151,7 @@ it('openssl reads files as Windows saves them, or names their encoding', async (
   expect(await ours('grep -v - ca.crt | base64 -d | openssl x509')).toContain('Could not read certificate');
 });
 
-describe.skipIf(!real('htpasswd').startsWith('Usage'))("htpasswd (needs bash and Apache's htpasswd)", () => {
+describe('htpasswd', needs(real('htpasswd').startsWith('Usage'), "bash and Apache's htpasswd"), () => {
   it.each(['-m', '-B', '-s', '-BC 4'])('%s is verified by the real one, and the other way round', async (flag) => {
     await ours(`htpasswd -cb ${flag} users 철수 비밀`);
     real(`htpasswd -b ${flag} users ann 비밀`);

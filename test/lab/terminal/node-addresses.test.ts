@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { createAuthority } from '../../../src/control-plane/apiserver/http/index.ts';
 import { realClock, realRandom } from '../../../src/platform/real/index.ts';
+import { needsPosix } from '../../support/needs.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -115,7 +116,7 @@ describe("A kubeconfig with a node's address", () => {
   });
 });
 
-describe.skipIf(process.platform === 'win32')('A program of the computer (the stubs need sh)', () => {
+describe('A program of the computer', needsPosix, () => {
   it.each([
     'sftp root@172.18.0.2',
     'sftp node-1',

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { needsPosix } from '../../support/needs.ts';
 import { buildParts } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -65,7 +66,7 @@ describe("The lab's terminal", () => {
     );
   });
 
-  it.skipIf(process.platform === 'win32')('matches a pattern below the real path, and takes \\_ for _', async () => {
+  it('matches a pattern below the real path, and takes \\_ for _', needsPosix, async () => {
     expect(await run(`echo in > real_a; cat '${workspace}'/real_* real\\_a`)).toBe('in\nin\n');
   });
 

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { createOrdinaryUser } from '../../ordinary-user.ts';
+import { needsLinux, needsPosix } from '../../support/needs.ts';
 
 const user = await createOrdinaryUser(['cli', 'shell', 'shell-tools']);
 afterAll(() => user.remove());
@@ -73,7 +74,7 @@ function outcomesOf(commands: readonly string[], shell: string[]): string[] {
 }
 
 // The results are Linux's: other systems refuse names that are not UTF-8, or have no modes.
-describe.runIf(process.platform === 'linux')("An ordinary user's files end as with bash and GNU's tools", () => {
+describe("An ordinary user's files end as with bash and GNU's tools", needsLinux, () => {
   const golden = path.join(import.meta.dirname, 'testdata', 'real-files.txt');
   const read = () => fs.readFileSync(golden, 'utf8').split(/^\$ /m).slice(1);
   const commands = read().map((block) => block.slice(0, block.indexOf('\n')));
@@ -96,7 +97,7 @@ describe.runIf(process.platform === 'linux')("An ordinary user's files end as wi
 });
 
 // These tests start the shell through /bin/sh.
-describe.skipIf(process.platform === 'win32')("The terminal keeps an ordinary user's files", () => {
+describe("The terminal keeps an ordinary user's files", needsPosix, () => {
   /** Runs a script that must leave the workspace as it was. Returns its output. */
   function runHarmless(script: string, prepare: (folder: string) => void = () => undefined, limits?: string): string {
     const folder = fill(user.makeFolder());

@@ -8,6 +8,7 @@ import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import { createKubectl, type GlobalValues, globalFlags } from '../../../src/tools/kubectl/index.ts';
 import { createNodeMachine, parseFlags } from '../../../src/tools/shared/index.ts';
 import { readRecentCommands } from '../../../src/tools/why/recent-commands.ts';
+import { needs } from '../../support/needs.ts';
 import { buildParts, buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -85,8 +86,9 @@ it('leaves out what is for another cluster', async () => {
 });
 
 // It waits for the timers of another process.
-it.runIf(process.env['LONG'] === '1')(
+it(
   "shows a window's running command, and gives a job's output to the line that has started it",
+  needs(process.env['LONG'] === '1', 'LONG=1, as in npm run test:long'),
   async () => {
     const terminal = await open();
     const job = '{ until [ -f go ]; do sleep 0.05; done; kubectl get ns default -o name; } &';

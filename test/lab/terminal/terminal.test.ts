@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { TerminalProcess } from '../../../scripts/bench/terminal-process.ts';
 import type { WindowAction, WindowOutcome } from '../../../src/formats/messages/index.ts';
 import { isAlive } from '../../../src/platform/real/index.ts';
+import { needsPosix } from '../../support/needs.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { buildParts, buildProgram, sharedCacheFolder } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -391,7 +392,7 @@ describe("The lab's terminal", () => {
   });
 });
 
-describe.runIf(onPosix)('A program of the computer', () => {
+describe('A program of the computer', needsPosix, () => {
   install(
     'show',
     'console.log(process.cwd(), process.argv.slice(2), process.env.MINE, process.env.KUBECONFIG); process.exitCode = 3',
@@ -693,7 +694,7 @@ describe('minikube, kind and podman', () => {
     expect(await shell.run('kubectl delete node node-3; minikube start -n 3')).toMatch(/with 3 nodes.\n$/);
   });
 
-  it.runIf(onPosix).each(['minikube', 'kind', 'podman'])('give way to an installed %s', async (name) => {
+  it.each(['minikube', 'kind', 'podman'])('give way to an installed %s', needsPosix, async (name) => {
     install(name, 'console.log("installed", process.argv[2]); process.exit(3)');
     expect(await shell.run(`${name} version`)).toBe('installed version\n[3]');
     expect(await shell.run(`sudo ${name} version`)).toMatch(/^sudo: not run.*\[126\]$/s);
@@ -829,7 +830,7 @@ describe("Commands on the learner's real files", () => {
     [`bash -c 'x=$(head -c 2000000 /dev/zero)'`, 'bash: out of memory: a program may hold 1 MiB\n[137]'],
   ])('%s', async (command, output) => expect(await inNewFolder(command)).toBe(output));
 
-  it.runIf(onPosix)('show no control character of a name on the screen', async () => {
+  it('show no control character of a name on the screen', needsPosix, async () => {
     expect(await inNewFolder(`touch $'a\\e[31mb'; ls; ls -l | wc -l`)).toBe('a?[31mb\n2\n');
   });
 

@@ -8,6 +8,7 @@ import { createFolderNode, FileError } from '../../../src/linux/kernel/files/ino
 import { FileSystem } from '../../../src/linux/kernel/files/file-system.ts';
 import { Volume } from '../../../src/linux/kernel/files/volume.ts';
 import { openDirectFolder } from '../../../src/platform/real/systems/index.ts';
+import { needsPosix } from '../../support/needs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const scratch = temporaryFolder();
@@ -52,7 +53,7 @@ describe('A folder of the computer as a volume', () => {
     ]);
   });
 
-  it.skipIf(process.platform === 'win32')('behaves like a volume in memory', async () => {
+  it('behaves like a volume in memory', needsPosix, async () => {
     const name = fc.constantFrom('/w/a', '/w/b', '/w/a/c', '/w/a/c/d', '/w/b/../a');
     const step = fc
       .tuple(fc.constantFrom('write', 'folder', 'remove', 'rename', 'link', 'read'), name, name)
@@ -86,7 +87,7 @@ describe('A folder of the computer as a volume', () => {
     );
   });
 
-  it.skipIf(process.platform === 'win32')('reaches nothing outside by `..` or by a link', () => {
+  it('reaches nothing outside by `..` or by a link', needsPosix, () => {
     const { files, outside, real } = setUp();
     fs.symlinkSync('..', real('up'));
     fs.symlinkSync(outside, real('absolute'));
@@ -103,24 +104,21 @@ describe('A folder of the computer as a volume', () => {
     expect(fs.readdirSync(outside)).toEqual(['secret', 'work']);
   });
 
-  it.skipIf(process.platform === 'win32')(
-    'does not write outside when a link replaces the folder of an open file',
-    () => {
-      const { files, outside, real } = setUp();
-      files.makeFolder('/w/folder');
-      const { node, volume } = files.open('/w/folder/secret', { write: true, create: true });
-      const write = () => node.kind === 'file' && volume.writeAt(node, 0, encodeText('changed'), 0);
-      fs.rmSync(real('folder/secret'));
-      fs.symlinkSync(path.join(outside, 'secret'), real('folder/secret'));
-      expect(outcome(write)).toBe('ELOOP');
-      fs.renameSync(real('folder'), real('old'));
-      fs.symlinkSync(outside, real('folder'));
-      expect(outcome(write)).toBe('EACCES');
-      expect(fs.readFileSync(path.join(outside, 'secret'), 'utf8')).toBe('secret');
-    },
-  );
+  it('does not write outside when a link replaces the folder of an open file', needsPosix, () => {
+    const { files, outside, real } = setUp();
+    files.makeFolder('/w/folder');
+    const { node, volume } = files.open('/w/folder/secret', { write: true, create: true });
+    const write = () => node.kind === 'file' && volume.writeAt(node, 0, encodeText('changed'), 0);
+    fs.rmSync(real('folder/secret'));
+    fs.symlinkSync(path.join(outside, 'secret'), real('folder/secret'));
+    expect(outcome(write)).toBe('ELOOP');
+    fs.renameSync(real('folder'), real('old'));
+    fs.symlinkSync(outside, real('folder'));
+    expect(outcome(write)).toBe('EACCES');
+    expect(fs.readFileSync(path.join(outside, 'secret'), 'utf8')).toBe('secret');
+  });
 
-  it.skipIf(process.platform === 'win32')('follows an absolute link that stays inside', () => {
+  it('follows an absolute link that stays inside', needsPosix, () => {
     const { files, real } = setUp();
     files.makeFolder('/w/folder');
     files.writeFile('/w/file', encodeText('text'));

@@ -9,6 +9,7 @@ import type { FileChange } from '../../../src/platform/browser/files/change-feed
 import { onFileChanges, tabBytesMax, tabFiles } from '../../../src/platform/browser/files/tab-files.ts';
 import { linux as tabSystem } from '../../../src/platform/browser/files/tab-system.ts';
 import * as tabFs from '../../../src/platform/browser/node/fs.ts';
+import { needsLinux } from '../../support/needs.ts';
 import { countOf } from '../../support/gate-sample.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -164,7 +165,7 @@ describe('the file system of the tab', () => {
   const size = fc.constantFrom(0, 5, 32_768, 40_000);
   const step = fc.tuple(fc.constantFrom(...Object.keys(calls)), path, path, size);
 
-  it.skipIf(!isLinux)('answers random calls as Linux does', async () => {
+  it('answers random calls as Linux does', needsLinux, async () => {
     const top = temporaryFolder();
     const property = fc.property(fc.array(step, { minLength: 40, maxLength: 60 }), (steps) => {
       const realFolder = nodeFs.mkdtempSync(`${top}/`);

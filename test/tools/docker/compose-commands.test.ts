@@ -1,11 +1,11 @@
 import { it } from 'vitest';
 import { expectOutputs } from './expect-outputs.ts';
-import { canPlay } from './play-docker.ts';
+import { needsGnuTools } from './play-docker.ts';
 
 const services =
   'services: {app: {build: ., image: localhost:5000/app, command: sleep 999}, db: {image: mysql, environment: [MYSQL_ROOT_PASSWORD=x]}}';
 
-it.skipIf(!canPlay)('Compose lists, pushes, kills and removes what it has made', { timeout: 120_000 }, async () => {
+it('Compose lists, pushes, kills and removes what it has made', { ...needsGnuTools, timeout: 120_000 }, async () => {
   await expectOutputs([
     [`echo 'FROM alpine' > Dockerfile; echo '${services}' > compose.yaml`, /^$/],
     ['docker compose up -d', /shop-app-1 {2}Started/],
@@ -23,7 +23,7 @@ it.skipIf(!canPlay)('Compose lists, pushes, kills and removes what it has made',
   ]);
 });
 
-it.skipIf(!canPlay)('Compose warns once of a placeholder, and never by name alone', { timeout: 120_000 }, async () => {
+it('Compose warns once of a placeholder, and never by name alone', { ...needsGnuTools, timeout: 120_000 }, async () => {
   const up = 'docker compose up -d --build';
   const onceBeforeBuild = /^(?!(.*placeholder){2}).*db: [^\n]*placeholder.*Building/s;
   await expectOutputs([
@@ -35,7 +35,7 @@ it.skipIf(!canPlay)('Compose warns once of a placeholder, and never by name alon
   ]);
 });
 
-it.skipIf(!canPlay)('Compose obeys the flags of push, images, kill and rm', { timeout: 120_000 }, async () => {
+it('Compose obeys the flags of push, images, kill and rm', { ...needsGnuTools, timeout: 120_000 }, async () => {
   // The lab's registry refuses shop-app, which belongs to no user.
   const app = 'app: {build: ., image: shop-app}';
   const web = 'web: {build: ., image: localhost:5000/web, depends_on: [base]}';
@@ -60,7 +60,7 @@ it.skipIf(!canPlay)('Compose obeys the flags of push, images, kill and rm', { ti
   ]);
 });
 
-it.skipIf(!canPlay)('Compose pulls no image that it builds under any name', { timeout: 120_000 }, async () => {
+it('Compose pulls no image that it builds under any name', { ...needsGnuTools, timeout: 120_000 }, async () => {
   const all = 'services: {a: {build: {context: ., tags: [extra]}}, b: {image: "shop-a:latest"}, c: {image: extra}}';
   await expectOutputs([
     [`echo 'FROM alpine' > Dockerfile; echo '${all}' > compose.yaml`, /^$/],

@@ -2,13 +2,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
-import { canPlay, dockerTranscripts, playDocker } from './play-docker.ts';
+import { needsGnuTools, dockerTranscripts, playDocker } from './play-docker.ts';
 import { isSampled } from '../../support/gate-sample.ts';
 
 const transcriptMsMax = 180_000;
 
 // test/long/real-docker.test.ts records these transcripts with the real programs.
-describe.skipIf(!canPlay).concurrent('our docker prints what the real one prints', () => {
+describe.concurrent('our docker prints what the real one prints', needsGnuTools, () => {
   let program: Program;
   beforeAll(async () => {
     program = await buildProgram();

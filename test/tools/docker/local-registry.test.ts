@@ -1,13 +1,13 @@
 import { it } from 'vitest';
 import { expectOutputs } from './expect-outputs.ts';
-import { canPlay } from './play-docker.ts';
+import { needsGnuTools } from './play-docker.ts';
 
 const push = (name: string, text: string): string =>
   `printf 'FROM alpine\\nCMD echo ${text}\\n' > Dockerfile; docker build -q -t ${name} . && docker push -q ${name}`;
 /** `playDocker` drops lines that begin with `hint:`. */
 const withHint = "2>&1 | sed 's/^hint/HINT/'";
 
-it.skipIf(!canPlay)('a login saves no password, and removes an earlier one', { timeout: 120_000 }, async () => {
+it('a login saves no password, and removes an earlier one', { ...needsGnuTools, timeout: 120_000 }, async () => {
   const config = '"$DRYDOCK_KUBECONFIG.docker/config.json"';
   const logins = `grep -o '"auth": *"[^"]*' ${config} | cut -d'"' -f4 | while read auth; do echo $auth | base64 -d; echo; done`;
   await expectOutputs([
@@ -19,7 +19,7 @@ it.skipIf(!canPlay)('a login saves no password, and removes an earlier one', { t
   ]);
 });
 
-it.skipIf(!canPlay)('localhost and 127.0.0.1 are one registry', { timeout: 120_000 }, async () => {
+it('localhost and 127.0.0.1 are one registry', { ...needsGnuTools, timeout: 120_000 }, async () => {
   await expectOutputs([
     [push('localhost:5000/h:1', 'first'), /localhost:5000\/h:1\n$/],
     ['docker run --rm 127.0.0.1:5000/h:1', /^first$/m],
@@ -46,7 +46,7 @@ it.skipIf(!canPlay)('localhost and 127.0.0.1 are one registry', { timeout: 120_0
   ]);
 });
 
-it.skipIf(!canPlay)('says how to go on without a registry or a login', { timeout: 120_000 }, async () => {
+it('says how to go on without a registry or a login', { ...needsGnuTools, timeout: 120_000 }, async () => {
   await expectOutputs([
     ['docker pull registry:2', /already works at localhost:5000.*curl does not reach it/],
     [`${push('me/app', 'mine')} ${withHint}`, /denied\nHINT: .*docker login -u me'.*any password/],

@@ -7,6 +7,7 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
+import { needs } from '../../support/needs.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { runLineHere, type Shell } from '../../support/run-here.ts';
 import { type Exchange, normalise, parseTranscript, runCommand } from '../kubectl/transcript.ts';
@@ -27,7 +28,10 @@ export const dockerTranscripts = readdirSync(folderOfTranscripts).map((entry) =>
 });
 
 /** The transcripts are written for GNU's tools. */
-export const canPlay = spawnSync('bash', ['-c', 'sed --version && type curl script']).status === 0;
+export const needsGnuTools = needs(
+  spawnSync('bash', ['-c', 'sed --version && type curl script']).status === 0,
+  'bash, GNU sed, curl and script',
+);
 
 /** Plays commands in a new lab, through the terminals' shims. Returns them with what they have printed. */
 export async function playDocker(

@@ -11,6 +11,7 @@ import { asCp949, savedForms } from '../../saved-forms.ts';
 import { eventually, serveEtcd } from '../../control-plane/etcd/wire/served-etcd.ts';
 import { formatTranscript } from '../kubectl/transcript.ts';
 import { ours, play, type Start, transcripts } from './play.ts';
+import { needsPosix } from '../../support/needs.ts';
 
 /** A loaded machine must not run into the time limit of a command. */
 const patient = { ETCDCTL_COMMAND_TIMEOUT: '60s' };
@@ -181,27 +182,24 @@ describe('our etcdctl on our etcd', () => {
     );
   });
 
-  it.skipIf(process.platform === 'win32')(
-    'gives an installed one only the variables whose flags are missing',
-    async () => {
-      const { folder, run, variables } = await openLab();
-      const program = path.join(folder, 'installed');
-      writeFileSync(program, `#!/bin/sh\necho "$* $ETCDCTL_ENDPOINTS $ETCDCTL_KEY" >> '${folder}/seen'\nexit 3`);
-      chmodSync(program, 0o755);
-      const { ETCDCTL_ENDPOINTS: endpoint, ETCDCTL_KEY: key } = variables();
-      for (const line of ['get a', `get --endpoints ${endpoint}`, 'get --endpoints=other:1'])
-        expect(await run(line, { DRYDOCK_ETCDCTL: program })).toBe('[exit 3]');
-      expect(readFileSync(path.join(folder, 'seen'), 'utf8')).toBe(
-        `get a ${endpoint} ${key}\nget --endpoints ${endpoint}  ${key}\nget --endpoints=other:1  \n`,
-      );
+  it('gives an installed one only the variables whose flags are missing', needsPosix, async () => {
+    const { folder, run, variables } = await openLab();
+    const program = path.join(folder, 'installed');
+    writeFileSync(program, `#!/bin/sh\necho "$* $ETCDCTL_ENDPOINTS $ETCDCTL_KEY" >> '${folder}/seen'\nexit 3`);
+    chmodSync(program, 0o755);
+    const { ETCDCTL_ENDPOINTS: endpoint, ETCDCTL_KEY: key } = variables();
+    for (const line of ['get a', `get --endpoints ${endpoint}`, 'get --endpoints=other:1'])
+      expect(await run(line, { DRYDOCK_ETCDCTL: program })).toBe('[exit 3]');
+    expect(readFileSync(path.join(folder, 'seen'), 'utf8')).toBe(
+      `get a ${endpoint} ${key}\nget --endpoints ${endpoint}  ${key}\nget --endpoints=other:1  \n`,
+    );
 
-      // Without the lab, it would ask whatever listens on etcd's usual port.
-      const runsWithoutLab = async (line: string) =>
-        (await run(line, { DRYDOCK_ETCDCTL: program, DRYDOCK_LAB: path.join(folder, 'none') })) === '[exit 3]';
-      for (const line of ['version', '-w json snapshot status s.db', 'put --help', 'help put'])
-        expect([line, await runsWithoutLab(line)]).toEqual([line, true]);
-      for (const line of ['put version 2', 'del help', 'put -- a -h', 'put snapshot status'])
-        expect([line, await runsWithoutLab(line)]).toEqual([line, false]);
-    },
-  );
+    // Without the lab, it would ask whatever listens on etcd's usual port.
+    const runsWithoutLab = async (line: string) =>
+      (await run(line, { DRYDOCK_ETCDCTL: program, DRYDOCK_LAB: path.join(folder, 'none') })) === '[exit 3]';
+    for (const line of ['version', '-w json snapshot status s.db', 'put --help', 'help put'])
+      expect([line, await runsWithoutLab(line)]).toEqual([line, true]);
+    for (const line of ['put version 2', 'del help', 'put -- a -h', 'put snapshot status'])
+      expect([line, await runsWithoutLab(line)]).toEqual([line, false]);
+  });
 });

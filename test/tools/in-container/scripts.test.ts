@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
 import { runKubectl } from '../../../src/tools/kubectl/index.ts';
-import { canPlay } from '../docker/play-docker.ts';
+import { needsGnuTools } from '../docker/play-docker.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { createFakeMachine } from '../kubectl/fake-machine.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
@@ -13,7 +13,7 @@ import { buildProgram, type Program } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 // UPDATE=1 rewrites the scripts.
-describe.skipIf(!canPlay)('kubectl and helm in containers', () => {
+describe('kubectl and helm in containers', needsGnuTools, () => {
   const home = temporaryFolder();
   const lab = path.join(home, 'lab');
   let program: Program;

@@ -2,6 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { needs } from '../../support/needs.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { type InvocationServer, startInvocationServer } from './invocation-server.ts';
@@ -10,7 +11,7 @@ import { kubectlEnvironment, ourKubectl } from './kubectl.ts';
 // WSL's bash can't start a program by its Windows path.
 const hasBash = spawnSync('bash', ['-c', `'${process.execPath}' --version`]).status === 0;
 
-describe.skipIf(!hasBash)('bash completes what is typed (needs bash)', () => {
+describe('bash completes what is typed', needs(hasBash, 'bash'), () => {
   let program: Program;
   let server: InvocationServer;
   let folder: string;

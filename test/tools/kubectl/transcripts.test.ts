@@ -7,6 +7,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
+import { needs } from '../../support/needs.ts';
 import { spawnLab } from '../../support/spawned-lab.ts';
 import { type Program, buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -51,8 +52,9 @@ const transcriptMsMax = 240_000;
 
 // The transcripts are written for GNU's tools.
 const hasTools = spawnSync('bash', ['-c', 'sed --version && type jq openssl script timeout']).status === 0;
+const needsTools = needs(hasTools, 'bash, GNU sed, jq, openssl, script and timeout');
 
-describe.skipIf(!hasTools).concurrent('what kubectl prints is what it prints of a real cluster', () => {
+describe.concurrent('what kubectl prints is what it prints of a real cluster', needsTools, () => {
   let program: Program;
   beforeAll(async () => {
     program = await buildProgram();

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { addRuntime } from '../../../scripts/lesson/runtimes.ts';
 import { root } from '../../../scripts/root.ts';
 import { writeTerminalFiles } from '../../../src/editor/extension/views/terminal/terminal-files.ts';
-import { canPlay } from '../docker/play-docker.ts';
+import { needsGnuTools } from '../docker/play-docker.ts';
 import { type LabProcess, spawnLab } from '../../support/spawned-lab.ts';
 import { formatTranscript, parseTranscript, runCommand } from '../kubectl/transcript.ts';
 import { buildProgram, type Program } from '../../support/program.ts';
@@ -20,7 +20,7 @@ const start = `commit() { git add . && git -c user.name=Me -c user.email=me@exam
 const otherNode = /^.*Node\.js \S+ runs instead of .*\n/gm;
 
 // Each script begins in a new copy of the example, in a terminal of Drydock. UPDATE=1 rewrites the scripts.
-describe.skipIf(!canPlay)('drydock workflow run', () => {
+describe('drydock workflow run', needsGnuTools, () => {
   const home = temporaryFolder();
   let program: Program;
   let cluster: LabProcess;

@@ -9,6 +9,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createApiServer, type ApiServer } from '../../../../src/control-plane/apiserver/index.ts';
 import { createTokenSigner } from '../../../../src/control-plane/apiserver/http/index.ts';
 import { openMemoryStore } from '../../../../src/control-plane/etcd/index.ts';
+import { needs } from '../../../support/needs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type Door, openDoor, testCertificates, world } from './harness.ts';
 import { anyKubectl, findKubectls, kubectlCall } from '../../../tools/kubectl/kubectl.ts';
@@ -260,7 +261,7 @@ describe('kubectl against the API server', () => {
   });
 
   // The built-in kubectl keeps no cache: it starts in the time that reading one takes.
-  it.skipIf(found.length === 0)('keeps what it has learnt of the API in its cache', () => {
+  it('keeps what it has learnt of the API in its cache', needs(found.length > 0, 'kubectl 1.27, 1.31 or 1.33'), () => {
     expect(readdirSync(path.join(home, 'cache')).sort()).toEqual(['discovery', 'http']);
   });
 });

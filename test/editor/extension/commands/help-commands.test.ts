@@ -16,6 +16,7 @@ import { subjectOfQuestion } from '../../../../src/editor/extension/views/why/he
 import { hiddenNamespacesOf } from '../../../../src/editor/extension/views/why/why-sources.ts';
 import { availableContributions } from '../../../../src/editor/web/available.ts';
 import { hiddenNamespacesIn, isExam } from '../../../../src/tools/why/index.ts';
+import { needsPosix } from '../../../support/needs.ts';
 import { screen } from '../../../support/fake-vscode.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { reportOf, withoutNotes } from '../../../tools/why/show-parts.ts';
@@ -281,7 +282,7 @@ describe('an exam', () => {
   });
 
   // Windows has drydock.cmd, and no sh.
-  it.skipIf(process.platform === 'win32')('gives an open shell of the system its sign until it ends', async () => {
+  it('gives an open shell of the system its sign until it ends', needsPosix, async () => {
     const bin = temporaryFolder();
     const node = path.join(bin, 'node');
     writeFileSync(node, '#!/bin/sh\nprintf %s "$DRYDOCK_HIDDEN_NAMESPACES"\n', { mode: 0o755 });

@@ -2,6 +2,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
 import { startShellProcess } from '../../../../src/editor/extension/runtime/shell-process.ts';
+import { needsPosix } from '../../../support/needs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 /** A shell in the middle of a long message, as when a program floods the terminal. */
@@ -12,7 +13,7 @@ process.on('message', ({ type }) => type === 'stop' && process.exit());
 fs.writeSync(3, '{"type":"prompt"}\\n{"type":"output","text":"y');`;
 
 // On Windows, the channel has frames that a plain write would break.
-it.skipIf(process.platform === 'win32')('lets a flooded terminal clean up when it is closed', async () => {
+it('lets a flooded terminal clean up when it is closed', needsPosix, async () => {
   const folder = temporaryFolder();
   const cliPath = path.join(folder, 'cli.cjs');
   writeFileSync(cliPath, floodingShell);

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { isWindows } from '../../../support/portable.ts';
+import { needsPosix } from '../../../support/needs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 import { type InvocationServer, startInvocationServer } from '../invocation-server.ts';
 import { playOurs } from '../play-invocation.ts';
@@ -121,7 +121,7 @@ it.each(['set env -f - -', 'set env -f - -e -', 'apply -f - -f -'])('%s can’t 
   expect(await kubectl(line)).toEqual(failure('error: standard input cannot be used for multiple arguments'));
 });
 
-it.skipIf(isWindows)('plugin list warns of plugins that would never run', async () => {
+it('plugin list warns of plugins that would never run', needsPosix, async () => {
   const modes = { 'a/kubectl-get': 0o755, 'a/kubectl-hi': 0o755, 'b/kubectl-hi': 0o644 };
   for (const name of ['a', 'b']) mkdirSync(path.join(folder, name));
   for (const [name, mode] of Object.entries(modes)) writeFileSync(path.join(folder, name), '', { mode });

@@ -4,6 +4,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { buildKustomization } from '../../../../src/tools/kubectl/kustomize/build.ts';
 import { createNodeFiles } from '../../../../src/tools/shared/node/files.ts';
 import { createFakeMachine } from '../fake-machine.ts';
+import { needsPosix } from '../../../support/needs.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 let folder: string;
@@ -24,7 +25,7 @@ function write(name: string, text: string): void {
 const web = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: web\n';
 
 // On Windows only administrators may make links to files.
-it.skipIf(process.platform === 'win32')('files behind links have to be in the folder, too', async () => {
+it('files behind links have to be in the folder, too', needsPosix, async () => {
   write('key.txt', 'secret');
   write('app/kustomization.yaml', 'configMapGenerator: [{name: web, files: [link.txt]}]');
   symlinkSync('../key.txt', path.join(folder, 'app/link.txt'));

@@ -15,6 +15,7 @@ import type { Deployment } from '../../../../../src/kubernetes/api/index.ts';
 import { platform } from '../../../../../src/platform/real/systems/index.ts';
 import { apply } from '../../cluster/other-cluster/any-server.ts';
 import type { Entry } from '../../cluster/other-cluster/home.ts';
+import { needs } from '../../../../support/needs.ts';
 import { buildParts } from '../../../../support/program.ts';
 import { deployment, openWindow, refOf } from './any-target.ts';
 import { CancellationError, screen, Uri, workspace } from '../../../../support/fake-vscode.ts';
@@ -81,7 +82,7 @@ export function describeProjects(lab: Parameters<typeof openWindow>[0], admin: E
     };
   }
 
-  describe.skipIf(platform === 'win32')('a project (its stubs need /bin/sh)', () => {
+  describe('a project', needs(platform !== 'win32', '/bin/sh for its stubs'), () => {
     it('is previewed once, built, loaded and applied, from one of its files', async () => {
       const { runAt, asked, calls, containerOf } = await openProject({
         ...shop,

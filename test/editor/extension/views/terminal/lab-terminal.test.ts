@@ -5,6 +5,7 @@ import { isFailedKubectl } from '../../../../../src/editor/extension/views/termi
 import { parseShellEvent } from '../../../../../src/editor/extension/runtime/parse-shell-event.ts';
 import { quoteCommand, syntaxOf } from '../../../../../src/formats/index.ts';
 import { ProtocolError } from '../../../../../src/formats/messages/index.ts';
+import { needsPosix } from '../../../../support/needs.ts';
 
 describe('a message of the terminal’s process', () => {
   const file = path.resolve('a.yaml');
@@ -32,7 +33,7 @@ describe('a message of the terminal’s process', () => {
 
 describe('a command for the system’s shell', () => {
   const words = ["it's", 'a b', '$(date)', '`x`', 'a\\', '', '한글', '*', '~', 'a&b', '"'];
-  it.skipIf(process.platform === 'win32')('gives sh the same words', () => {
+  it('gives sh the same words', needsPosix, () => {
     const line = quoteCommand(['printf', '%s\\n', ...words], 'posix') ?? '';
     expect(execFileSync('/bin/sh', ['-c', line], { encoding: 'utf8' })).toBe(`${words.join('\n')}\n`);
   });

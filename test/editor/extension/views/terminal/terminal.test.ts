@@ -12,14 +12,8 @@ import {
   terminalShell,
   type TerminalShellOptions,
 } from '../../../../../src/editor/extension/views/terminal/terminal-shell.ts';
+import { needs, needsLinux } from '../../../../support/needs.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
-
-declare module 'vitest' {
-  interface TaskMeta {
-    /** Why the test is skipped where it is; npm test prints it. */
-    skipReason?: string;
-  }
-}
 
 /** Says which cluster it would reach and what it was told, as one line of JSON. It completes everything to get. */
 const probe = `const args = process.argv.slice(3);
@@ -101,21 +95,21 @@ function typeInto(shell: string, args: readonly string[], lines: readonly string
 const answers = (output: string): unknown[] =>
   [...output.matchAll(/^.*?(\{"config".*\})\r?$/gm)].map((match) => JSON.parse(match[1] as string) as unknown);
 
-describe.skipIf(process.platform !== 'linux')('the prompt of a system shell', () => {
+describe('the prompt of a system shell', needsLinux, () => {
   for (const { name, file } of shells)
-    it.skipIf(file === undefined)(`names a lab that is not the user’s once, in ${name}`, () => {
+    it(`names a lab that is not the user’s once, in ${name}`, needs(file !== undefined, name), () => {
       const output = typeInto(file ?? '', ['-i'], ['true', 'true'], { ...options, labLabel: '[레슨 실습]' });
       expect(output.split('[레슨 실습] ').length).toBeGreaterThan(3);
       expect(output).not.toContain('[레슨 실습] [레슨 실습]');
     });
 });
 
-describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock', () => {
+describe('kubectl in a terminal of Drydock', needsLinux, () => {
   for (const { name, file } of shells)
     for (const login of [true, false])
-      it.skipIf(file === undefined)(
+      it(
         `reaches the lab in a ${login ? 'login' : 'plain'} ${name}, whatever the profile says`,
-        { meta: { skipReason: `there is no ${name} on this machine` } },
+        needs(file !== undefined, name),
         async () => {
           const output = typeInto(file as string, login ? ['-l', '-i'] : ['-i'], [
             "kubectl get pods -l 'app in (a, b)'",
@@ -141,23 +135,16 @@ describe.skipIf(process.platform !== 'linux')('kubectl in a terminal of Drydock'
       );
 
   for (const { name, file } of shells)
-    it.skipIf(file === undefined)(
-      `completes what is typed in ${name}`,
-      { meta: { skipReason: `there is no ${name} on this machine` } },
-      () => {
-        const output = typeInto(file as string, ['-i'], ['kubectl ge\tpods']);
-        expect(answers(output), output).toEqual([{ config: path.join(home, 'lab'), args: ['get', 'pods'] }]);
-      },
-    );
+    it(`completes what is typed in ${name}`, needs(file !== undefined, name), () => {
+      const output = typeInto(file as string, ['-i'], ['kubectl ge\tpods']);
+      expect(answers(output), output).toEqual([{ config: path.join(home, 'lab'), args: ['get', 'pods'] }]);
+    });
 
   for (const { name, file } of shells)
-    it.skipIf(file === undefined)(
-      `asks no proxy for this machine in ${name}`,
-      { meta: { skipReason: `there is no ${name} on this machine` } },
-      () =>
-        expect(typeInto(file as string, ['-l', '-i'], ['echo "<$no_proxy> <$NO_PROXY>"'])).toContain(
-          '<corp.example,localhost,127.0.0.1> <localhost,127.0.0.1>',
-        ),
+    it(`asks no proxy for this machine in ${name}`, needs(file !== undefined, name), () =>
+      expect(typeInto(file as string, ['-l', '-i'], ['echo "<$no_proxy> <$NO_PROXY>"'])).toContain(
+        '<corp.example,localhost,127.0.0.1> <localhost,127.0.0.1>',
+      ),
     );
 
   it('takes the words of Git Bash as they are meant, for this machine or for a container', () => {

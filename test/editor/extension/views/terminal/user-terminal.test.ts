@@ -9,6 +9,7 @@ import { Emitter } from '../../../../../src/base/index.ts';
 import { terminalPlaceOf } from '../../../../../src/editor/extension/course/workplace/lesson-workplace.ts';
 import { Terminals } from '../../../../../src/editor/extension/views/terminal/terminals.ts';
 import { CommandQueue } from '../../../../../src/editor/extension/views/terminal/command-queue.ts';
+import { needsPosix } from '../../../../support/needs.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const { settings, listeners, opened } = vi.hoisted(() => ({
@@ -195,10 +196,10 @@ it('takes another terminal while the learner’s own program runs, and starts a 
   await expect.poll(typed).toEqual([[], ['kubectl get pods'], ['kubectl proxy']]);
 });
 
-it.skipIf(process.platform === 'win32').each([
+it.each([
   ['kubectl', 'path', 'DRYDOCK_KUBECTL'],
   ['docker', 'installed', 'DRYDOCK_DOCKER'],
-])('gives the system’s shell to a user who has set drydock.%s to %s', async (name, value, variable) => {
+])('gives the system’s shell to a user who has set drydock.%s to %s', needsPosix, async (name, value, variable) => {
   const { terminals, folder } = await setUp([name, value]);
   writeFileSync(path.join(folder, name), readFileSync(path.join(root, 'LICENSE')), { mode: 0o755 });
   vi.stubEnv('PATH', folder);
