@@ -1,6 +1,5 @@
 import type * as vscode from 'vscode';
 import { type Disposable, DisposableStore, messageOf } from '../../../../base/index.ts';
-import { realClock } from '../../../../platform/real/index.ts';
 import type { GraphHostMessage } from '../../../protocol/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import type { PanelTools } from '../../ui/panel.ts';
@@ -26,9 +25,10 @@ export function followObjects(
   post: (message: GraphHostMessage) => void,
   log: PanelTools['log'],
 ): ObjectsFollower {
+  const { clock } = session;
   const disposables = new DisposableStore();
-  const feed = disposables.add(new GraphFeed(realClock, post));
-  const tools = { clock: realClock, onError: (error: unknown) => log.warn(`objects: ${messageOf(error)}`) };
+  const feed = disposables.add(new GraphFeed(clock, post));
+  const tools = { clock, onError: (error: unknown) => log.warn(`objects: ${messageOf(error)}`) };
   let wish: ObjectsWish = { isOpen: false };
   let isVisible = panel.visible;
   let otherKinds: Disposable | undefined;
@@ -42,7 +42,7 @@ export function followObjects(
 
     const sendsSelectors = isDrawn && wish.wantsSelectors === true && session.other === undefined;
     if (!sendsSelectors) selectors?.dispose();
-    selectors = sendsSelectors ? (selectors ?? sendTypedSelectors(session.client, realClock, post)) : undefined;
+    selectors = sendsSelectors ? (selectors ?? sendTypedSelectors(session.client, clock, post)) : undefined;
   };
   follow();
   disposables.add(

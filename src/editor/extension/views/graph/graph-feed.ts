@@ -20,6 +20,7 @@ export class GraphFeed implements Disposable {
   private phase: 'listing' | 'listed' | 'live' | 'ended' = 'listing';
   private drawsBoxes = false;
   private listing = noListing;
+  private lateKinds: readonly string[] = [];
   /** Undefined if the panel has dropped its own. */
   private sentListing: Listing | undefined = noListing;
 
@@ -33,8 +34,9 @@ export class GraphFeed implements Disposable {
     this.sendIn(0);
   }
 
-  delete(uid: string): void {
-    this.queue.delete(uid);
+  /** unwatchedKind: the object may still exist, but the watch of this kind has ended. */
+  delete(uid: string, unwatchedKind?: string): void {
+    this.queue.delete(uid, unwatchedKind);
     this.sendIn(0);
   }
 
@@ -52,9 +54,13 @@ export class GraphFeed implements Disposable {
     this.setListing(noListing);
   }
 
-  /** The panel gets a complete listing only after the objects that were added before it. */
-  setListing(listing: Listing): void {
+  /**
+   * The panel gets a complete listing only after the objects that were added before it. lateKinds: those whose lists
+   * are still under way. They keep the boxes of their last watch.
+   */
+  setListing(listing: Listing, lateKinds: readonly string[] = []): void {
     this.listing = listing;
+    this.lateKinds = lateKinds;
     this.sendIn(0);
   }
 
@@ -79,7 +85,7 @@ export class GraphFeed implements Disposable {
     const upserted = this.queue.takeUpserts(graphBatchMax);
     // A new list takes back most of the deletions from the end of the last watch, so their boxes must stay meanwhile.
     const isListingAgain = this.drawsBoxes && !this.listing.isComplete;
-    const deleted = isListingAgain ? [] : this.queue.takeDeletes();
+    const deleted = isListingAgain ? [] : this.queue.takeDeletes(this.lateKinds);
     const listing = this.takeListing();
     const endsList = this.phase === 'listed' && !this.queue.hasUpserts;
     if (endsList) this.phase = 'live';

@@ -19,7 +19,8 @@ const smallResumesAt = 150;
  */
 export class GraphQueue {
   private readonly upserts = new Map<string, Source>();
-  private readonly deletes = new Set<string>();
+  /** By uid. One that only comes from the end of a watch has that watch's kind. */
+  private readonly deletes = new Map<string, string | undefined>();
   /** The items that the panel has, as JSON, by uid. */
   private readonly sent = new Map<string, string>();
   /** The objects whose item had no details, by uid. They are sent again when details are wanted. */
@@ -42,11 +43,11 @@ export class GraphQueue {
     if (this.counted.size > smallEndsAbove) this.isSmall = false;
   }
 
-  delete(uid: string): void {
+  delete(uid: string, unwatchedKind?: string): void {
     this.upserts.delete(uid);
     this.brief.delete(uid);
     this.counted.delete(uid);
-    this.deletes.add(uid);
+    this.deletes.set(uid, unwatchedKind);
     if (this.isSmall || this.counted.size > smallResumesAt) return;
     this.isSmall = true;
     this.addMissingDetails();
@@ -75,10 +76,14 @@ export class GraphQueue {
     return items;
   }
 
-  /** Returns the uids of all deleted objects that the panel has. */
-  takeDeletes(): readonly string[] {
-    const deleted = [...this.deletes].filter((uid) => this.sent.delete(uid));
-    this.deletes.clear();
+  /** Returns the uids of all deleted objects that the panel has. Those of `lateKinds` wait for the kind's new list. */
+  takeDeletes(lateKinds: readonly string[] = []): readonly string[] {
+    const deleted: string[] = [];
+    for (const [uid, unwatchedKind] of this.deletes) {
+      if (unwatchedKind !== undefined && lateKinds.includes(unwatchedKind)) continue;
+      this.deletes.delete(uid);
+      if (this.sent.delete(uid)) deleted.push(uid);
+    }
     return deleted;
   }
 

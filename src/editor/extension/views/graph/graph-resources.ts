@@ -15,6 +15,9 @@ const customKindsMax = 40;
 
 const typeOf = (resource: Resource) => ({ apiVersion: apiVersionOf(resource), kind: resource.kind });
 
+/** The `keyOfKind` of a resource. */
+export const kindKeyOf = (resource: Resource): string => keyOfKind(typeOf(resource));
+
 /** True for a resource that the graph always reads. */
 export const isCoreResource = (resource: Resource): boolean => isCoreKind(typeOf(resource));
 
@@ -49,7 +52,7 @@ export class BoxResources {
 
   /** False if it has the kind already, or too many kinds. */
   add(resource: Resource): boolean {
-    const key = keyOfKind(typeOf(resource));
+    const key = kindKeyOf(resource);
     if (this.resources.has(key)) return false;
     const hasRoom = this.resources.size < Object.keys(drawnKinds).length + customKindsMax;
     if (hasRoom) this.resources.set(key, resource);

@@ -18,6 +18,7 @@ import {
   coreResourcesIn,
   drawnResourcesIn,
   isCoreResource,
+  kindKeyOf,
   type Resource,
   resourceOfDefinition,
 } from './graph-resources.ts';
@@ -50,9 +51,10 @@ export function watchOtherKinds(
   const disposables = new DisposableStore();
   const resources = new BoxResources();
   const lists: Promise<unknown>[] = coreResourcesIn(discovery).map((each) => objects.informer(each).waitForSync());
+  const lateKinds = new Set<string>();
   let isComplete = false;
   const sendListing = (): void => {
-    if (isComplete && !disposables.isDisposed) feed.setListing(resources.listingIn(session));
+    if (isComplete && !disposables.isDisposed) feed.setListing(resources.listingIn(session), [...lateKinds]);
   };
   const complete = (): void => {
     isComplete = true;
@@ -60,11 +62,14 @@ export function watchOtherKinds(
   };
   const add = (resource: Resource | undefined): void => {
     if (resource === undefined || !resources.add(resource)) return;
-    const noteList = (): void => {
-      resources.markListed(resource);
+    const kind = kindKeyOf(resource);
+    const noteEnd = (): void => {
+      lateKinds.delete(kind);
       sendListing();
     };
-    lists.push(watchResource(resource, session, feed, disposables).then(noteList, onError));
+    lateKinds.add(kind);
+    const list = watchResource(resource, session, feed, disposables);
+    lists.push(list.then(() => resources.markListed(resource), onError).then(noteEnd));
   };
 
   feed.setDrawsBoxes(true);
@@ -96,7 +101,7 @@ async function watchResource(
     until.add(informer.addEventHandler(handlerOf(resource, session, feed, given)));
     until.add(
       toDisposable(() => {
-        for (const uid of given) feed.delete(uid);
+        for (const uid of given) feed.delete(uid, kindKeyOf(resource));
       }),
     );
   }

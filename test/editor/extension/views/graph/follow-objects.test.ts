@@ -1,11 +1,14 @@
 // @module-tag rest
 // @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Emitter } from '../../../../../src/base/index.ts';
+import { createDeferred, Emitter } from '../../../../../src/base/index.ts';
 import type { ClusterSession } from '../../../../../src/editor/extension/cluster/connection/session.ts';
 import { followObjects } from '../../../../../src/editor/extension/views/graph/follow-objects.ts';
+import { drawnResourcesIn } from '../../../../../src/editor/extension/views/graph/graph-resources.ts';
 import { type Listing, hasBox, keyOfObject } from '../../../../../src/editor/graph/index.ts';
 import type { GraphHostMessage } from '../../../../../src/editor/protocol/index.ts';
+import { resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
+import { createSimulatedWorld } from '../../../../../src/platform/simulated/index.ts';
 import { apply, configMap, open } from '../../cluster/other-cluster/any-server.ts';
 import { addRestrictedUser } from '../../cluster/other-cluster/restricted-user.ts';
 import { startLabServer } from '../../cluster/other-cluster/lab-server.ts';
@@ -15,6 +18,7 @@ vi.mock('vscode', () => ({ CancellationError: class extends Error {}, l10n: { t:
 const server = await startLabServer();
 const { home, admin } = server;
 home.setContexts({ admin });
+await server.host.ready; // until then, its own objects change
 
 /** A panel in sight, and what it gets. */
 function follow(session: ClusterSession) {
@@ -27,9 +31,12 @@ function follow(session: ClusterSession) {
   const batches = () => messages.filter((message) => message.type === 'objects');
   const limits = () => batches().findLast(({ listing }) => listing)?.listing as Listing;
   const items = () => batches().flatMap(({ upserted }) => upserted.filter(hasBox));
+  // On a slow computer, a listing is complete before all lists have come.
+  const hasAllLists = ({ listed, forbidden }: Listing) =>
+    drawnResourcesIn(session.discovery).every(({ kind }) => [...listed, ...forbidden].includes(kind));
   return {
     ...{ follower, messages, panel, changed: () => changes.fire() },
-    isListed: () => limits()?.isComplete,
+    isListed: () => limits()?.isComplete && hasAllLists(limits()),
     items,
     limits,
     lastKey: () => items().map(keyOfObject).at(-1),
@@ -77,6 +84,32 @@ it('watches and sends only while the view is open and in sight', async () => {
   view.follower.want({ isOpen: false });
   await expect.poll(view.deleted).toContain(unseen);
   expect(view.isListed()).toBe(false);
+});
+
+it('keeps the boxes of a kind whose new list is late, and removes what that list lacks', async () => {
+  const { session } = await open(server, 'admin');
+  const gone = await apply(session, configMap('gone'));
+  const { clock } = createSimulatedWorld(1);
+  const resourceOf = vi.fn(session.resourceOf);
+  const view = follow({ ...session, clock, resourceOf });
+  const pollAsTimePasses = <T>(read: () => T) => expect.poll(() => clock.advance(1000).then(read));
+  view.follower.want({ isOpen: true });
+  await pollAsTimePasses(view.isListed).toBe(true);
+
+  view.panel.visible = false;
+  view.changed();
+  view.messages.length = 0;
+  await session.client.resource(resourceRefs.ConfigMap).delete(gone.metadata);
+  const delay = createDeferred<void>();
+  resourceOf.mockImplementation((type) => delay.promise.then(() => session.resourceOf(type)));
+  view.panel.visible = true;
+  view.changed();
+  await pollAsTimePasses(() => view.limits()?.isComplete).toBe(true);
+  expect(view.deleted()).toEqual([]);
+
+  delay.resolve();
+  await pollAsTimePasses(view.isListed).toBe(true);
+  expect([view.items(), view.deleted()]).toEqual([[], [gone.metadata.uid]]);
 });
 
 it('finds a custom kind that comes later, and the owner among its objects', async () => {
