@@ -81,6 +81,7 @@ const background = () => ({
 export default defineConfig({
   test: {
     tags: [...tags],
+    update: process.env['UPDATE'] === '1' ? 'all' : 'none', // otherwise a missing or an obsolete snapshot fails
     globalSetup: ['test/generate-first.ts'],
     projects:
       half === 'background' ? [{ test: background() }] : [alone, extension, mocking, shared].map((test) => ({ test })),

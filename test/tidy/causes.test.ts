@@ -26,7 +26,8 @@ describe('the table of causes', () => {
   it('has no row without a rule', () => expect(missingIn(sources.filter((file) => !isOfTable(file)))).toEqual([]));
 
   it('has no row without a test', () => {
-    const files = globSync('test/{why,lab/cluster,add-ons,editor/extension}/**/*.{ts,txt}', { cwd: root });
+    // An id in a golden file does not count, because UPDATE=1 would replace it.
+    const files = globSync('test/{why,lab/cluster,add-ons,editor/extension}/**/*.ts', { cwd: root });
     const tests = files.map((file) => ({ text: readFileSync(path.join(root, file), 'utf8') }));
     expect(missingIn(tests)).toEqual([]);
   });

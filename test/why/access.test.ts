@@ -9,6 +9,7 @@ import { type Reason, withChanges } from '../../src/why/index.ts';
 import { AccessLog } from '../../src/nodes/kubelet/pod/access-log.ts';
 import { parse } from 'yaml';
 import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { factsOf } from './expect-cause.ts';
 
 const run = (script: string, more = '', name = 'app'): string =>
   `{name: ${name}, image: busybox, command: [sh, -c, '${script}; ${name === 'init' ? ':' : 'sleep 999'}'], ${more}}`;
@@ -134,6 +135,190 @@ beforeAll(async () => {
 afterAll(() => clinic.close());
 
 it('pairs what a container has wanted with what it was given', async () => {
+  expect(Object.keys(broken).flatMap(reasonsOf).map(factsOf)).toStrictEqual([
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod other-folder',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+      fixes: [
+        {
+          change: 'Pod other-folder',
+          set: {
+            'spec.containers.0.volumeMounts.[]': { name: 'v', mountPath: '/config/app.yaml', subPath: 'app.yaml' },
+          },
+        },
+      ],
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod silent-default',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod silent-other-key',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    { id: 'variable-missed', health: 'none', object: 'Pod silent-variable', field: 'spec.containers.1.env.0.name' },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod other-name',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod other-key',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod other-folder-and-name',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod optional-volume',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod mount-on-sidecar',
+      field: 'spec.containers.0.volumeMounts.[]',
+      fixes: [
+        {
+          change: 'Pod mount-on-sidecar',
+          set: {
+            'spec.containers.0.volumeMounts.[]': { name: 'v', mountPath: '/config/app.yaml', subPath: 'app.yaml' },
+          },
+        },
+      ],
+    },
+    {
+      id: 'mount-unread',
+      health: 'none',
+      object: 'Pod default-page',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-unread',
+      health: 'none',
+      object: 'Pod default-site',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-unread',
+      health: 'none',
+      object: 'Pod default-redis',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod empty-host-path',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-hides',
+      health: 'error',
+      object: 'Pod hidden-program',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+      fixes: [
+        {
+          change: 'Pod hidden-program',
+          set: {
+            'spec.containers.0.volumeMounts.0.mountPath': '/usr/local/bin/app.yaml',
+            'spec.containers.0.volumeMounts.0.subPath': 'app.yaml',
+          },
+        },
+      ],
+    },
+    {
+      id: 'file-not-shared',
+      health: 'none',
+      object: 'Pod init-beside-volume',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'file-not-shared',
+      health: 'none',
+      object: 'Pod reader-beside-volume',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'file-not-shared',
+      health: 'none',
+      object: 'Pod two-volumes',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod other-file-written',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    {
+      id: 'file-not-shared',
+      health: 'none',
+      object: 'Pod writer-in-other-pod',
+      field: 'spec.containers.0.volumeMounts.0',
+    },
+    { id: 'variable-missed', health: 'none', object: 'Pod variable-on-other-pod', field: 'spec.containers' },
+    {
+      id: 'mount-elsewhere',
+      health: 'none',
+      object: 'Pod no-writer',
+      field: 'spec.containers.0.volumeMounts.1.mountPath',
+    },
+    {
+      id: 'write-read-only',
+      health: 'none',
+      object: 'Pod read-only',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'write-denied',
+      health: 'none',
+      object: 'Pod unreadable',
+      field: 'spec.containers.0.securityContext.runAsUser',
+      fixes: [{ change: 'Pod unreadable', set: { 'spec.securityContext.fsGroup': 7 } }],
+    },
+    {
+      id: 'data-beside-volume',
+      health: 'none',
+      object: 'Pod beside-claim',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    {
+      id: 'data-beside-volume',
+      health: 'none',
+      object: 'Pod redis-beside-claim',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+    },
+    { id: 'volume-unmounted', health: 'none', object: 'Pod unmounted-claim', field: 'spec.volumes.0.name' },
+    { id: 'volume-unmounted', health: 'none', object: 'Pod unmounted-files', field: 'spec.volumes.0.name' },
+    { id: 'variable-missed', health: 'none', object: 'Pod lower-case', field: 'spec.containers.0.env.0.name' },
+    {
+      id: 'variable-missed',
+      health: 'none',
+      object: 'Pod abbreviated',
+      field: 'spec.containers.0.env.0.name',
+      fixes: [{ change: 'Pod abbreviated', set: { 'spec.containers.0.env.0.name': 'DATABASE_HOST' } }],
+    },
+    { id: 'variable-missed', health: 'none', object: 'Pod same-role', field: 'spec.containers.0.env.0.name' },
+    { id: 'variable-missed', health: 'none', object: 'Pod variable-on-sidecar', field: 'spec.containers.1.env.0.name' },
+    { id: 'variable-missed', health: 'none', object: 'Pod not-imported', field: 'spec.containers' },
+    { id: 'variable-missed', health: 'none', object: 'Pod env-file', field: 'spec.containers.0.envFrom' },
+    { id: 'variable-missed', health: 'none', object: 'Pod optional-key', field: 'spec.containers.0.env.0.name' },
+    { id: 'variable-unread', health: 'none', object: 'Pod redis-password', field: 'spec.containers.0.env.0.name' },
+  ]);
   const told = Object.keys(broken).map(
     (name) =>
       reasonsOf(name)

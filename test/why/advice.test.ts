@@ -2,7 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Pod } from '../../src/kubernetes/api/index.ts';
 import { type HealthView, reasonOf, repeatedErrorAdvice } from '../../src/why/index.ts';
-import { type Clinic, openClinic, tell } from './clinic.ts';
+import { type Clinic, openClinic } from './clinic.ts';
+import { awaitCause, expectCause } from './expect-cause.ts';
 
 describe('in a cluster', () => {
   let clinic: Clinic;
@@ -24,13 +25,13 @@ describe('in a cluster', () => {
     await clinic.apply(
       '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}',
     );
-    expect(tell(await clinic.reason('service-scaled-down'))).toMatchInlineSnapshot(`
-      "none Service web (scaled to 0)
-      No pod answers here, because the Deployment blue is scaled to 0. If you want this, nothing is wrong.
-      It is set to: replicas: [0]
-      (Change to 1) Deployment blue: spec.replicas = 1
-      (Open manifest) manifest of Deployment at spec.replicas"
-    `);
+    await awaitCause(clinic, {
+      id: 'service-scaled-down',
+      health: 'none',
+      object: 'Service web',
+      field: 'Deployment blue: spec.replicas',
+      fixes: [{ change: 'Deployment blue', set: { 'spec.replicas': 1 } }],
+    });
     await deployment('green', 'replicas: 1');
     expect(await idsAfter(500)).toEqual([]);
   });
@@ -41,33 +42,33 @@ describe('in a cluster', () => {
     await clinic.patch('Deployment', 'web', { spec: { paused: true } });
     expect(await idsAfter(5_000)).toEqual([]);
     await clinic.patch('Deployment', 'web', { spec: { template: { metadata: { labels: { version: '2' } } } } });
-    expect(tell(await clinic.reason('rollout-paused'))).toMatchInlineSnapshot(`
-      "none Deployment web (paused)
-      This Deployment is paused, so its change is not rolled out. 0 of 2 pods have the new version.
-      It is set to: paused: [true]
-      (Change to false) Deployment web: spec.paused = false
-      (Open manifest) manifest of Deployment at spec.paused"
-    `);
+    await awaitCause(clinic, {
+      id: 'rollout-paused',
+      health: 'none',
+      object: 'Deployment web',
+      field: 'spec.paused',
+      fixes: [{ change: 'Deployment web', set: { 'spec.paused': false } }],
+    });
   });
 
   it('a Job that may start no pod', async () => {
     await clinic.apply(`{apiVersion: batch/v1, kind: Job, metadata: {name: sum}, spec: {suspend: true, parallelism: 0, completions: 1,
       template: {spec: {restartPolicy: Never, containers: [{name: main, image: busybox, command: ["true"]}]}}}}`);
-    expect(tell(await clinic.reason('job-suspended'))).toMatchInlineSnapshot(`
-      "none Job sum (no pods)
-      This Job is suspended, so it starts no pod. If you want this, nothing is wrong.
-      It is set to: suspend: [true]
-      (Change to false) Job sum: spec.suspend = false
-      (Open manifest) manifest of Job at spec.suspend"
-    `);
+    await awaitCause(clinic, {
+      id: 'job-suspended',
+      health: 'none',
+      object: 'Job sum',
+      field: 'spec.suspend',
+      fixes: [{ change: 'Job sum', set: { 'spec.suspend': false } }],
+    });
     await clinic.patch('Job', 'sum', { spec: { suspend: false } });
-    expect(tell(await clinic.reason('job-no-parallelism'))).toMatchInlineSnapshot(`
-      "none Job sum (no pods)
-      This Job may run 0 pods at a time, so it starts none. If you want this, nothing is wrong.
-      It is set to: parallelism: [0]
-      (Change to 1) Job sum: spec.parallelism = 1
-      (Open manifest) manifest of Job at spec.parallelism"
-    `);
+    await awaitCause(clinic, {
+      id: 'job-no-parallelism',
+      health: 'none',
+      object: 'Job sum',
+      field: 'spec.parallelism',
+      fixes: [{ change: 'Job sum', set: { 'spec.parallelism': 1 } }],
+    });
     await clinic.patch('Job', 'sum', { spec: { parallelism: 1 } });
     await clinic.lab.advance(10_000);
     await clinic.patch('Job', 'sum', { spec: { parallelism: 0 } });
@@ -81,12 +82,12 @@ describe('in a cluster', () => {
     expect(await idsAfter(2_000)).toEqual([]);
     await deployment('web', 'replicas: 2', 'readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 15}');
     expect(await idsAfter(10_000)).toEqual([]);
-    expect(tell(await clinic.reason('budget-blocks'))).toMatchInlineSnapshot(`
-      "none PodDisruptionBudget web (allows no eviction)
-      This PodDisruptionBudget allows no eviction, so a drain of its pods’ nodes would wait. Ready pods required: 2. Existing pods: 2.
-      It is set to: minAvailable: [2]
-      (Open manifest) manifest of PodDisruptionBudget at spec.minAvailable"
-    `);
+    await awaitCause(clinic, {
+      id: 'budget-blocks',
+      health: 'none',
+      object: 'PodDisruptionBudget web',
+      field: 'spec.minAvailable',
+    });
     await clinic.patch('Deployment', 'web', { spec: { replicas: 3 } });
     expect(await idsAfter(40_000)).toEqual([]);
   });
@@ -94,12 +95,12 @@ describe('in a cluster', () => {
   it('a first readiness check that is far away', async () => {
     await deployment('web', 'replicas: 1', 'readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 3000}');
     await deployment('slow', 'replicas: 1', 'readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 120}');
-    expect(tell(await clinic.reason('probe-delay'))).toMatchInlineSnapshot(`
-      "warning Pod web-… (not ready)
-      Running, but not ready, so it gets no requests. Its first readiness probe runs 50 minutes after it starts.
-      It is set to: initialDelaySeconds: [3000]
-      (Open manifest) manifest of Deployment at spec.template.spec.containers.0"
-    `);
+    await awaitCause(clinic, {
+      id: 'probe-delay',
+      health: 'warning',
+      object: 'Pod web-…',
+      field: 'Deployment web: spec.template.spec.containers.0',
+    });
     expect(await idsAfter(5_000)).toEqual(['probe-delay']);
   });
 });
@@ -117,13 +118,12 @@ describe('data on an emptyDir', () => {
 
   it('is told for a database', () => {
     const reason = adviceFor(podWith(postgres));
-    expect(reason?.id).toBe('data-ephemeral');
-    expect(reason && tell(reason)).toMatchInlineSnapshot(`
-      "none Deployment db (data is not kept)
-      The database in main loses its data when its pod is deleted or replaced. An emptyDir lasts only as long as its pod. A PersistentVolumeClaim keeps the data.
-      Its data folder: /var/lib/postgresql/data → data (emptyDir)
-      (Open manifest) manifest of Deployment at spec.template.spec.volumes.0.emptyDir"
-    `);
+    expectCause(reason, {
+      id: 'data-ephemeral',
+      health: 'none',
+      object: 'Deployment db',
+      field: 'spec.template.spec.volumes.0.emptyDir',
+    });
     expect(adviceFor(podWith({ ...at('/pg/'), env: [{ name: 'PGDATA', value: '/pg/data' }] }))).toBeDefined();
     expect(adviceFor(podWith({ ...at('/var/lib/mysql'), image: 'docker.io/library/mysql' }))).toBeDefined();
   });
@@ -160,13 +160,7 @@ describe('an error in the log of a ready pod', () => {
 
   it('is shown as it is, if it comes again and again', () => {
     const reason = adviceFor('cannot read from db:6379: WRONGPASS');
-    expect(reason?.id).toBe('log-repeats');
-    expect(reason && tell(reason)).toMatchInlineSnapshot(`
-      "none Pod db (repeats an error)
-      main has repeated an error in the last 30 seconds.
-      Its log says: 12:00:02 cannot read from db:6379: WRONGPASS
-      (Open log) log of Pod"
-    `);
+    expectCause(reason, { id: 'log-repeats', health: 'none', object: 'Pod db' });
     expect(adviceFor('cannot read from db:6379: WRONGPASS', 2)).toBeUndefined();
   });
 

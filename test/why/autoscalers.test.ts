@@ -3,6 +3,7 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { startLoad, stopLoad } from '../../src/editor/extension/views/objects/service-load.ts';
 import { type Fix, type Reason, viewedResources, withChanges } from '../../src/why/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
+import { awaitCause, expectCause } from './expect-cause.ts';
 
 let clinic: Clinic;
 beforeEach(async () => {
@@ -51,27 +52,25 @@ async function fix({ fixes: [first] }: Reason): Promise<readonly string[]> {
 
 it('an autoscaler whose pods have no request', async () => {
   await clinic.apply(app('shop', '{}'));
-  const reason = await clinic.reason('autoscaler-requests');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning HorizontalPodAutoscaler shop (no request)
-    The autoscaler cannot calculate the pods’ utilization. Utilization is a percentage of the request, and the container main requests no cpu.
-    Current / target: [cpu: <unknown>/80%]
-    (Request cpu: 100m) Deployment shop: spec.template.spec.containers.0.resources.requests.cpu = "100m"
-    (Open manifest) manifest of Deployment at spec.template.spec.containers.0.resources.requests.cpu"
-  `);
+  const reason = await awaitCause(clinic, {
+    id: 'autoscaler-requests',
+    health: 'warning',
+    object: 'HorizontalPodAutoscaler shop',
+    field: 'Deployment shop: spec.template.spec.containers.0.resources.requests.cpu',
+    fixes: [{ change: 'Deployment shop', set: { 'spec.template.spec.containers.0.resources.requests.cpu': '100m' } }],
+  });
   expect(await fix(reason)).toEqual([]);
 });
 
 it('an autoscaler with a misspelt target', async () => {
   await clinic.apply(app('shpo', requests));
-  const reason = await clinic.reason('autoscaler-target');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning HorizontalPodAutoscaler shop (target missing)
-    The autoscaler cannot find Deployment “shpo”. Did you mean shop?
-    It is set to: sh[po]
-    (Change to shop) HorizontalPodAutoscaler shop: spec.scaleTargetRef.name = "shop"
-    (Open manifest) manifest of HorizontalPodAutoscaler at spec.scaleTargetRef.name"
-  `);
+  const reason = await awaitCause(clinic, {
+    id: 'autoscaler-target',
+    health: 'warning',
+    object: 'HorizontalPodAutoscaler shop',
+    field: 'spec.scaleTargetRef.name',
+    fixes: [{ change: 'HorizontalPodAutoscaler shop', set: { 'spec.scaleTargetRef.name': 'shop' } }],
+  });
   expect(await fix(reason)).toEqual([]);
 });
 
@@ -89,12 +88,11 @@ it.each([
 it('an autoscaler with a metric that nobody serves', async () => {
   const metric = '{type: Pods, pods: {metric: {name: orders}, target: {type: AverageValue, averageValue: "1"}}}';
   await clinic.apply(app('shop', requests, `metrics: [${metric}]`));
-  expect(tell(await clinic.reason('autoscaler-blind', 90_000))).toMatchInlineSnapshot(`
-    "warning HorizontalPodAutoscaler shop (does not scale)
-    The autoscaler cannot tell how many pods are needed.
-    Kubernetes says: the HPA was unable to compute the replica count: unable to get metric orders: unable to fetch metrics from custom metrics API: the server could not find the metric orders for pods: the lab has only connections_per_second, for pods and services
-    (Open manifest) manifest of HorizontalPodAutoscaler at spec.metrics"
-  `);
+  await awaitCause(
+    clinic,
+    { id: 'autoscaler-blind', health: 'warning', object: 'HorizontalPodAutoscaler shop', field: 'spec.metrics' },
+    90_000,
+  );
 });
 
 it('an autoscaler at its maximum, for as long as the load runs', async () => {
@@ -102,13 +100,18 @@ it('an autoscaler at its maximum, for as long as the load runs', async () => {
   const service = await clinic.client.resource(resourceRefs.Service).get({ namespace: 'default', name: 'shop' });
   const tools = { client: clinic.client, clock: clinic.lab.world.clock };
   await clinic.lab.passUntil(startLoad(tools, service, { url: 'http://shop', perSecond: 100 }, () => undefined));
-  expect(tell(await clinic.reason('autoscaler-maximum')).replace(/\d+%\//, '…%/')).toMatchInlineSnapshot(`
-    "warning HorizontalPodAutoscaler shop (at its maximum)
-    More pods are needed, but the autoscaler’s maximum is 1.
-    Current / target: cpu: …%/80%
-    (Allow 2 pods) HorizontalPodAutoscaler shop: spec.maxReplicas = 2
-    (Open manifest) manifest of HorizontalPodAutoscaler at spec.maxReplicas"
-  `);
+  const reason = await clinic.reason('autoscaler-maximum');
+  expectCause(
+    reason,
+    {
+      id: 'autoscaler-maximum',
+      health: 'warning',
+      object: 'HorizontalPodAutoscaler shop',
+      field: 'spec.maxReplicas',
+      fixes: [{ change: 'HorizontalPodAutoscaler shop', set: { 'spec.maxReplicas': 2 } }],
+    },
+    tell(reason).replace(/\d+%\//, '…%/'),
+  );
   expect(await clinic.lab.passUntil(stopLoad(clinic.client, service))).toBe(true);
   await clinic.lab.advance(35_000);
   expect(clinic.keeper.current).toEqual([]);

@@ -4,7 +4,7 @@ import { notStartedText, trustHoldText } from '../../src/base/index.ts';
 import { labIsFullText } from '../../src/images/nodejs/node-program.ts';
 import { labIsFullText as labIsFullOfPython } from '../../src/images/python/python-program.ts';
 import { type HealthView, logFacts, reasonOf } from '../../src/why/index.ts';
-import { tell } from './clinic.ts';
+import { expectCause } from './expect-cause.ts';
 
 /* What a cluster in virtual time does not do by itself: lose its network, or wait for the user's trust. */
 
@@ -39,38 +39,29 @@ const waiting = (reason: string, message: string) =>
       containerStatuses: [{ name: 'main', ready: false, restartCount: 0, state: { waiting: { reason, message } } }],
     },
   }) as unknown as Pod;
-const told = (id: string, pod: Pod) => {
-  const reason = reasonOf(pod, 'Pod', view);
-  expect(reason?.id).toBe(id);
-  return reason === undefined ? '' : tell(reason);
-};
 
 it('an image that cannot be fetched', () => {
-  expect(
-    told('image-unreachable', waiting('ImagePullBackOff', 'Back-off pulling image "nginx": ErrImagePull: i/o timeout')),
-  ).toMatchInlineSnapshot(`
-    "error Pod web (image pull failed)
-    The image nginx cannot be pulled.
-    The node says: i/o timeout
-    (Open manifest) manifest of Pod"
-  `);
+  expectCause(
+    reasonOf(waiting('ImagePullBackOff', 'Back-off pulling image "nginx": ErrImagePull: i/o timeout'), 'Pod', view),
+    { id: 'image-unreachable', health: 'error', object: 'Pod web', field: 'Pod web' },
+  );
 });
 
 it('a program that waits for the lab to be trusted', () => {
-  expect(told('trust', waiting('WaitingForTrust', trustHoldText))).toMatchInlineSnapshot(`
-    "warning Pod web (waits for you)
-    This lab has objects from an untrusted folder. Programs wait until you trust them.
-    (Review…)"
-  `);
+  expectCause(reasonOf(waiting('WaitingForTrust', trustHoldText), 'Pod', view), {
+    id: 'trust',
+    health: 'warning',
+    object: 'Pod web',
+    fixes: [{ kind: 'trust' }],
+  });
 });
 
 it('a reason that no rule knows', () => {
-  expect(told('other', waiting('CreateContainerError', 'context deadline exceeded'))).toMatchInlineSnapshot(`
-    "error Pod web (not running)
-    This pod is not running.
-    Kubernetes says: context deadline exceeded
-    (Describe) description of Pod"
-  `);
+  expectCause(reasonOf(waiting('CreateContainerError', 'context deadline exceeded'), 'Pod', view), {
+    id: 'other',
+    health: 'error',
+    object: 'Pod web',
+  });
 });
 
 it('a try of a Job that has succeeded in the end is no problem', () => {
@@ -99,13 +90,7 @@ it('a node that is not ready', () => {
     status: { conditions: [{ type: 'Ready', status: 'False', message: 'container runtime is down' }] },
   } as unknown as Node;
   const reason = reasonOf(node, 'Node', view);
-  expect(reason?.id).toBe('node-not-ready');
-  expect(reason === undefined ? '' : tell(reason)).toMatchInlineSnapshot(`
-    "error Node node-1 (not ready)
-    node-1 cannot run pods now.
-    Kubernetes says: container runtime is down
-    (Describe) description of Node"
-  `);
+  expectCause(reason, { id: 'node-not-ready', health: 'error', object: 'Node node-1' });
 });
 
 it('the end of a log: the line that says most, and the port', () => {
@@ -147,31 +132,24 @@ it.each([
 });
 
 it.each([
-  [
-    labIsFullText,
-    'crash-lab-full',
-    'The lab cannot run more programs of this kind at a time. Scale down, or delete pods and containers that you do not need.',
-  ],
-  [
-    notStartedText('EMFILE'),
-    'lab-no-start',
-    'The lab itself could not start this program. The cause is in the lab or your computer, and the log names it.',
-  ],
-])('the words for the log %s', (log, id, words) => {
+  ['crash-lab-full', labIsFullText],
+  ['lab-no-start', notStartedText('EMFILE')],
+] as const)('the words for %s', (id, log) => {
   const pod = waiting('CrashLoopBackOff', '');
   Object.assign(pod.status?.containerStatuses?.[0] ?? {}, { lastState: { terminated: { exitCode: 126 } } });
-  const reason = reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(log) });
-  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([id, words]);
+  expectCause(reasonOf(pod, 'Pod', { ...view, logOf: () => logFacts(log) }), {
+    id,
+    health: 'error',
+    object: 'Pod web',
+    field: 'Pod web',
+  });
 });
 
 it('a ReplicaSet whose pods the full store refuses, like its events', () => {
   const conditions = [{ type: 'ReplicaFailure', message: 'etcdserver: mvcc: database space exceeded' }];
   const set = { metadata: { name: 'web', uid: '1' }, spec: { replicas: 3 }, status: { replicas: 1, conditions } };
   const reason = reasonOf(set as unknown as ReplicaSet, 'ReplicaSet', view);
-  expect([reason?.id, reason && tell(reason).split('\n')[1]]).toEqual([
-    'store-full',
-    'The cluster has no space to store more objects. Delete what you do not need, first the workload with the most or the largest objects.',
-  ]);
+  expectCause(reason, { id: 'store-full', health: 'error', object: 'ReplicaSet web', field: 'ReplicaSet web' });
 });
 
 it.each(['Pending', 'Bound'])('a %s claim does not read all pods to learn that none uses it', (phase) => {

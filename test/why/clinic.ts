@@ -4,6 +4,7 @@ import {
   type Event,
   gatewayResources,
   type KubernetesObject,
+  type ObjectRef,
   type ResourceRef,
 } from '../../src/kubernetes/api/index.ts';
 import { type ByteReader, decodeText, inEnglish, type Message, say as sayIn } from '../../src/base/index.ts';
@@ -107,11 +108,15 @@ export async function readText(reader: ByteReader): Promise<string> {
 /** A message in English. */
 export const say = (said: Message): string => sayIn(said, inEnglish);
 
+/** Such as `Pod web-…`, without the generated end of the name. */
+export const kindAndName = ({ kind, name }: ObjectRef): string =>
+  `${kind} ${name.replace(/-[a-z0-9]{8,10}-[a-z0-9]{5}$/, '-…')}`;
+
 /** All that a user reads of a reason, in lines. Wrong letters are in [brackets]. */
 export function tell(reason: Reason): string {
   const { object, alike = [], sentence, more, short, proof, fixes, health } = reason;
   return [
-    `${health} ${object.kind} ${object.name.replace(/-[a-z0-9]{8,10}-[a-z0-9]{5}$/, '-…')}${alike.length === 0 ? '' : ` and ${alike.length} more`} (${say(short)})`,
+    `${health} ${kindAndName(object)}${alike.length === 0 ? '' : ` and ${alike.length} more`} (${say(short)})`,
     `${say(sentence)}${more === undefined ? '' : ` ${say(more)}`}`,
     ...(proof === undefined ? [] : [tellProof(proof)]),
     ...fixes.map(tellFix),

@@ -7,6 +7,7 @@ import { createInformerFactory } from '../../src/kubernetes/client/index.ts';
 import { followUrl, type LabAccess } from '../../src/tools/why/follow-url.ts';
 import type { Reason } from '../../src/why/index.ts';
 import { type Clinic, openClinic, say } from './clinic.ts';
+import { type CauseFacts, expectCauses } from './expect-cause.ts';
 
 const pod = (name: string, containers: string, rest = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}, labels: {app: ${name}}}, spec: {containers: [${containers}], ${rest}}}`;
@@ -93,18 +94,18 @@ afterAll(() => clinic.close());
 
 const told = ({ id, health, sentence, more, next }: Reason): string =>
   [`${health} ${id}`, ...[sentence, more, next].flatMap((each) => (each ? say(each) : []))].join('\n');
-const about = (name: string): string =>
-  clinic.keeper.current
-    .filter(({ object }) => object.name === name)
-    .map(told)
-    .join('\n');
+const expectTold = (reasons: readonly Reason[], facts: readonly CauseFacts[]): void =>
+  expectCauses(reasons, facts, reasons.map(told).join('\n'));
+const reasonsAbout = (name: string) => clinic.keeper.current.filter(({ object }) => object.name === name);
+const about = (name: string): string => reasonsAbout(name).map(told).join('\n');
 const visitor = { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'visitor' };
-async function ask(url: string): Promise<string> {
+async function reasonsFor(url: string): Promise<readonly Reason[]> {
   const { reasons } = await clinic.lab.passUntil(
     followUrl(access, url, url.includes('localhost') ? undefined : visitor),
   );
-  return reasons.map(told).join('\n');
+  return reasons;
 }
+const ask = async (url: string): Promise<string> => (await reasonsFor(url)).map(told).join('\n');
 
 it('names a sidecar that has the port, whatever the loser logs', () => {
   expect(about('sidecar')).toContain('The containers cache and main both want port 6379, and cache has got it first.');
@@ -124,18 +125,12 @@ it('counts the welcome page in place of a server without a name as a problem, un
   const script = 'curl nameless; curl named';
   await clinic.lab.passUntil(Promise.resolve(kubelet?.exec(visitor, 'main', ['sh', '-c', script], { tty: false })));
   await clinic.lab.advance(3_000);
-  expect(about('nameless')).toMatchInlineSnapshot(`
-    "warning nginx-rival
-    nginx has two servers on port 80. The one at /etc/nginx/conf.d/default.conf:1 has answered / with 200, and the one at /etc/nginx/conf.d/own.conf:1 was not asked.
-    No server_name matches the host nameless, so the one that nginx reads first wins.
-    If you mean the other server, delete /etc/nginx/conf.d/default.conf, or put that server in its place."
-  `);
-  expect(about('named')).toMatchInlineSnapshot(`
-    "none nginx-rival
-    nginx has two servers on port 80. The one at /etc/nginx/conf.d/default.conf:1 has answered / with 200, and the one at /etc/nginx/conf.d/own.conf:1 was not asked.
-    No server_name matches the host named, so the one that nginx reads first wins.
-    If you mean the other server, call it as shop.test, or delete /etc/nginx/conf.d/default.conf."
-  `);
+  expectTold(reasonsAbout('nameless'), [
+    { id: 'nginx-rival', health: 'warning', object: 'Pod nameless', field: 'spec.containers' },
+  ]);
+  expectTold(reasonsAbout('named'), [
+    { id: 'nginx-rival', health: 'none', object: 'Pod named', field: 'spec.containers' },
+  ]);
 });
 
 it('names both servers if only a probe has asked', () =>
@@ -148,12 +143,9 @@ it('gives no advice on the routes of a server that was not meant', async () => {
 });
 
 it('names two servers with one name', async () =>
-  expect(await ask('http://twins/')).toMatchInlineSnapshot(`
-  "none nginx-rival
-  nginx has two servers on port 80. The one at /etc/nginx/conf.d/default.conf:1 has answered / with 200, and the one at /etc/nginx/conf.d/default.conf:2 was not asked.
-  Both have a server_name for the host twins, so the one that nginx reads first wins.
-  Merge the two servers, or give each its own server_name."
-`));
+  expectTold(await reasonsFor('http://twins/'), [
+    { id: 'nginx-rival', health: 'none', object: 'Pod twins', field: 'spec.containers' },
+  ]));
 
 it.each(['hosts', 'ports', 'first'])('sees no rival among servers that each get their own requests: %s', async (name) =>
   expect(await ask(`http://${name}/`)).not.toContain('nginx-rival'),
@@ -165,14 +157,10 @@ it('names the prefix that a regular expression has beaten', async () => {
 });
 
 it('names two rules of Ingresses for one path', async () => {
-  expect(await ask('http://two.localhost/hours')).toMatchInlineSnapshot(`
-    "warning ingress-detour
-    The rule for two.localhost/ gets this request.
-    The Ingresses one and two both have it. The older one wins, so the Service ports gets its requests, and first gets none."
-  `);
-  expect(about('twice')).toMatchInlineSnapshot(`
-    "warning ingress-conflict
-    Two rules have twice.localhost/. The first wins, so the Service ports gets its requests, and first gets none.
-    Use another host or path, or delete one of the two."
-  `);
+  expectTold(await reasonsFor('http://two.localhost/hours'), [
+    { id: 'ingress-detour', health: 'warning', object: 'Ingress one', field: 'spec.rules.0.http.paths.0' },
+  ]);
+  expectTold(reasonsAbout('twice'), [
+    { id: 'ingress-conflict', health: 'warning', object: 'Ingress twice', field: 'spec.rules.0.http.paths.1.path' },
+  ]);
 });

@@ -7,7 +7,8 @@ import { isProblem } from '../../src/why/index.ts';
 import { newTestCertificate } from '../control-plane/apiserver/http/outbound/tls-server.ts';
 import { account, deployment, manifest, service } from '../add-ons/manifests.ts';
 import { webhook } from '../add-ons/network-lab.ts';
-import { say, tell } from './clinic.ts';
+import { say } from './clinic.ts';
+import { expectCauses } from './expect-cause.ts';
 import { adviceOf, apply, openTerminal, type Terminal } from './terminal.ts';
 
 let lab: Terminal;
@@ -205,28 +206,23 @@ it('says why a ServiceMonitor has no effect', async () => {
     monitor('other', {}, { selector: { matchLabels: { app: 'none' } } }),
   ];
   await given(objects, async () =>
-    expect(
-      lab
-        .shown()
-        .map((reason) => `'${reason.id}' ${tell(reason)}`)
-        .join('\n'),
-    ).toMatchInlineSnapshot(`
-      "'monitor-unselected' warning ServiceMonitor bare (not selected)
-      No Prometheus selects this ServiceMonitor. It does not match serviceMonitorSelector of the Prometheus default/one.
-      It selects: release=watch
-      (Add release=watch) ServiceMonitor bare: metadata.labels.release = "watch"
-      (Open manifest) manifest of ServiceMonitor at metadata.labels.release
-      'monitor-unselected' warning ServiceMonitor far (not selected)
-      No Prometheus selects this ServiceMonitor. The Prometheus default/one has no serviceMonitorNamespaceSelector. An empty one selects all.
-      (Open manifest) manifest of Prometheus at spec.serviceMonitorNamespaceSelector
-      'monitor-no-target' none ServiceMonitor number (target missing)
-      This ServiceMonitor gives Prometheus no target. port must be the name of a port of the Service.
-      It is set to: port: [80] but the Service has: https, main
-      (Open manifest) manifest of ServiceMonitor at spec.endpoints.0.port
-      'monitor-no-target' none ServiceMonitor other (target missing)
-      This ServiceMonitor gives Prometheus no target. Its selector must match the labels of a Service, in its own namespace or one of namespaceSelector.
-      (Open manifest) manifest of ServiceMonitor at spec.selector"
-    `),
+    expectCauses(lab.shown(), [
+      {
+        id: 'monitor-unselected',
+        health: 'warning',
+        object: 'ServiceMonitor bare',
+        field: 'metadata.labels.release',
+        fixes: [{ change: 'ServiceMonitor bare', set: { 'metadata.labels.release': 'watch' } }],
+      },
+      {
+        id: 'monitor-unselected',
+        health: 'warning',
+        object: 'ServiceMonitor far',
+        field: 'Prometheus one: spec.serviceMonitorNamespaceSelector',
+      },
+      { id: 'monitor-no-target', health: 'none', object: 'ServiceMonitor number', field: 'spec.endpoints.0.port' },
+      { id: 'monitor-no-target', health: 'none', object: 'ServiceMonitor other', field: 'spec.selector' },
+    ]),
   );
 });
 

@@ -15,6 +15,7 @@ import { spawnLab } from '../support/spawned-lab.ts';
 import { runHere } from '../support/run-here.ts';
 import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { awaitAnswer, expectAnswer } from '../tools/why/expect-answer.ts';
 
 vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 });
 const home = temporaryFolder();
@@ -49,11 +50,11 @@ async function run(...lines: readonly string[]): Promise<string> {
 }
 
 /** Asks until the answer has `awaited`. */
-function why(line = '', awaited: string | RegExp = ''): Promise<string> {
+function why(line = '', awaited: string | RegExp = '', command = runWhy): Promise<string> {
   const ask = async (): Promise<string> => {
     let text = '';
     const output = { ...real.output, write: async (data: string | Uint8Array) => void (text += data) };
-    const exitCode = await runWhy(
+    const exitCode = await command(
       { ...real, environment: env, homeFolder: home, output, errors: output },
       wordsOf(line),
     );
@@ -66,6 +67,8 @@ function why(line = '', awaited: string | RegExp = ''): Promise<string> {
   };
   return vi.waitFor(ask, patience);
 }
+
+const asking = (line: string) => (command: typeof runWhy) => why(line, '', command);
 
 /** Waits until the editor's watches give a reason with this sentence too. */
 const editorSays = (id: string, text: string): Promise<void> =>
@@ -174,40 +177,16 @@ it('explains how containers have ended, without their passwords', async () => {
     'docker run -d --name option alpine -p 80:80',
     'docker run -d --name daemon nginx nginx',
   );
-  expect(await why('', 'default: 5')).toMatchInlineSnapshot(`
-    "Error: dockercontainer/daemon
-      nginx goes to the background, so its container exits.
-      A container lasts only as long as its first process. With -g "daemon off;", nginx stays in the foreground.
-      Last line of the log: …
-      The command line was: /docker-entrypoint.sh nginx
-      From the image’s ENTRYPOINT: /docker-entrypoint.sh
-      From the words after the image, as arguments: nginx
-      That replaces the image’s CMD, which was not used: nginx -g 'daemon off;'
-
-    Error: dockercontainer/db
-      The database does not start without a password.
-      At its first start, it reads the password from the variable POSTGRES_PASSWORD.
-      Last line of the log: Error: Database is uninitialized and superuser password is not specified.
-
-    Error: dockercontainer/loop
-      The program exited with an error.
-      Its exit code was 3.
-      Last line of the log: bad token ***
-
-    Error: dockercontainer/option
-      The program cannot start.
-      Docker says: exec: "-p": executable file not found in $PATH
-      The command line was: -p 80:80
-      From the words after the image, as arguments: -p 80:80
-      Move -p 80:80 before the image’s name. Docker passes all that follows the image to the program.
-
-    Error: dockercontainer/prompt
-      The program has ended without an error, so its container has stopped.
-      It starts only an interactive prompt, which ends without input. Give it a command that keeps running.
-
-    Problems found in Docker and in the namespace default: 5
-    [exit 1]"
-  `);
+  await awaitAnswer(asking(''), {
+    exitCode: 1,
+    causes: [
+      { id: 'docker-exit', health: 'error', object: 'DockerContainer daemon' },
+      { id: 'docker-exit', health: 'error', object: 'DockerContainer db' },
+      { id: 'docker-exit', health: 'error', object: 'DockerContainer loop' },
+      { id: 'docker-exit', health: 'error', object: 'DockerContainer option' },
+      { id: 'docker-exit', health: 'error', object: 'DockerContainer prompt' },
+    ],
+  });
   await editorSays('docker-exit', 'The program exited with an error.');
   expect(await run('kubectl get dockercontainers -o yaml')).not.toMatch('hunter22');
 });
@@ -221,82 +200,31 @@ it('finds no problem in a finished job, a stopped server, a working one, or a co
     'docker run --name stranger busybox wget -q web',
   );
   await listens('web');
-  expect(await why('localhost:8888')).toMatchInlineSnapshot(`
-    "  your computer
-    → dockercontainer/web  8888 → 80
-    → HTTP  200
-
-    The request has succeeded.
-    [exit 0]"
-  `);
+  await expectAnswer(asking('localhost:8888'), { exitCode: 0, causes: [] });
   await why('localhost:8888/typo', '404');
-  expect(await why()).toMatchInlineSnapshot(`
-    "Note: dockercontainer/stranger
-      The program calls “web”, but that name does not resolve.
-      The default bridge network resolves no names. Create a network with docker network create, and run both containers with --network.
-      Its log says: wget: bad address 'web'
-
-    Problems found in the namespace default: 0
-    [exit 0]"
-  `);
+  await expectAnswer(asking(''), {
+    exitCode: 0,
+    causes: [{ id: 'docker-call', health: 'none', object: 'DockerContainer stranger' }],
+  });
 });
 
 it('explains a port that leads nowhere', async () => {
-  const answers: string[] = [];
-  for (const [published, address] of [
-    ['-p 8888:3000', '80'],
-    ['-p 8888:80', '8888'],
-    ['-p 8888:80', '127.0.0.1:80'],
-    ['', '8888'],
+  for (const [published, address, id] of [
+    ['-p 8888:3000', '80', 'docker-port'],
+    ['-p 8888:80', '8888', 'docker-port'],
+    ['-p 8888:80', '127.0.0.1:80', 'docker-port'],
+    ['', '8888', 'docker-unpublished'],
   ] as const) {
     await run('docker rm -f web', `docker run -d --name web ${published} ${nginxWith(`listen ${address};`)}`);
     await listens('web', address.includes(':') ? 'loopbackPorts' : 'openPorts');
-    answers.push(await why('localhost:8888'));
+    await expectAnswer(asking('localhost:8888'), {
+      exitCode: 1,
+      failsAt: 'Container',
+      causes: [{ id, health: 'error', object: 'DockerContainer web' }],
+    });
     if (address.includes(':')) await editorSays('docker-port', 'The program listens on port {0} only at 127.0.0.1.');
   }
   await editorSays('docker-unpublished', 'The program listens on port {0} of its container, not of your computer.');
-  expect(answers.join('\n')).toMatchInlineSnapshot(`
-    "  your computer
-    ✗ dockercontainer/web  8888 → 3000
-      The connection is refused.
-
-    Error: dockercontainer/web
-      Port 8888 of your computer leads to port 3000 of the container, where nothing listens.
-      The image nginx runs sh, which listens on 80. If that is your app, publish that port: 8888:80. If not, check the image’s name and its Dockerfile.
-
-    The request has failed.
-    [exit 1]
-      your computer
-    ✗ dockercontainer/web  8888 → 80
-      The connection is refused.
-
-    Error: dockercontainer/web
-      Port 8888 of your computer leads to port 80 of the container, where nothing listens.
-      The two ports are swapped. Your computer’s port comes first: 80:8888.
-
-    The request has failed.
-    [exit 1]
-      your computer
-    ✗ dockercontainer/web  8888 → 80
-      The connection is refused.
-
-    Error: dockercontainer/web
-      The program listens on port 80 only at 127.0.0.1.
-      For published ports and other containers, it must listen on 0.0.0.0.
-
-    The request has failed.
-    [exit 1]
-      your computer
-    ✗ dockercontainer/web
-      No container publishes this port.
-
-    Error: dockercontainer/web
-      The program listens on port 8888 of its container, not of your computer.
-      The port is not published, and EXPOSE does not do that. Use -p 8888:8888 before the image’s name, or ports in Compose.
-
-    The request has failed.
-    [exit 1]"
-  `);
 });
 
 it('explains the calls between Compose services', async () => {
@@ -325,35 +253,16 @@ it('explains the calls between Compose services', async () => {
   await editorSays('docker-localhost', 'The program calls {0}, which is its own container.');
   await editorSays('docker-call', 'The program could not connect to {0}.');
   await editorSays('docker-login', 'The database refuses the login of this program.');
-  expect(await why('', 'default: 5')).toMatchInlineSnapshot(`
-    "Error: dockercontainer/app-apart-1
-      The program calls “db”, but that name does not resolve.
-      db is in the network app_default, and this container is in app_other. They need a network in common.
-      Its log says: Could not connect to Redis at db:6379: Name does not resolve
-
-    Error: dockercontainer/app-image-1
-      The program calls “cache”, but that name does not resolve.
-      No container has this name. Its networks have: db, local, login, published, works.
-      Its log says: Could not connect to Redis at cache:6379: Name does not resolve
-
-    Error: dockercontainer/app-local-1
-      The program calls localhost:6379, which is its own container.
-      Call the other container by its name: db:6379.
-      Its log says: Could not connect to Redis at localhost:6379: Connection refused
-
-    Error: dockercontainer/app-login-1
-      The database refuses the login of this program.
-      It sends no password, but the container db requires the one in requirepass (command/args).
-      Its log says: NOAUTH Authentication required.
-
-    Error: dockercontainer/app-published-1
-      The program could not connect to db:8888.
-      8888 is the port published on your computer. Between containers, use the container’s own port: db:6379.
-      Its log says: Could not connect to Redis at db:8888: Connection refused
-
-    Problems found in Docker and in the namespace default: 5
-    [exit 1]"
-  `);
+  await awaitAnswer(asking(''), {
+    exitCode: 1,
+    causes: [
+      { id: 'docker-call', health: 'error', object: 'DockerContainer app-apart-1' },
+      { id: 'docker-call', health: 'error', object: 'DockerContainer app-image-1' },
+      { id: 'docker-localhost', health: 'error', object: 'DockerContainer app-local-1' },
+      { id: 'docker-login', health: 'error', object: 'DockerContainer app-login-1' },
+      { id: 'docker-call', health: 'error', object: 'DockerContainer app-published-1' },
+    ],
+  });
 });
 
 it('explains a database that was not ready, until the call works', async () => {
@@ -364,16 +273,10 @@ it('explains a database that was not ready, until the call works', async () => {
     'docker exec -d db redis-server --protected-mode no',
   );
   await listens('db');
-  expect(await why()).toMatchInlineSnapshot(`
-    "Error: dockercontainer/app
-      The program could not connect to db:6379.
-      db was not ready or not reachable yet at that time.
-      Its log says: Could not connect to Redis at db:6379: Connection refused
-      Let the program retry. In Compose, give db a healthcheck, and wait for it with depends_on: condition: service_healthy.
-
-    Problems found in Docker and in the namespace default: 1
-    [exit 1]"
-  `);
+  await expectAnswer(asking(''), {
+    exitCode: 1,
+    causes: [{ id: 'docker-call', health: 'error', object: 'DockerContainer app' }],
+  });
   await run('docker start -a app');
   await why('', 'default: 0');
 });
@@ -395,18 +298,13 @@ it('counts a server error until its path works, and a failing health check', asy
   );
   await listens('web');
   for (const target of ['api?token=1', '']) await (await fetch(`http://127.0.0.1:${port}/${target}`)).text();
-  expect(await why('', 'default: 2')).toMatchInlineSnapshot(`
-    "Error: dockercontainer/sick
-      The container is unhealthy, because its health check fails: curl localhost
-      The image alpine has no program with this name.
-      Its last message: /bin/sh: curl: not found
-
-    Error: dockercontainer/web
-      The program answered a request for /api with 503.
-
-    Problems found in Docker and in the namespace default: 2
-    [exit 1]"
-  `);
+  await awaitAnswer(asking(''), {
+    exitCode: 1,
+    causes: [
+      { id: 'docker-unhealthy', health: 'error', object: 'DockerContainer sick' },
+      { id: 'docker-response', health: 'error', object: 'DockerContainer web' },
+    ],
+  });
   await editorSays('docker-response', 'The program answered a request for {0} with {1}.');
   await editorSays('docker-unhealthy', 'The image {0} has no program with this name.');
   await run('docker exec web touch /tmp/ok');
@@ -509,36 +407,22 @@ it('names the port of a built image before any request, if its pod and Service a
 
 it('follows a port-forward while it is open, and explains a cluster name that is called from outside', async () => {
   await run('kubectl run web --image=nginx --port=80 --expose', 'kubectl wait pod/web --for=condition=Ready');
-  const answers = [await why('http://web.default.svc')];
-  for (const target of [80, 81]) {
+  const refusal = await why('http://web.default.svc');
+  expect(refusal).toMatch(/^error: .*\[exit 2\]$/s);
+  expect(refusal).toMatchSnapshot();
+  for (const [target, facts] of [
+    [80, { exitCode: 0, causes: [] }],
+    [81, { exitCode: 1, failsAt: 'Port', causes: [] }],
+  ] as const) {
     const forward = spawn(process.execPath, [program.cliPath, ...wordsOf(`kubectl port-forward web 8888:${target}`)], {
       env,
     });
     onTestFinished(() => void forward.kill());
-    answers.push(await why('localhost:8888', target === 80 ? 'succeeded' : 'pod/web'));
+    await awaitAnswer(asking('localhost:8888'), facts);
     forward.kill();
     await once(forward, 'exit');
     await why('localhost:8888', 'not sent');
   }
-  expect(answers.join('\n')).toMatchInlineSnapshot(`
-    "error: web.default.svc works only inside the cluster, like every ClusterIP, pod address and Service name. From your computer, use a NodePort, a LoadBalancer, an Ingress or kubectl port-forward. Or send the request from a pod.
-    [exit 2]
-      your computer
-    → pod/web
-    → port  80
-    → HTTP  200
-
-    The request has succeeded.
-    [exit 0]
-      your computer
-    → pod/web
-    ✗ port  81
-      The connection is refused. The pod listens on 80.
-
-    To ask somebody for help, print a report: drydock why --report localhost:8888
-    The request has failed. No more is known about the cause.
-    [exit 1]"
-  `);
 });
 
 it('names a mount that hides the packages of the image, in Docker and in a pod', async () => {
@@ -866,20 +750,13 @@ it('names a placeholder that an image is built on, in Compose, in Why? and in a 
   for (const command of ['up -d', 'up -d', 'ps'])
     expect(await run(`docker compose ${command}`)).toContain("db: this lab can't run MySQL");
   await listens('own-db-1');
-  expect(await why('dockercontainer/own-app-1', 'These apps')).toMatchInlineSnapshot(`
-    "Warning: dockercontainer/own-db-1
-      This is only a placeholder: the lab cannot run MySQL.
-      These apps need it: app.
-      Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file in VS Code on the desktop.
-
-    Warning: dockercontainer/own-app-1
-      This app uses db, which is only a placeholder: the lab cannot run MySQL.
-      Use your real Docker in an ordinary terminal, or choose “Run on a Real Cluster” for a Compose file in VS Code on the desktop.
-      This follows from dockercontainer/own-db-1.
-
-    Problems found for dockercontainer/own-app-1: 1
-    [exit 1]"
-  `);
+  await awaitAnswer(asking('dockercontainer/own-app-1'), {
+    exitCode: 1,
+    causes: [
+      { id: 'placeholder', health: 'warning', object: 'DockerContainer own-db-1' },
+      { id: 'placeholder-client', health: 'warning', object: 'DockerContainer own-app-1' },
+    ],
+  });
   expect(await why('tcp://localhost:8888')).toMatch(/only a placeholder answers.*\[exit 1\]/s);
   compose('healthcheck: {test: mysqladmin ping, interval: 100ms, retries: 1}');
   expect(await run('docker compose up --wait')).toContain("is unhealthy: this lab can't run MySQL");
@@ -887,27 +764,18 @@ it('names a placeholder that an image is built on, in Compose, in Why? and in a 
 
   onTestFinished(async () => void (await run('kubectl delete pod/own svc/own --now')));
   await run('docker push example.com/own', 'kubectl run own --image=example.com/own --port=3306 --expose');
-  expect(await why('tcp://own:3306 --from pod/own', 'placeholder answers')).toMatchInlineSnapshot(`
-    "  pod/own
-    → DNS  own → IP
-    → pod/own
-    ✗ port  3306
-      The request arrives, but only a placeholder answers.
-
-    Warning: pod/own
-      This is only a placeholder: the lab cannot run MySQL.
-      It starts, but does none of the real program’s work.
-      Run your project on a real cluster to use it.
-      The editor offers: Open log
-
-    To run such an image, start a real cluster on this computer: Docker Desktop, kind, minikube, k3d, Rancher Desktop.
-    Then click “Run on a real cluster” in VS Code on the desktop, or use your own kubectl in an ordinary terminal:
-      kubectl config get-contexts
-      kubectl --context NAME apply -f FILE
-
-    The request has failed.
-    [exit 1]"
-  `);
+  await awaitAnswer(asking('tcp://own:3306 --from pod/own'), {
+    exitCode: 1,
+    failsAt: 'Port',
+    causes: [
+      {
+        id: 'placeholder',
+        health: 'warning',
+        object: 'Pod own',
+        fixes: [{ kind: 'realCluster', object: 'Pod own', image: 'example.com/own' }],
+      },
+    ],
+  });
 });
 
 it.each([

@@ -12,6 +12,7 @@ import { runHere } from '../support/run-here.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { freePort } from '../tools/docker/play-docker.ts';
+import { awaitAnswer } from '../tools/why/expect-answer.ts';
 
 vi.setConfig({ testTimeout: 90_000, hookTimeout: 60_000 });
 const home = temporaryFolder();
@@ -35,11 +36,11 @@ function write(files: Readonly<Record<string, string>>): void {
 }
 
 /** Asks until the answer has `awaited`. Returns the indented lines. */
-function why(line: string, awaited: string, more: object = {}): Promise<string[]> {
+function why(line: string, awaited: string, more: object = {}, command = runWhy): Promise<string[]> {
   const ask = async (): Promise<string[]> => {
     let text = '';
     const output = { ...real.output, write: async (data: string | Uint8Array) => void (text += data) };
-    await runWhy(
+    await command(
       { ...real, environment: { ...env, ...more }, homeFolder: home, output, errors: output },
       wordsOf(line),
     );
@@ -48,6 +49,8 @@ function why(line: string, awaited: string, more: object = {}): Promise<string[]
   };
   return vi.waitFor(ask, { timeout: 40_000, interval: 300 });
 }
+
+const asking = (line: string) => (command: typeof runWhy) => why(line, '', {}, command);
 
 const pod = (name: string, container: string, rest = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {restartPolicy: Never, containers: [{name: app, ${container}}], ${rest}}}`;
@@ -164,24 +167,14 @@ it('notes a variable that has become empty in any setting, and tells it under a 
         healthcheck: {test: "test -n \\"$READY\\"", interval: 1s, retries: 1}`,
   });
   await run('docker compose up -d');
-  expect(await why('dockercontainer/shop-calm-1', 'Note')).toMatchInlineSnapshot(`
-    [
-      "Compose has replaced a variable that is not set with an empty text.",
-      "GREETING is “hello $WHO” in compose.yaml:9, but the program gets “hello ”.",
-      "The variable WHO is set neither in the shell nor in .env. Write $$ for a dollar sign.",
-      "healthcheck.test has 25 characters in compose.yaml:10, and the program gets 19.",
-      "Compose takes a $ for the start of a variable, which is not set. Write $$ for a dollar sign.",
-      "working_dir is “/srv/\${SITE}” in compose.yaml:6, but the program gets “/srv/”.",
-      "The variable SITE is set neither in the shell nor in .env. Write $$ for a dollar sign.",
-    ]
-  `);
-  expect(await why('dockercontainer/shop-sick-1', 'unhealthy')).toMatchInlineSnapshot(`
-    [
-      "The container is unhealthy, because its health check fails: test -n """,
-      "healthcheck.test is “test -n "$READY"” in compose.yaml:15, but the program gets “test -n ""”.",
-      "The variable READY is set neither in the shell nor in .env. Write $$ for a dollar sign.",
-    ]
-  `);
+  await awaitAnswer(asking('dockercontainer/shop-calm-1'), {
+    exitCode: 0,
+    causes: [{ id: 'empty-variable', health: 'none', object: 'DockerContainer shop-calm-1' }],
+  });
+  await awaitAnswer(asking('dockercontainer/shop-sick-1'), {
+    exitCode: 1,
+    causes: [{ id: 'docker-unhealthy', health: 'error', object: 'DockerContainer shop-sick-1' }],
+  });
 
   const session = await connectSession(lab.kubeconfig, 30_000, () => undefined);
   onTestFinished(() => session.dispose());

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createClient } from '../../src/kubernetes/client/index.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
+import { awaitCause, expectCauses } from './expect-cause.ts';
 
 let clinic: Clinic;
 const pod = (name: string, more = '') =>
@@ -39,12 +40,7 @@ const calls = async () => (await clinic.lab.passUntil(clinic.client.resource(res
 
 it('a mistyped name, for a minute', async () => {
   await run('curl -s websiet');
-  expect(tell(await clinic.reason('name-unknown'))).toMatchInlineSnapshot(`
-    "none Pod client (unknown name)
-    This pod calls “websiet”, but DNS cannot resolve that name. The namespace default has no Service called “websiet”.
-    A similar name: website
-    (Open manifest) manifest of Pod at spec.containers"
-  `);
+  await awaitCause(clinic, { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' });
   expect(await idsAfter(60_000)).toEqual([]);
 });
 
@@ -59,21 +55,16 @@ it('a probe that calls localhost while the server starts is no call of the progr
 
 it('a Service of another namespace, until this one has it too', async () => {
   await run('curl -s db');
-  expect(tell(await clinic.reason('name-elsewhere'))).toMatchInlineSnapshot(`
-    "none Pod client (unknown name)
-    This pod calls “db”, but DNS cannot resolve that name. A Service called “db” is not in the namespace default, but in shop.
-    From here, its name is: db.shop
-    (Open manifest) manifest of Pod at spec.containers"
-  `);
+  await awaitCause(clinic, { id: 'name-elsewhere', health: 'none', object: 'Pod client', field: 'spec.containers' });
   await clinic.apply(service('name: db'));
   expect(await idsAfter(1_000)).toEqual([]);
 });
 
 it('a name of the internet is not taken for the Service that its first part names', async () => {
   await run('curl -s db.example.com; curl -s website.com');
-  expect(clinic.keeper.current.map(({ more }) => more?.text)).toEqual([
-    'It is not the name of a Service, and the lab does not reach the internet.',
-    'It is not the name of a Service, and the lab does not reach the internet.',
+  expectCauses(clinic.keeper.current, [
+    { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' },
+    { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' },
   ]);
 });
 
@@ -88,12 +79,10 @@ it('the name of a pod behind a Service, or in a mistyped namespace, is not taken
 it('a name without search domains, with a variable, or of a pod alone', async () => {
   await clinic.apply(pod('db-0', 'hostname: db-0, subdomain: store, '));
   await run("getent hosts db.shop.; getent hosts '$(HOST)'; getent hosts db-0");
-  expect(clinic.keeper.current.flatMap((reason) => tell(reason).split('\n').slice(1, -1)).sort()).toEqual([
-    'From here, its name is: db-0.store',
-    'From here, its name is: db.shop.svc.cluster.local',
-    'This pod calls “$(HOST)”, but DNS cannot resolve that name. A variable was not replaced. Kubernetes replaces only $(NAME), and in env only with a variable above it.',
-    'This pod calls “db-0”, but DNS cannot resolve that name. A pod has a DNS name only below its headless Service.',
-    'This pod calls “db.shop.”, but DNS cannot resolve that name. The Service exists, but this lookup uses no search domains, as with the resolver of nginx.',
+  expectCauses(clinic.keeper.current, [
+    { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' },
+    { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' },
+    { id: 'name-unknown', health: 'none', object: 'Pod client', field: 'spec.containers' },
   ]);
 });
 
@@ -101,12 +90,7 @@ it('a pod that asks the DNS of its node', async () => {
   await clinic.apply(pod('outsider', 'dnsPolicy: Default, '));
   await clinic.lab.advance(5_000);
   await run('curl -s website', 'outsider');
-  expect(tell(await clinic.reason('name-dns-policy'))).toMatchInlineSnapshot(`
-    "none Pod outsider (unknown name)
-    This pod calls “website”, but DNS cannot resolve that name. The Service exists, but this pod asks its node’s DNS, which knows no Services.
-    It is set to: dnsPolicy: [Default]
-    (Open manifest) manifest of Pod at spec.dnsPolicy"
-  `);
+  await awaitCause(clinic, { id: 'name-dns-policy', health: 'none', object: 'Pod outsider', field: 'spec.dnsPolicy' });
 });
 
 it('says nothing of search domains that fail before the right one, and blames a Service without a selector', async () => {
@@ -127,12 +111,7 @@ it('a pod that tries many names does not push out the calls of others', async ()
 
 it('a call to a port that the Service lacks, once for all callers, until it has the port', async () => {
   for (const from of ['client', 'web']) await run('curl -s -m 1 website:8080', from);
-  expect(tell(await clinic.reason('call-wrong-port'))).toMatchInlineSnapshot(`
-    "none Service website (called on another port)
-    This Service is called on the port 8080/TCP, which it does not have. Either the client or the Service has the wrong port.
-    client calls: website:8080/TCP but the Service has: 80/TCP
-    (Open manifest) manifest of Service at spec.ports"
-  `);
+  await awaitCause(clinic, { id: 'call-wrong-port', health: 'none', object: 'Service website', field: 'spec.ports' });
   await clinic.patch('Service', 'website', { spec: { ports: [{ port: 8080, targetPort: 80 }] } });
   expect(await idsAfter(1_000)).toEqual([]);
 });
@@ -141,13 +120,13 @@ it('a targetPort on which the pod does not listen, until it is changed', async (
   await clinic.patch('Service', 'website', { spec: { ports: [{ port: 80, targetPort: 81 }] } });
   expect(await idsAfter(2_000)).toEqual([]);
   await run('curl -s website');
-  expect(tell(await clinic.reason('call-refused'))).toMatchInlineSnapshot(`
-    "warning Service website (wrong port)
-    A pod of this Service refuses connections. It sends requests to port 81; the program listens on 80.
-    It is set to: targetPort: [81]
-    (Change to 80) Service website: spec.ports.0.targetPort = 80
-    (Open manifest) manifest of Service at spec.ports.0.targetPort"
-  `);
+  await awaitCause(clinic, {
+    id: 'call-refused',
+    health: 'warning',
+    object: 'Service website',
+    field: 'spec.ports.0.targetPort',
+    fixes: [{ change: 'Service website', set: { 'spec.ports.0.targetPort': 80 } }],
+  });
   await clinic.patch('Service', 'website', { spec: { ports: [{ port: 80, targetPort: 80 }] } });
   expect(await idsAfter(1_000)).toEqual([]);
 });
@@ -174,12 +153,12 @@ it('a request that RBAC refuses to a pod, until it is granted, but no question a
   expect(await idsAfter(2_000)).toEqual([]);
 
   await list(inPod);
-  expect(tell(await clinic.reason('request-forbidden'))).toMatchInlineSnapshot(`
-    "none Pod client (request refused)
-    The API server refuses this pod’s request “list secrets”. No binding grants this permission to the ServiceAccount default in the namespace shop.
-    Run: kubectl auth can-i list secrets -n shop --as system:serviceaccount:default:default
-    (Open manifest) manifest of Pod at spec.serviceAccountName"
-  `);
+  await awaitCause(clinic, {
+    id: 'request-forbidden',
+    health: 'none',
+    object: 'Pod client',
+    field: 'spec.serviceAccountName',
+  });
   await clinic.apply(`{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: b, namespace: shop},
     roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: cluster-admin}, subjects: [{kind: ServiceAccount, name: default, namespace: default}]}`);
   expect(await idsAfter(2_000)).toEqual([]);
@@ -198,12 +177,7 @@ it('a request that fits no rule of an Ingress or has a foreign host, but no icon
   await visit('bank.example', '/');
   expect([(await calls()).length, await idsAfter(1_000)]).toEqual([3, ['ingress-no-host']]);
   await visit('school.localhost', '/events');
-  expect(tell(await clinic.reason('ingress-no-rule'))).toMatchInlineSnapshot(`
-    "none Ingress door (no rule matches)
-    A request got 404, because no Ingress rule matches it. No rule has its path.
-    The request is for: school.localhost/events but this Ingress has: school.localhost/news
-    (Open manifest) manifest of Ingress at spec.rules"
-  `);
+  await awaitCause(clinic, { id: 'ingress-no-rule', health: 'none', object: 'Ingress door', field: 'spec.rules' });
   await clinic.patch('Ingress', 'door', { spec: { rules: [JSON.parse(rule('/events'))] } });
   expect(await idsAfter(1_000)).toEqual(['ingress-no-host']);
 });

@@ -17,6 +17,7 @@ import { causesOnPathsOf, type Reason } from '../../src/why/index.ts';
 import { createReasonKeeper, type FindOptions, findReasons, lookOnce } from '../../src/why/keeper/index.ts';
 import { followUrl } from '../../src/tools/why/follow-url.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
+import { type CauseFacts, expectCauses, factsOf } from './expect-cause.ts';
 
 let clinic: Clinic;
 let objects: FindOptions;
@@ -85,23 +86,38 @@ const said = (reasons: readonly Reason[]): string =>
     .join('\n  ')
     .replace(/10\.244\.\d+\.\d+/g, 'IP');
 /** What is told without a trace. */
-const unasked = (...names: readonly string[]): string =>
-  said(clinic.keeper.current.filter(({ object }) => names.includes(object.name)));
+const reasonsAbout = (names: readonly string[]) =>
+  clinic.keeper.current.filter(({ object }) => names.includes(object.name));
+const unasked = (...names: readonly string[]): string => said(reasonsAbout(names));
+const expectUnasked = (names: readonly string[], facts: readonly CauseFacts[]): void =>
+  expectCauses(reasonsAbout(names), facts, unasked(...names));
 
 /** Traces each URL from a pod in another namespace, or from outside if it is for localhost. */
-async function trace(...urls: readonly string[]): Promise<string> {
+async function follow(urls: readonly string[]): Promise<readonly { request: string; reasons: readonly Reason[] }[]> {
   const createTrace = (spec: PacketTrace['spec']) =>
     clinic.client.resource(resourceRefs.PacketTrace).create({ metadata: { name: '' }, spec });
   const client = { apiVersion: 'v1', kind: 'Pod', namespace: 'other', name: 'client' };
-  const lines: string[] = [];
+  const traces = [];
   for (const url of urls) {
     const { reasons, path } = await clinic.lab.passUntil(
       followUrl({ objects, createTrace }, url, url.includes('localhost') ? undefined : client),
     );
-    lines.push(`${path.at(-1)?.failure ? '✗' : '→'} ${url} ${said(reasons)}`.trim());
+    traces.push({ request: `${path.at(-1)?.failure ? '✗' : '→'} ${url}`, reasons });
   }
   await clinic.lab.advance(3_000);
-  return lines.join('\n');
+  return traces;
+}
+
+const tellTraces = (traces: Awaited<ReturnType<typeof follow>>): string =>
+  traces.map(({ request, reasons }) => `${request} ${said(reasons)}`.trim()).join('\n');
+const trace = async (...urls: readonly string[]): Promise<string> => tellTraces(await follow(urls));
+
+/** A key is `✗ URL` for a request that fails, and `→ URL` for one that succeeds. */
+async function expectTraces(facts: Readonly<Record<string, readonly CauseFacts[]>>): Promise<void> {
+  const traces = await follow(Object.keys(facts).map((request) => request.slice(2)));
+  const found = Object.fromEntries(traces.map(({ request, reasons }) => [request, reasons.map(factsOf)]));
+  expect(found).toStrictEqual(facts);
+  expect(tellTraces(traces)).toMatchSnapshot();
 }
 
 it('a trace tells what an Ingress has done to a request', async () => {
@@ -117,36 +133,68 @@ it('a trace tells what an Ingress has done to a request', async () => {
     ingress('plain', ''),
   );
   expect(unasked('flat', 'group', 'tls', 'office')).toBe('');
-  expect(
-    await trace(
-      'flat.localhost/game.js',
-      'group.localhost/app/users',
-      'strip.localhost/app/private',
-      'strip.localhost/app/a.png',
-      'tls.localhost',
-      'redis.localhost',
-      'office.localhost',
-      'exact.localhost/api/users',
-      'forced.localhost',
-      'plain.localhost/self',
-      'plain.localhost/port',
-    ),
-  ).toMatchInlineSnapshot(`
-    "→ flat.localhost/game.js 'ingress-response' A request for flat.localhost/game.js got 200 through this Ingress. The app was asked for / instead. rewrite-target replaces the whole path, in every rule of this Ingress. It keeps only what the rule’s path captures: $1 is the first (…), $2 the second. It is set to: rewrite-target: /
-    → group.localhost/app/users 'ingress-response' A request for group.localhost/app/users got 200 through this Ingress. The app was asked for // instead. rewrite-target replaces the whole path, in every rule of this Ingress. It keeps only what the rule’s path captures: $1 is the first (…), $2 the second. It is set to: rewrite-target: /$1
-    → strip.localhost/app/private 'ingress-detour' The rule for strip.localhost/app(/|$)(.*) gets this request. The app redirects to /login, which is outside of this rule. An Ingress does not add its prefix to redirects, so the app must know its base path.
-    ✗ strip.localhost/app/a.png 'ingress-detour' The rule for strip.localhost/app(/|$)(.*) gets this request. rewrite-target changes the path to /a.png, for which the Service web answers 404.
-      'nginx-response' nginx answered a request for /a.png with 404. It has looked for /usr/share/nginx/html/a.png, which does not exist. The block that has answered: server
-    ✗ tls.localhost 'ingress-response' A request for tls.localhost/ got 502 through this Ingress. backend-protocol asks for HTTPS, but the TLS handshake with the backend fails. Its port may speak plain HTTP. It is set to: backend-protocol: HTTPS
-    ✗ redis.localhost 'ingress-response' A request for redis.localhost/ got 502 through this Ingress. The backend accepts the connection, but sends no HTTP response. If its port speaks HTTPS, it needs nginx.ingress.kubernetes.io/backend-protocol: HTTPS.
-    ✗ office.localhost 'ingress-response' A request for office.localhost/ got 403 through this Ingress. The request comes from the address IP, which is not allowed. It is set to: whitelist-source-range: 192.0.2.0/24
-    ✗ exact.localhost/api/users 'ingress-no-rule' A request got 404, because no Ingress rule matches it. The rule for /api has pathType: Exact, so it does not match /api/users. Prefix would. The request is for: exact.localhost/api/users but this Ingress has: exact.localhost/api
-    → forced.localhost 'ingress-detour' The rule for forced.localhost/ gets this request. The controller redirects HTTP to HTTPS, unless the Ingress has force-ssl-redirect: "false". Try https://forced.localhost/ next.
-    ✗ plain.localhost/self 'ingress-response' A request for plain.localhost/self got 301 through this Ingress. The app redirects to the same URL, in a loop.
-    → plain.localhost/port 'ingress-detour' The rule for plain.localhost/ gets this request. The app redirects to http://plain.localhost:8080/, with another scheme, host or port than the client has used. Let it send a relative redirect (nginx: absolute_redirect off), or give it its public URL."
-  `);
-  expect(unasked('flat', 'strip', 'forced', 'web')).toMatchInlineSnapshot(
-    `"'ingress-response' A request for flat.localhost/game.js got 200 through this Ingress. The app was asked for / instead. rewrite-target replaces the whole path, in every rule of this Ingress. It keeps only what the rule’s path captures: $1 is the first (…), $2 the second. It is set to: rewrite-target: /"`,
+  await expectTraces({
+    '→ flat.localhost/game.js': [
+      {
+        id: 'ingress-response',
+        health: 'none',
+        object: 'Ingress flat',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target',
+      },
+    ],
+    '→ group.localhost/app/users': [
+      {
+        id: 'ingress-response',
+        health: 'none',
+        object: 'Ingress group',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target',
+      },
+    ],
+    '→ strip.localhost/app/private': [
+      { id: 'ingress-detour', health: 'none', object: 'Ingress strip', field: 'spec.rules.0.http.paths.0' },
+    ],
+    '✗ strip.localhost/app/a.png': [
+      { id: 'ingress-detour', health: 'none', object: 'Ingress strip', field: 'spec.rules.0.http.paths.0' },
+      { id: 'nginx-response', health: 'warning', object: 'Pod web', field: 'spec.containers' },
+    ],
+    '✗ tls.localhost': [
+      {
+        id: 'ingress-response',
+        health: 'warning',
+        object: 'Ingress tls',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/backend-protocol',
+      },
+    ],
+    '✗ redis.localhost': [{ id: 'ingress-response', health: 'warning', object: 'Ingress redis', field: 'spec' }],
+    '✗ office.localhost': [
+      {
+        id: 'ingress-response',
+        health: 'warning',
+        object: 'Ingress office',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/whitelist-source-range',
+      },
+    ],
+    '✗ exact.localhost/api/users': [
+      { id: 'ingress-no-rule', health: 'warning', object: 'Ingress exact', field: 'spec.rules' },
+    ],
+    '→ forced.localhost': [
+      { id: 'ingress-detour', health: 'none', object: 'Ingress forced', field: 'spec.rules.0.http.paths.0' },
+    ],
+    '✗ plain.localhost/self': [{ id: 'ingress-response', health: 'warning', object: 'Ingress plain', field: 'spec' }],
+    '→ plain.localhost/port': [
+      { id: 'ingress-detour', health: 'none', object: 'Ingress plain', field: 'spec.rules.0.http.paths.0' },
+    ],
+  });
+  expectUnasked(
+    ['flat', 'strip', 'forced', 'web'],
+    [
+      {
+        id: 'ingress-response',
+        health: 'none',
+        object: 'Ingress flat',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target',
+      },
+    ],
   );
 });
 
@@ -199,9 +247,9 @@ it('a timeout is blamed on its annotation only if no call of the app has failed'
     ingress('stuck', limit, { to: 'stuck' }),
   );
   await apply(pod('bystander', 'curl nowhere'), service('bystander'));
-  expect(await trace('slow.localhost')).toMatchInlineSnapshot(
-    `"✗ slow.localhost 'ingress-response' A request for slow.localhost/ got 504 through this Ingress. The backend has not answered within 1s. The setting for this limit is nginx.ingress.kubernetes.io/proxy-read-timeout."`,
-  );
+  await expectTraces({
+    '✗ slow.localhost': [{ id: 'ingress-response', health: 'warning', object: 'Ingress slow', field: 'spec' }],
+  });
   expect(await trace('stuck.localhost')).toMatch(/^✗ stuck.localhost .call-wrong-port.*$/);
   expect(unasked('stuck')).toBe('');
 });
@@ -216,18 +264,28 @@ it('settings without effect are told until they are corrected', async () => {
     ingress('cors', `${nginx}cors-allow-origin: "*"`),
     ingress('auth', `${nginx}auth-type: basic, ${nginx}auth-secret: users`),
   );
-  expect(unasked('cert', 'host', 'typo', 'unit', 'cors', 'auth')).toMatchInlineSnapshot(`
-    "'ingress-ignored' The ingress controller cannot follow a setting for this Ingress. The controller says: There is no Secret "users" in the namespace default.
-      'ingress-certificate' HTTPS requests to this Ingress get the default certificate. The controller cannot use its Secret. The controller says: The Secret "broken" has no certificate in tls.crt. Browsers get the default certificate.
-      'ingress-ignored' The ingress controller cannot follow a setting for this Ingress. nginx.ingress.kubernetes.io/cors-allow-origin has no effect without nginx.ingress.kubernetes.io/enable-cors.
-      'ingress-certificate' HTTPS requests to this Ingress get the default certificate. tls is for the host example.com, but the rule is for host.localhost.
-      'ingress-ignored' The ingress controller cannot follow a setting for this Ingress. The controller says: The annotation nginx.ingress.kubernetes.io/rewrite-taget is unknown. Did you mean nginx.ingress.kubernetes.io/rewrite-target?
-      'ingress-ignored' The ingress controller cannot follow a setting for this Ingress. The controller says: The annotation nginx.ingress.kubernetes.io/proxy-read-timeout has a value that the lab does not accept."
-  `);
-  await apply('{apiVersion: v1, kind: Secret, metadata: {name: users}, stringData: {auth: "a:b"}}');
-  expect(await trace('auth.localhost')).toMatchInlineSnapshot(
-    `"✗ auth.localhost 'ingress-response' A request for auth.localhost/ got 401 through this Ingress. Basic authentication is on, and the request has no password. It is set to: auth-secret: users"`,
+  expectUnasked(
+    ['cert', 'host', 'typo', 'unit', 'cors', 'auth'],
+    [
+      { id: 'ingress-ignored', health: 'none', object: 'Ingress auth', field: 'spec' },
+      { id: 'ingress-certificate', health: 'none', object: 'Ingress cert', field: 'spec.tls' },
+      { id: 'ingress-ignored', health: 'none', object: 'Ingress cors', field: 'spec' },
+      { id: 'ingress-certificate', health: 'none', object: 'Ingress host', field: 'spec.tls' },
+      { id: 'ingress-ignored', health: 'none', object: 'Ingress typo', field: 'spec' },
+      { id: 'ingress-ignored', health: 'none', object: 'Ingress unit', field: 'spec' },
+    ],
   );
+  await apply('{apiVersion: v1, kind: Secret, metadata: {name: users}, stringData: {auth: "a:b"}}');
+  await expectTraces({
+    '✗ auth.localhost': [
+      {
+        id: 'ingress-response',
+        health: 'warning',
+        object: 'Ingress auth',
+        field: 'metadata.annotations.nginx.ingress.kubernetes.io/auth-secret',
+      },
+    ],
+  });
   expect(unasked('auth')).toBe('');
 });
 
@@ -241,29 +299,33 @@ it('an app’s own nginx tells the reason of its response', async () => {
     'location /admin { deny all; }',
   ];
   await apply(pod('proxy', site(locations.join(' '))), service('proxy'));
-  const paths = [
-    'api/index.html',
-    'good/index.html',
-    'var/users',
-    'spa/main.js',
-    'spa/cart',
-    'loop/a',
-    'admin',
-    'cart',
-  ];
-  expect(await trace(...paths.map((path) => `proxy.default/${path}`))).toMatchInlineSnapshot(`
-    "✗ proxy.default/api/index.html 'nginx-response' nginx answered a request for /api/index.html with 404. The backend has answered 404 for /api/index.html. A path in proxy_pass, even a single /, replaces the location’s prefix. Without one, the prefix is passed on. The block that has answered: location /api/
-      'nginx-response' nginx answered a request for /api/index.html with 404. It has looked for /usr/share/nginx/html/api/index.html, which does not exist. The block that has answered: server
-      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
-    → proxy.default/good/index.html 'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
-    → proxy.default/var/users 'nginx-response' nginx answered a request for /var/users with 200. The backend was asked for / instead. With a variable, the path in proxy_pass replaces the whole path. The block that has answered: location /var/
-      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
-    → proxy.default/spa/main.js 'nginx-response' nginx answered a request for /spa/main.js with 200. It has sent the page /index.html in place of this file. Check that the file’s path fits root or alias. The block that has answered: server
-    → proxy.default/spa/cart
-    ✗ proxy.default/loop/a 'nginx-response' nginx answered a request for /loop/a with 500. try_files or rewrite leads to /loop/index.html again and again. Check that this file exists below root. The block that has answered: location /loop/
-    ✗ proxy.default/admin 'nginx-response' nginx answered a request for /admin with 403. The request comes from the address IP, which is not allowed. The block that has answered: location /admin
-    ✗ proxy.default/cart 'nginx-response' nginx answered a request for /cart with 404. There is no file /usr/share/nginx/html/cart. If this path is a route of a single-page app, it needs try_files $uri /index.html. If it is for a backend, it needs proxy_pass. The block that has answered: server"
-  `);
+  await expectTraces({
+    '✗ proxy.default/api/index.html': [
+      { id: 'nginx-response', health: 'none', object: 'Pod proxy', field: 'spec.containers' },
+      { id: 'nginx-response', health: 'warning', object: 'Pod web', field: 'spec.containers' },
+      { id: 'call-wrong-port', health: 'none', object: 'Service web', field: 'spec.ports' },
+    ],
+    '→ proxy.default/good/index.html': [
+      { id: 'call-wrong-port', health: 'none', object: 'Service web', field: 'spec.ports' },
+    ],
+    '→ proxy.default/var/users': [
+      { id: 'nginx-response', health: 'none', object: 'Pod proxy', field: 'spec.containers' },
+      { id: 'call-wrong-port', health: 'none', object: 'Service web', field: 'spec.ports' },
+    ],
+    '→ proxy.default/spa/main.js': [
+      { id: 'nginx-response', health: 'none', object: 'Pod proxy', field: 'spec.containers' },
+    ],
+    '→ proxy.default/spa/cart': [],
+    '✗ proxy.default/loop/a': [
+      { id: 'nginx-response', health: 'warning', object: 'Pod proxy', field: 'spec.containers' },
+    ],
+    '✗ proxy.default/admin': [
+      { id: 'nginx-response', health: 'warning', object: 'Pod proxy', field: 'spec.containers' },
+    ],
+    '✗ proxy.default/cart': [
+      { id: 'nginx-response', health: 'warning', object: 'Pod proxy', field: 'spec.containers' },
+    ],
+  });
 });
 
 it('a Service tells why it has not delivered a call', async () => {
@@ -282,29 +344,25 @@ it('a Service tells why it has not delivered a call', async () => {
   );
   expect(unasked('named')).toMatch(/protocol: UDP, but the pods’ port “data” has TCP/);
   expect(unasked('bare', 'manual', 'headless', 'short', 'address', 'node', 'udp', 'local')).toBe('');
-  expect(
-    await trace(
-      'bare.default',
-      'manual.default',
-      'headless.default:8080',
-      'short.default',
-      'address.default',
-      'local.default',
-      'localhost:8081',
-      'localhost:30002',
-      'localhost:6379',
-    ),
-  ).toMatchInlineSnapshot(`
-    "✗ bare.default 'service-routing' A call did not get through this Service. It has no selector, so it finds no pods by itself. Add one, or Endpoints called “bare”, or an EndpointSlice with the label kubernetes.io/service-name=bare.
-    ✗ manual.default 'service-routing' A call did not get through this Service. Its port has the name “http”, but the port of its endpoints has “web”. The names must be equal.
-    ✗ headless.default:8080 'service-routing' A call did not get through this Service. It is headless (clusterIP: None), so its port is not mapped to the targetPort. The client calls the pod on 8080; the program listens on 80.
-    ✗ short.default 'service-routing' A call did not get through this Service. externalName needs the full name web.default.svc.cluster.local, not web.default.
-    ✗ address.default 'service-routing' A call did not get through this Service. externalName must be a DNS name, but 192.0.2.1 is an IP address. For an address, use a Service without a selector, and an EndpointSlice.
-    ✗ local.default 'service-routing' A call did not get through this Service. With internalTrafficPolicy: Local, a node uses only its own pods, and node-1 has none.
-    ✗ localhost:8081 'service-routing' A call did not get through this Service. From outside, this NodePort Service is at port 30001, not 8081.
-    ✗ localhost:30002 'service-routing' A call did not get through this Service. Its port has protocol: UDP, but the client uses TCP.
-    ✗ localhost:6379 'service-routing' A call did not get through this Service. Its type is ClusterIP, which works only inside the cluster. Use NodePort, LoadBalancer, an Ingress or a port-forward."
-  `);
+  await expectTraces({
+    '✗ bare.default': [{ id: 'service-routing', health: 'warning', object: 'Service bare', field: 'spec.selector' }],
+    '✗ manual.default': [{ id: 'service-routing', health: 'warning', object: 'Service manual', field: 'spec.ports' }],
+    '✗ headless.default:8080': [
+      { id: 'service-routing', health: 'warning', object: 'Service headless', field: 'spec.clusterIP' },
+    ],
+    '✗ short.default': [
+      { id: 'service-routing', health: 'warning', object: 'Service short', field: 'spec.externalName' },
+    ],
+    '✗ address.default': [
+      { id: 'service-routing', health: 'warning', object: 'Service address', field: 'spec.externalName' },
+    ],
+    '✗ local.default': [
+      { id: 'service-routing', health: 'warning', object: 'Service local', field: 'spec.internalTrafficPolicy' },
+    ],
+    '✗ localhost:8081': [{ id: 'service-routing', health: 'warning', object: 'Service node', field: 'spec.ports' }],
+    '✗ localhost:30002': [{ id: 'service-routing', health: 'warning', object: 'Service udp', field: 'spec.ports' }],
+    '✗ localhost:6379': [{ id: 'service-routing', health: 'warning', object: 'Service cache', field: 'spec.type' }],
+  });
 });
 
 it('a Service with an unrelated workload, a pod’s name that DNS lacks, and no guess about a 401 with a cookie', async () => {
@@ -334,14 +392,19 @@ it('a Service with an unrelated workload, a pod’s name that DNS lacks, and no 
       kubelet?.exec({ namespace: 'other', name: 'client' }, 'main', ['sh', '-c', script], { tty: false }),
     ),
   );
-  expect(await trace('ring-0.ring.default', 'ring-0.ring.prod.svc')).toMatchInlineSnapshot(`
-    "✗ ring-0.ring.default 'name-unknown' This pod calls “ring-0.ring.default”, but DNS cannot resolve that name.
-    ✗ ring-0.ring.prod.svc 'service-routing' A call did not get through this Service. A pod looks up ring-0.ring.prod.svc, but this Service is in the namespace default, not prod."
-  `);
+  await expectTraces({
+    '✗ ring-0.ring.default': [
+      { id: 'name-unknown', health: 'warning', object: 'Pod client', field: 'spec.containers.0.command.0' },
+    ],
+    '✗ ring-0.ring.prod.svc': [
+      { id: 'service-routing', health: 'warning', object: 'Service ring', field: 'spec.clusterIP' },
+    ],
+  });
   expect(unasked('ring')).toMatch(/DNS has no ring-0.ring, .*publishNotReadyAddresses/);
-  expect(unasked('shop', 'api', 'login')).toMatchInlineSnapshot(`
-    "'service-shared' This Service also sends requests to the pods of blog. They match its selector too. If you do not want this, add a label that only its own pods have. Service selects: app=shop"
-  `);
+  expectUnasked(
+    ['shop', 'api', 'login'],
+    [{ id: 'service-shared', health: 'none', object: 'Service shop', field: 'spec.selector' }],
+  );
 });
 
 it('a policy tells by which aspect its rule misses a connection, or lets it in', async () => {
@@ -358,21 +421,24 @@ it('a policy tells by which aspect its rule misses a connection, or lets it in',
     `ingress: [{from: [{namespaceSelector: {}}, {${client}}]}]`,
   ];
   await apply(...specs.flatMap((spec, index) => guarded(`p${index}`, spec)));
-  expect(unasked(...specs.map((_, index) => `p${index}`))).toMatchInlineSnapshot(`
-    "'policy-loose' This NetworkPolicy allows more than its rules suggest. Its egress rules are ignored, because policyTypes lacks Egress.
-      'policy-loose' This NetworkPolicy allows more than its rules suggest. namespaceSelector and podSelector each have a dash, so either one is enough. To require both, remove the second dash."
-  `);
-  expect(await trace(...specs.map((_, index) => `p${index}.default`))).toMatchInlineSnapshot(`
-    "✗ p0.default 'policy-drops' The NetworkPolicy “p0” drops traffic from client to p0. A podSelector without a namespaceSelector matches only pods in default, but this pod is in other. No ingress rule allows: other/client → default/p0:80
-    ✗ p1.default 'policy-drops' The NetworkPolicy “p1” drops traffic from client to p1. Its namespaceSelector needs name=other, but the namespace other has the labels kubernetes.io/metadata.name=other. No ingress rule allows: other/client → default/p1:80
-    ✗ p2.default 'policy-drops' The NetworkPolicy “p2” drops traffic from client to p2. Its ipBlock 10.96.0.0/12 leaves out the pod’s address IP. A policy sees pods, not Services or the client of a proxy. No ingress rule allows: other/client → default/p2:80
-    ✗ p3.default 'policy-drops' The NetworkPolicy “p3” drops traffic from client to p3. Its policyTypes has Ingress, but it has no ingress rule. That denies all traffic in this direction. No ingress rule allows: other/client → default/p3:80
-    → p4.default
-    → p5.default 'policy-admits' The rule ingress[1] of this NetworkPolicy lets the request in. It has no from, so it allows every client. Rules and policies add up: a stricter one takes nothing away.
-    → p6.default
-    → p7.default
-    → p8.default 'policy-admits' The rule ingress[0] of this NetworkPolicy lets the request in. namespaceSelector and podSelector each have a dash, so either one is enough. To require both, remove the second dash."
-  `);
+  expectUnasked(
+    [...specs.map((_, index) => `p${index}`)],
+    [
+      { id: 'policy-loose', health: 'none', object: 'NetworkPolicy p7', field: 'spec.egress' },
+      { id: 'policy-loose', health: 'none', object: 'NetworkPolicy p8', field: 'spec.ingress' },
+    ],
+  );
+  await expectTraces({
+    '✗ p0.default': [{ id: 'policy-drops', health: 'warning', object: 'NetworkPolicy p0', field: 'spec.ingress' }],
+    '✗ p1.default': [{ id: 'policy-drops', health: 'warning', object: 'NetworkPolicy p1', field: 'spec.ingress' }],
+    '✗ p2.default': [{ id: 'policy-drops', health: 'warning', object: 'NetworkPolicy p2', field: 'spec.ingress' }],
+    '✗ p3.default': [{ id: 'policy-drops', health: 'warning', object: 'NetworkPolicy p3', field: 'spec.ingress' }],
+    '→ p4.default': [],
+    '→ p5.default': [{ id: 'policy-admits', health: 'none', object: 'NetworkPolicy p5', field: 'spec.ingress.1' }],
+    '→ p6.default': [],
+    '→ p7.default': [],
+    '→ p8.default': [{ id: 'policy-admits', health: 'none', object: 'NetworkPolicy p8', field: 'spec.ingress.0' }],
+  });
 });
 
 /** What `drydock why` tells of these objects. */
@@ -483,33 +549,46 @@ it('Gateways and HTTPRoutes that are not attached, accepted or resolved', async 
   );
   await clinic.lab.advance(30_000); // until the watches have found the new kinds
   const reasons = await asked(/^gw-/);
-  expect(
-    reasons.map((reason) => `'${reason.id}' ${tell(reason).replace(/\n\(Open.*/, '')}`).join('\n'),
-  ).toMatchInlineSnapshot(`
-    "'route-backend' warning HTTPRoute gw-backend (invalid reference)
-    A rule of this HTTPRoute has an invalid reference. There is no Service called “weeb”.
-    (Change to web) HTTPRoute gw-backend: spec.rules.0.backendRefs.0.name = "web"
-    'gateway-unserved' warning Gateway gw-class (not served)
-    No controller serves this Gateway. There is no GatewayClass called “ngnix”.
-    (Change to nginx) Gateway gw-class: spec.gatewayClassName = "nginx"
-    'route-backend' warning HTTPRoute gw-grant (invalid reference)
-    A rule of this HTTPRoute has an invalid reference.
-    Kubernetes says: RefNotPermitted: No ReferenceGrant in the namespace other allows the use of the Service "web".
-    'route-unattached' warning HTTPRoute gw-orphan (not served)
-    This HTTPRoute is not attached to its Gateway. It has no parentRefs. A Gateway serves only the routes that name it there.
-    'route-backend' warning HTTPRoute gw-port (invalid reference)
-    A rule of this HTTPRoute has an invalid reference. The Service web has no port 8080, only 80.
-    (Change to 80) HTTPRoute gw-port: spec.rules.0.backendRefs.0.port = 80
-    'route-unattached' warning HTTPRoute gw-section (not served)
-    This HTTPRoute is not attached to its Gateway. The Gateway gw-door has these listeners: http (*:8700).
-    Kubernetes says: NoMatchingParent: The Gateway has no such listener.
-    (Change to http) HTTPRoute gw-section: spec.parentRefs.0.sectionName = "http"
-    'gateway-listener' warning Gateway gw-tls (not served)
-    The listener http of this Gateway is not valid. There is no Secret called “absent”.
-    'route-unattached' warning HTTPRoute gw-typo (not served)
-    This HTTPRoute is not attached to its Gateway. There is no Gateway called “gw-dor”.
-    (Change to gw-door) HTTPRoute gw-typo: spec.parentRefs.0.name = "gw-door""
-  `);
+  expectCauses(reasons, [
+    {
+      id: 'route-backend',
+      health: 'warning',
+      object: 'HTTPRoute gw-backend',
+      field: 'spec.rules.0.backendRefs.0.name',
+      fixes: [{ change: 'HTTPRoute gw-backend', set: { 'spec.rules.0.backendRefs.0.name': 'web' } }],
+    },
+    {
+      id: 'gateway-unserved',
+      health: 'warning',
+      object: 'Gateway gw-class',
+      field: 'spec.gatewayClassName',
+      fixes: [{ change: 'Gateway gw-class', set: { 'spec.gatewayClassName': 'nginx' } }],
+    },
+    { id: 'route-backend', health: 'warning', object: 'HTTPRoute gw-grant', field: 'spec.rules.0.backendRefs.0.name' },
+    { id: 'route-unattached', health: 'warning', object: 'HTTPRoute gw-orphan', field: 'spec' },
+    {
+      id: 'route-backend',
+      health: 'warning',
+      object: 'HTTPRoute gw-port',
+      field: 'spec.rules.0.backendRefs.0.port',
+      fixes: [{ change: 'HTTPRoute gw-port', set: { 'spec.rules.0.backendRefs.0.port': 80 } }],
+    },
+    {
+      id: 'route-unattached',
+      health: 'warning',
+      object: 'HTTPRoute gw-section',
+      field: 'spec.parentRefs.0.sectionName',
+      fixes: [{ change: 'HTTPRoute gw-section', set: { 'spec.parentRefs.0.sectionName': 'http' } }],
+    },
+    { id: 'gateway-listener', health: 'warning', object: 'Gateway gw-tls', field: 'spec.listeners.0.name' },
+    {
+      id: 'route-unattached',
+      health: 'warning',
+      object: 'HTTPRoute gw-typo',
+      field: 'spec.parentRefs.0.name',
+      fixes: [{ change: 'HTTPRoute gw-typo', set: { 'spec.parentRefs.0.name': 'gw-door' } }],
+    },
+  ]);
   const keeper = createReasonKeeper({
     ...objects,
     clock: clinic.lab.world.clock,
@@ -520,17 +599,46 @@ it('Gateways and HTTPRoutes that are not attached, accepted or resolved', async 
   keeper.dispose();
   expect(keeper.current.filter(({ object }) => object.name.startsWith('gw-'))).toEqual(reasons);
   expect(await trace('vacant.localhost:8700')).toMatch('This Service reaches no pod');
-  const urls = ['good', 'narrow', 'orphan', 'typo', 'backend'].map((name) => `${name}.localhost:8700`);
-  expect(await trace(...urls, 'good.localhost:8700/a.png', 'localhost:8701')).toMatchInlineSnapshot(`
-    "→ good.localhost:8700 'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
-    ✗ narrow.localhost:8700 'gateway-no-route' No HTTPRoute of this Gateway matches narrow.localhost/. Its routes are for narrow.localhost/docs (PathPrefix).
-    ✗ orphan.localhost:8700 'route-unattached' This HTTPRoute is not attached to its Gateway. It has no parentRefs. A Gateway serves only the routes that name it there.
-    ✗ typo.localhost:8700 'route-unattached' This HTTPRoute is not attached to its Gateway. There is no Gateway called “gw-dor”.
-    ✗ backend.localhost:8700 'route-backend' A rule of this HTTPRoute has an invalid reference. There is no Service called “weeb”.
-    ✗ good.localhost:8700/a.png 'nginx-response' nginx answered a request for /a.png with 404. It has looked for /usr/share/nginx/html/a.png, which does not exist. The block that has answered: server
-      'call-wrong-port' This Service is called on the port 81/TCP, which it does not have. Either the client or the Service has the wrong port. stuck calls: web:81/TCP but the Service has: 80/TCP
-    ✗ localhost:8701 'gateway-unserved' No controller serves this Gateway. There is no GatewayClass called “ngnix”."
-  `);
+  await expectTraces({
+    '→ good.localhost:8700': [{ id: 'call-wrong-port', health: 'none', object: 'Service web', field: 'spec.ports' }],
+    '✗ narrow.localhost:8700': [
+      { id: 'gateway-no-route', health: 'warning', object: 'Gateway gw-door', field: 'spec' },
+    ],
+    '✗ orphan.localhost:8700': [
+      { id: 'route-unattached', health: 'warning', object: 'HTTPRoute gw-orphan', field: 'spec' },
+    ],
+    '✗ typo.localhost:8700': [
+      {
+        id: 'route-unattached',
+        health: 'warning',
+        object: 'HTTPRoute gw-typo',
+        field: 'spec.parentRefs.0.name',
+        fixes: [{ change: 'HTTPRoute gw-typo', set: { 'spec.parentRefs.0.name': 'gw-door' } }],
+      },
+    ],
+    '✗ backend.localhost:8700': [
+      {
+        id: 'route-backend',
+        health: 'warning',
+        object: 'HTTPRoute gw-backend',
+        field: 'spec.rules.0.backendRefs.0.name',
+        fixes: [{ change: 'HTTPRoute gw-backend', set: { 'spec.rules.0.backendRefs.0.name': 'web' } }],
+      },
+    ],
+    '✗ good.localhost:8700/a.png': [
+      { id: 'nginx-response', health: 'warning', object: 'Pod web', field: 'spec.containers' },
+      { id: 'call-wrong-port', health: 'none', object: 'Service web', field: 'spec.ports' },
+    ],
+    '✗ localhost:8701': [
+      {
+        id: 'gateway-unserved',
+        health: 'warning',
+        object: 'Gateway gw-class',
+        field: 'spec.gatewayClassName',
+        fixes: [{ change: 'Gateway gw-class', set: { 'spec.gatewayClassName': 'nginx' } }],
+      },
+    ],
+  });
 });
 
 it('a 404 behind a catch-all rule names the rules that did not match, and blames no nginx route', async () => {

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '../../src/kubernetes/api/index.ts';
-import { type HealthView, reasonOf } from '../../src/why/index.ts';
+import { type HealthView, type Reason, reasonOf } from '../../src/why/index.ts';
 import { tell } from './clinic.ts';
+import { expectCause } from './expect-cause.ts';
 
 const node = {
   metadata: { name: 'node-1' },
@@ -18,7 +19,7 @@ const images = [
   { status: { image: 'localhost:5000/till:1', place: 'registry' } },
 ];
 
-function explain(id: string, image: string, secret?: string, suggestion = ''): string | undefined {
+function reasonFor(image: string, secret?: string, suggestion = ''): Reason | undefined {
   const view = {
     isOtherCluster: secret !== undefined,
     list: (kind: string) =>
@@ -35,19 +36,23 @@ function explain(id: string, image: string, secret?: string, suggestion = ''): s
     },
     status: { phase: 'Pending', containerStatuses: [{ name: 'main', state: { waiting } }] },
   } as unknown as Pod;
-  const reason = reasonOf(pod, 'Pod', view);
+  return reasonOf(pod, 'Pod', view);
+}
+
+function explain(id: string, ...pull: Parameters<typeof reasonFor>): string | undefined {
+  const reason = reasonFor(...pull);
   expect(reason?.id).toBe(id);
   return reason && tell(reason);
 }
 
 it('an image that the node has, but may not use', () => {
-  expect(explain('image-always-pulled', 'shop:1')).toMatchInlineSnapshot(`
-    "error Pod web (image pull failed)
-    The image shop:1 is on the node, but imagePullPolicy: Always asks a registry for it. Always is the default for an image without a tag or with latest. It stays when you add a tag later.
-    It is set to: imagePullPolicy: [Always]
-    (Change to IfNotPresent) Pod web: spec.containers.0.imagePullPolicy = "IfNotPresent"
-    (Open manifest) manifest of Pod at spec.containers.0.imagePullPolicy"
-  `);
+  expectCause(reasonFor('shop:1'), {
+    id: 'image-always-pulled',
+    health: 'error',
+    object: 'Pod web',
+    field: 'spec.containers.0.imagePullPolicy',
+    fixes: [{ change: 'Pod web', set: { 'spec.containers.0.imagePullPolicy': 'IfNotPresent' } }],
+  });
   explain('image-always-pulled', 'shop');
   explain('image-not-here', 'shop:2');
 });
@@ -68,31 +73,34 @@ it('a build of Run in the Lab that the user has removed, while the lab has anoth
   ).toContain('No registry has its tag. Choose “Run in the Lab” again, or type: drydock run'));
 
 it('a mistyped pull secret', () => {
-  expect(explain('image-unreachable', 'shop:2', 'logni')).toMatchInlineSnapshot(`
-    "error Pod web (image pull failed)
-    The image shop:2 cannot be pulled. There is no Secret called “logni”.
-    The node says: pull access denied, repository does not exist
-    (Change to login) Pod web: spec.imagePullSecrets.0.name = "login"
-    (Open manifest) manifest of Pod at spec.imagePullSecrets.0.name"
-  `);
+  expectCause(reasonFor('shop:2', 'logni'), {
+    id: 'image-unreachable',
+    health: 'error',
+    object: 'Pod web',
+    field: 'spec.imagePullSecrets.0.name',
+    fixes: [{ change: 'Pod web', set: { 'spec.imagePullSecrets.0.name': 'login' } }],
+  });
 });
 
 it('an image of the user without its tag, or only in Docker', () => {
-  expect(explain('image-own', 'cart', undefined, '; your image cart:1 is on the nodes')).toMatchInlineSnapshot(`
-    "error Pod web (no such image)
-    cart has no tag, so the node looks for cart:latest. Did you mean cart:1? It also needs imagePullPolicy: IfNotPresent.
-    It is set to: image: [cart]
-    (Change to cart:1) Pod web: spec.containers.0.image = "cart:1", spec.containers.0.imagePullPolicy = "IfNotPresent"
-    (Open manifest) manifest of Pod at spec.containers.0.image"
-  `);
-  expect(
-    explain('image-only-in-docker', 'me/cart:1', undefined, '; your image me/cart:1 is only in Docker'),
-  ).toMatchInlineSnapshot(`
-    "error Pod web (image not on node)
-    The image me/cart:1 is only in Docker, where the nodes do not look. Bring it to the nodes with “docker push me/cart:1”.
-    The node says: pull access denied, repository does not exist; your image me/cart:1 is only in Docker
-    (Open manifest) manifest of Pod"
-  `);
+  expectCause(reasonFor('cart', undefined, '; your image cart:1 is on the nodes'), {
+    id: 'image-own',
+    health: 'error',
+    object: 'Pod web',
+    field: 'spec.containers.0.image',
+    fixes: [
+      {
+        change: 'Pod web',
+        set: { 'spec.containers.0.image': 'cart:1', 'spec.containers.0.imagePullPolicy': 'IfNotPresent' },
+      },
+    ],
+  });
+  expectCause(reasonFor('me/cart:1', undefined, '; your image me/cart:1 is only in Docker'), {
+    id: 'image-only-in-docker',
+    health: 'error',
+    object: 'Pod web',
+    field: 'Pod web',
+  });
 });
 
 it.each([
@@ -106,19 +114,20 @@ it.each([
 
 it('asks for no push or load that was done after the node’s last try', () => {
   const stale = '; your image me/till:latest is only in Docker';
-  expect(explain('image-pushed-since', 'me/till', undefined, stale)).toMatchInlineSnapshot(`
-    "warning Pod web (waits to pull again)
-    The image me/till is in the registry now, and the node will try again. After each failed pull it waits longer, up to 5 minutes. A new pod pulls at once."
-  `);
+  expectCause(reasonFor('me/till', undefined, stale), {
+    id: 'image-pushed-since',
+    health: 'warning',
+    object: 'Pod web',
+  });
   explain('image-always-pulled', 'shop:1', undefined, '; your image shop:1 is only in Docker');
   explain('image-pushed-since', 'docker.io/me/till:latest');
-  expect(explain('image-own', 'me/til', undefined, stale)).toMatchInlineSnapshot(`
-    "error Pod web (no such image)
-    There is no image called “me/til”. Did you mean me/till:latest?
-    It is set to: image: [me/til]
-    (Change to me/till:latest) Pod web: spec.containers.0.image = "me/till:latest"
-    (Open manifest) manifest of Pod at spec.containers.0.image"
-  `);
+  expectCause(reasonFor('me/til', undefined, stale), {
+    id: 'image-own',
+    health: 'error',
+    object: 'Pod web',
+    field: 'spec.containers.0.image',
+    fixes: [{ change: 'Pod web', set: { 'spec.containers.0.image': 'me/till:latest' } }],
+  });
 });
 
 it.each(['registry:2', 'docker.io/library/registry'])('%s gets the advice that docker gives', (image) => {

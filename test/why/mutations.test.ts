@@ -1,7 +1,9 @@
 // @module-tag rest
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
+import type { Reason } from '../../src/why/index.ts';
 import { tell } from './clinic.ts';
+import { expectCause } from './expect-cause.ts';
 import { type App, apps } from './mutation/apps.ts';
 import { mutationsOf } from './mutation/mutations.ts';
 import { namesField } from './mutation/oracle.ts';
@@ -28,75 +30,89 @@ it('Why? names the changed field in a sample of mutations, and its fixes work', 
   expect(confused.length).toBeLessThan(verdicts.length / 4);
 });
 
-/** What a reason says after one replacement in the JSON of an app. */
-async function told(id: string, name: string, old: string, next: string): Promise<string | undefined> {
+/** The reason with this id after one replacement in the JSON of an app. */
+async function reasonAfter(id: string, name: string, old: string, next: string): Promise<Reason | undefined> {
   const working = apps.find((app) => app.name === `${name}.yaml`) as App;
   const app: App = { ...working, objects: JSON.parse(JSON.stringify(working.objects).replace(old, next)) };
   return withApp(app, async (clinic) => {
     await answers(clinic, app);
-    const reason = (await askWhy(clinic, app)).find((each) => each.id === id);
-    return reason && tell(reason);
+    return (await askWhy(clinic, app)).find((each) => each.id === id);
   });
 }
 
 it('a selector that takes the pods of another Service', async () => {
-  expect(
-    await told('service-other-app', 'ingress', '"selector":{"app":"storefront"}', '"selector":{"app":"catalog"}'),
-  ).toMatchInlineSnapshot(`
-    "warning Service web (selects another app)
-    This Service selects the Deployment shop-api, which does not have its targetPort. The Deployment shop-web fits better, and has no Service.
-    Service selects: app=catalog
-    (Change to app=storefront) Service web: spec.selector.app = "storefront"
-    (Open manifest) manifest of Service at spec.selector.app"
-  `);
+  expectCause(
+    await reasonAfter(
+      'service-other-app',
+      'ingress',
+      '"selector":{"app":"storefront"}',
+      '"selector":{"app":"catalog"}',
+    ),
+    {
+      id: 'service-other-app',
+      health: 'warning',
+      object: 'Service web',
+      field: 'spec.selector.app',
+      fixes: [{ change: 'Service web', set: { 'spec.selector.app': 'storefront' } }],
+    },
+  );
 });
 
 it('a mistyped path beside a rule for all paths', async () => {
-  expect(await told('ingress-other-rule', 'ingress', '/api', '/apii')).toMatchInlineSnapshot(`
-    "warning Ingress entrance (wrong path)
-    A request got 404 from the Service web. It almost matches the rule for the Service products.
-    The request is for: shop.localhost/api/items but this Ingress has: /apii (Prefix)
-    (Open manifest) manifest of Ingress at spec.rules.0.http.paths.0"
-  `);
+  expectCause(await reasonAfter('ingress-other-rule', 'ingress', '/api', '/apii'), {
+    id: 'ingress-other-rule',
+    health: 'warning',
+    object: 'Ingress entrance',
+    field: 'spec.rules.0.http.paths.0',
+  });
 });
 
 it('a mistyped variable in the arguments', async () => {
-  expect(await told('variable-unset', 'redis', '(PASSWORD)', '(PASWORD)')).toMatchInlineSnapshot(`
-    "none Deployment cache-server (unknown variable)
-    The container store has no variable PASWORD. So its program gets the text $(PASWORD) instead of a value.
-    (Change to $(PASSWORD)) Deployment cache-server: spec.template.spec.containers.0.args.1 = "$(PASSWORD)"
-    (Open manifest) manifest of Deployment at spec.template.spec.containers.0.args.1"
-  `);
+  expectCause(await reasonAfter('variable-unset', 'redis', '(PASSWORD)', '(PASWORD)'), {
+    id: 'variable-unset',
+    health: 'none',
+    object: 'Deployment cache-server',
+    field: 'spec.template.spec.containers.0.args.1',
+    fixes: [{ change: 'Deployment cache-server', set: { 'spec.template.spec.containers.0.args.1': '$(PASSWORD)' } }],
+  });
 });
 
 it('a connection that hangs for more than a minute', async () => {
-  const reason = await told('call-wrong-port', 'redis', '"6380"', '"6381"');
-  expect(reason?.replace(/counter-web-\S+/, 'counter-web-…')).toMatchInlineSnapshot(`
-    "none Service cache (called on another port)
-    This Service is called on the port 6381/TCP, which it does not have. Either the client or the Service has the wrong port. The client has the address in CACHE_HOST (ConfigMap settings), CACHE_PORT (ConfigMap settings), command: [redis-cli, -e, -h, $(CACHE_HOST), -p, $(CACHE_PORT), ping].
-    counter-web-… calls: cache:6381/TCP but the Service has: 6380/TCP
-    (Open manifest) manifest of Service at spec.ports
-    (Open the client’s manifest) manifest of Deployment at spec.template.spec.initContainers.0.command.0"
-  `);
+  const reason = await reasonAfter('call-wrong-port', 'redis', '"6380"', '"6381"');
+  expectCause(
+    reason,
+    { id: 'call-wrong-port', health: 'none', object: 'Service cache', field: 'spec.ports' },
+    reason && tell(reason).replace(/counter-web-\S+/, 'counter-web-…'),
+  );
 });
 
 it('a ConfigMap without keys', async () => {
-  expect(await told('mount-empty', 'proxy', '"data":', '"dta":')).toMatchInlineSnapshot(`
-    "warning Pod proxy-… (file is missing)
-    The ConfigMap proxy-config has no data. So the folder /etc/nginx/conf.d is empty.
-    Readiness probe: GET http://10.244.0.4:8081/healthz connection refused
-    (Open manifest) manifest of Deployment at spec.template.spec.volumes.0.configMap.name"
-  `);
+  expectCause(await reasonAfter('mount-empty', 'proxy', '"data":', '"dta":'), {
+    id: 'mount-empty',
+    health: 'warning',
+    object: 'Pod proxy-…',
+    field: 'Deployment proxy: spec.template.spec.volumes.0.configMap.name',
+  });
 });
 
 it('a mistyped StorageClass', async () => {
-  expect(await told('claim-class', 'stateful', 'standard', 'standrad')).toMatchInlineSnapshot(`
-    "warning PersistentVolumeClaim content-wiki-0 (no volume)
-    The claim content-wiki-0 is not bound to a volume. There is no StorageClass called “standrad”.
-    A similar name: standard
-    (Create standrad) {"apiVersion":"storage.k8s.io/v1","kind":"StorageClass","metadata":{"name":"standrad"},"provisioner":"disk.lab.drydock.dev","allowVolumeExpansion":true}
-    (Open manifest) manifest of PersistentVolumeClaim at spec.storageClassName"
-  `);
+  expectCause(await reasonAfter('claim-class', 'stateful', 'standard', 'standrad'), {
+    id: 'claim-class',
+    health: 'warning',
+    object: 'PersistentVolumeClaim content-wiki-0',
+    field: 'spec.storageClassName',
+    fixes: [
+      {
+        create: {
+          apiVersion: 'storage.k8s.io/v1',
+          kind: 'StorageClass',
+          metadata: { name: 'standrad' },
+          provisioner: 'disk.lab.drydock.dev',
+          allowVolumeExpansion: true,
+        },
+      },
+    ],
+  });
 });
 
 it.each([

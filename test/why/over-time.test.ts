@@ -4,7 +4,8 @@ import { parse } from 'yaml';
 import { changeFields, stringifyObject } from '../../src/editor/language/index.ts';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { isProblem, type Reason, withChanges } from '../../src/why/index.ts';
-import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { type Clinic, openClinic } from './clinic.ts';
+import { awaitCause } from './expect-cause.ts';
 import { press } from './press-fix.ts';
 
 async function open(nodes: number, ...documents: readonly string[]): Promise<Clinic> {
@@ -64,13 +65,17 @@ it('a pod is older than a key only if it still has the old value', async () => {
   });
   await clinic.patch('Secret', 'login', { stringData: { TOKEN: 'second' } });
   await clinic.lab.advance(8_000);
-  expect(tell(await clinic.reason('stale-config', 500))).toMatchInlineSnapshot(`
-    "none Pod env-… and 1 more (old configuration)
-    The ConfigMap settings has changed since this pod started. Variables are set when a container starts. A restart gives it the new value.
-    The changed key: index.html → A
-    (Restart env) Deployment env: 
-    (Open manifest) manifest of Deployment at spec.template.spec.containers.0.env.0.valueFrom.configMapKeyRef.name"
-  `);
+  await awaitCause(
+    clinic,
+    {
+      id: 'stale-config',
+      health: 'none',
+      object: 'Pod env-…',
+      field: 'Deployment env: spec.template.spec.containers.0.env.0.valueFrom.configMapKeyRef.name',
+      fixes: [{ change: 'Deployment env', set: {}, restart: 'Deployment env' }],
+    },
+    500,
+  );
   expect(clinic.keeper.current.map((reason) => `${nameOf(reason)}: ${reason.proof?.parts[0]?.text}`)).toEqual([
     'env: index.html → A',
     'init: index.html → A',
@@ -135,13 +140,17 @@ it('a rollout whose old pods are in the way gets a fix that ends it', async () =
   const containers = [{ name: 'main', image: 'nginx', resources: { requests: { cpu: '999' } } }];
   await clinic.patch('Deployment', 'too-big', { spec: { template: { spec: { containers } } } });
   await clinic.lab.advance(3_000);
-  expect(tell(await clinic.reason('rollout-no-room', 500))).toMatchInlineSnapshot(`
-    "warning Pod apart-… (rollout stuck)
-    The rollout cannot go on, because the new pod needs the place of an old pod. With replicas: 2, maxUnavailable comes to 0, so no old pod stops before a new one is ready.
-    The scheduler says: 0/2 nodes are available: 2 node(s) didn't match pod anti-affinity rules. preemption: 0/2 nodes are available: 2 No preemption victims found for incoming pod.
-    (Stop one old pod first) Deployment apart: spec.strategy.rollingUpdate.maxUnavailable = 1
-    (Open manifest) manifest of Deployment at spec.strategy.rollingUpdate.maxUnavailable"
-  `);
+  await awaitCause(
+    clinic,
+    {
+      id: 'rollout-no-room',
+      health: 'warning',
+      object: 'Pod apart-…',
+      field: 'Deployment apart: spec.strategy.rollingUpdate.maxUnavailable',
+      fixes: [{ change: 'Deployment apart', set: { 'spec.strategy.rollingUpdate.maxUnavailable': 1 } }],
+    },
+    500,
+  );
   expect(clinic.keeper.current.map(({ id }) => id)).toEqual([
     'rollout-no-room',
     'rollout-no-room',
@@ -155,8 +164,32 @@ it('a Job that waits for a server has a problem, and one with a slower worker ha
   const job = (name: string, second: string) =>
     `{apiVersion: batch/v1, kind: Job, metadata: {name: ${name}}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: work, ${shell('true')}}, {name: second, ${second}}]}}}}`;
   const clinic = await open(1, job('server', 'image: redis'), job('worker', shell('sleep 15')));
-  const { sentence, fixes } = await clinic.reason('job-sidecar', 500);
-  expect(say(sentence)).toBe('The Job cannot complete while second still runs.');
+  const { fixes } = await awaitCause(
+    clinic,
+    {
+      id: 'job-sidecar',
+      health: 'none',
+      object: 'Pod server-2btg6',
+      field: 'Job server: spec.template.spec.containers',
+      fixes: [
+        {
+          change: 'Job server',
+          set: {
+            'spec.template.spec.containers': [
+              { name: 'work', image: 'busybox', command: ['sh', '-c', 'true'], imagePullPolicy: 'Always' },
+            ],
+            'spec.template.spec.initContainers.[]': {
+              name: 'second',
+              image: 'redis',
+              imagePullPolicy: 'Always',
+              restartPolicy: 'Always',
+            },
+          },
+        },
+      ],
+    },
+    500,
+  );
   expect(clinic.keeper.current.map(({ health, fixes }) => `${health} ${fixes[0]?.kind}`)).toEqual([
     'none change',
     'none open',

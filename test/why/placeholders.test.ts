@@ -2,6 +2,7 @@ import { afterAll, afterEach, expect, it } from 'vitest';
 import { isProblem } from '../../src/why/index.ts';
 import { namesHost } from '../../src/why/placeholders/diagnosis.ts';
 import { tell } from './clinic.ts';
+import { awaitCause } from './expect-cause.ts';
 import { apply, openTerminal } from './terminal.ts';
 
 const lab = await openTerminal();
@@ -16,12 +17,12 @@ const problems = async (): Promise<string[]> =>
 
 it('a placeholder is one note for all replicas, and none in another cluster', async () => {
   await lab.type('kubectl create deploy blog --image=wordpress --replicas=2\nsleep 5s');
-  expect(tell(await lab.reason('placeholder'))).toMatchInlineSnapshot(`
-    "none Pod blog-… and 1 more (placeholder)
-    This is only a placeholder: the lab cannot run WordPress. It starts, but does none of the real program’s work.
-    (Run on a real cluster) Deployment blog
-    (Open log) log of Pod"
-  `);
+  await awaitCause(lab, {
+    id: 'placeholder',
+    health: 'none',
+    object: 'Pod blog-…',
+    fixes: [{ kind: 'realCluster', object: 'Deployment blog', image: 'wordpress' }],
+  });
   expect(await lab.why('default', { isOtherCluster: true })).toEqual([]);
 });
 

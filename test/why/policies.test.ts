@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Fix, type Reason, viewedResources, withChanges } from '../../src/why/index.ts';
-import { type Clinic, openClinic, tell } from './clinic.ts';
+import { type Clinic, openClinic } from './clinic.ts';
+import { awaitCause } from './expect-cause.ts';
 
 let clinic: Clinic;
 beforeEach(async () => {
@@ -28,14 +29,13 @@ async function fix({ fixes: [first] }: Reason): Promise<void> {
 
 it('a policy that selects no pod, until a pod gets the label', async () => {
   await apply('{podSelector: {matchLabels: {app: wep}}}');
-  const reason = await clinic.reason('policy-no-pods');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning NetworkPolicy guard (no pods)
-    This NetworkPolicy protects no pod. No pod in the namespace default matches its selector.
-    The policy selects: app=we[p] but 1 pod has: app=we[b]
-    (Change to app=web) NetworkPolicy guard: spec.podSelector.matchLabels.app = "web"
-    (Open manifest) manifest of NetworkPolicy at spec.podSelector.matchLabels.app"
-  `);
+  await awaitCause(clinic, {
+    id: 'policy-no-pods',
+    health: 'warning',
+    object: 'NetworkPolicy guard',
+    field: 'spec.podSelector.matchLabels.app',
+    fixes: [{ change: 'NetworkPolicy guard', set: { 'spec.podSelector.matchLabels.app': 'web' } }],
+  });
   await clinic.lab.advance(30_000);
   await clinic.patch('Pod', 'web', { metadata: { labels: { app: 'wep' } } });
   expect(await idsAfter(1000)).toEqual([]);
@@ -46,14 +46,29 @@ it('a policy for egress that forgets the DNS', async () => {
     '{apiVersion: v1, kind: Pod, metadata: {name: dns, namespace: kube-system, labels: {k8s-app: kube-dns}}, spec: {containers: [{name: main, image: nginx}]}}',
   );
   await apply('{podSelector: {matchLabels: {app: client}}, egress: [{ports: [{port: 80}]}]}');
-  const reason = await clinic.reason('policy-dns');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning NetworkPolicy guard (blocks DNS)
-    The NetworkPolicy “guard” blocks DNS lookups. It restricts the egress of client, and no rule allows DNS.
-    No egress rule allows: UDP 53 → kube-system/kube-dns
-    (Allow DNS) NetworkPolicy guard: spec.egress = [{"ports":[{"port":80,"protocol":"TCP"}]},{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}}}],"ports":[{"protocol":"UDP","port":53},{"protocol":"TCP","port":53}]}]
-    (Open manifest) manifest of NetworkPolicy at spec.egress"
-  `);
+  const reason = await awaitCause(clinic, {
+    id: 'policy-dns',
+    health: 'warning',
+    object: 'NetworkPolicy guard',
+    field: 'spec.egress',
+    fixes: [
+      {
+        change: 'NetworkPolicy guard',
+        set: {
+          'spec.egress': [
+            { ports: [{ port: 80, protocol: 'TCP' }] },
+            {
+              to: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } }],
+              ports: [
+                { protocol: 'UDP', port: 53 },
+                { protocol: 'TCP', port: 53 },
+              ],
+            },
+          ],
+        },
+      },
+    ],
+  });
   await fix(reason);
   expect(await idsAfter(1000)).toEqual([]);
 });
@@ -72,13 +87,12 @@ it('a policy that has dropped a call, for a minute or until it allows it', async
     );
   };
   await call();
-  const reason = await clinic.reason('policy-drops');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "none NetworkPolicy guard (drops traffic)
-    The NetworkPolicy “guard” drops traffic from client to web. Its rule for this port needs the label role=front, which no pod has. If you want this, nothing is wrong.
-    No ingress rule allows: default/client → default/web:80
-    (Open manifest) manifest of NetworkPolicy at spec.ingress.0.from.0.podSelector.matchLabels"
-  `);
+  await awaitCause(clinic, {
+    id: 'policy-drops',
+    health: 'none',
+    object: 'NetworkPolicy guard',
+    field: 'spec.ingress.0.from.0.podSelector.matchLabels',
+  });
   expect(await idsAfter(62_000)).toEqual([]);
   await call();
   expect(await idsAfter(1000)).toEqual(['policy-drops']);

@@ -9,6 +9,7 @@ import { formatFindings } from '../../src/tools/why/findings.ts';
 import { apps } from '../long/real-node/apps.ts';
 import { type Recording, recordingFile } from '../long/real-node/check-app.ts';
 import { say, tell } from './clinic.ts';
+import { type CauseFacts, factsOf } from './expect-cause.ts';
 
 /* Why? on what a real kubelet has reported. `UPDATE=1 npm run test:long walks/real-node` records it again. */
 
@@ -44,8 +45,106 @@ async function why({ time, log, objects }: Recording): Promise<readonly Reason[]
   }).finally(() => informers.dispose());
 }
 
+const causes: Readonly<Record<string, readonly CauseFacts[]>> = {
+  good: [],
+  'long-pull': [
+    {
+      id: 'image-pulling',
+      health: 'warning',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.image',
+    },
+    { id: 'service-not-ready', health: 'warning', object: 'Service app' },
+  ],
+  'load-balancer': [{ id: 'service-pending', health: 'warning', object: 'Service app', field: 'spec.type' }],
+  completed: [{ id: 'crash-done', health: 'error', object: 'Pod app-…' }],
+  crash: [
+    {
+      id: 'crash',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.command',
+    },
+  ],
+  'no-image': [
+    {
+      id: 'image-name',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.image',
+    },
+  ],
+  'no-config': [
+    {
+      id: 'config-missing',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.envFrom.0.configMapRef.name',
+      fixes: [
+        {
+          create: {
+            apiVersion: 'v1',
+            kind: 'ConfigMap',
+            metadata: { name: 'settings', namespace: 'no-config' },
+            data: {},
+          },
+        },
+      ],
+    },
+  ],
+  'no-secret': [
+    {
+      id: 'config-missing',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.volumes.0.secret.secretName',
+    },
+  ],
+  'probe-port': [
+    {
+      id: 'probe-port',
+      health: 'warning',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.readinessProbe.httpGet.port',
+      fixes: [
+        { change: 'Deployment app', set: { 'spec.template.spec.containers.0.readinessProbe.httpGet.port': 8080 } },
+      ],
+    },
+  ],
+  memory: [
+    {
+      id: 'crash-memory',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.resources.limits.memory',
+      fixes: [{ change: 'Deployment app', set: { 'spec.template.spec.containers.0.resources.limits.memory': '64Mi' } }],
+    },
+  ],
+  'bad-command': [
+    {
+      id: 'command-one-string',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.command.0',
+      fixes: [{ change: 'Deployment app', set: { 'spec.template.spec.containers.0.command': ['sleep', '3600'] } }],
+    },
+  ],
+  'non-root': [
+    {
+      id: 'runs-as-root',
+      health: 'error',
+      object: 'Pod app-…',
+      field: 'Deployment app: spec.template.spec.containers.0.securityContext.runAsNonRoot',
+      fixes: [{ change: 'Deployment app', set: { 'spec.template.spec.containers.0.securityContext.runAsUser': 1000 } }],
+    },
+  ],
+  'removed-log': [{ id: 'crash', health: 'error', object: 'Pod app', field: 'spec.containers.0.command' }],
+  'removed-container': [{ id: 'crash', health: 'error', object: 'Pod app', field: 'spec.containers.0.command' }],
+};
+
 it.each(Object.entries(apps))('explains the recorded app %s', async (namespace, app) => {
   const reasons = await why(load(namespace));
+  expect(reasons.map(factsOf)).toStrictEqual(causes[namespace]);
   const report = formatFindings({ reasons, unexplained: [], gaps: new Map(), namespace, subject: undefined }, say);
   expect(report).toContain(app.why);
   await expect(report.replace(/app-\w+-\w{5}|[\da-f-]{36,}/g, '…')).toMatchFileSnapshot(

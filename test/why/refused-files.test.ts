@@ -3,7 +3,8 @@
 // Under a crash, Why? shows the last file operation that was refused, and the setting behind that.
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Reason } from '../../src/why/index.ts';
-import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { type Clinic, openClinic, say } from './clinic.ts';
+import { expectCause } from './expect-cause.ts';
 
 /** The program does not say what has failed. */
 const quiet = (script: string, lastWords = 'giving up'): string =>
@@ -60,39 +61,18 @@ const factsOf = (name: string): string => (crashOf(name).facts ?? []).map(say).j
 
 it('shows the operation and its setting', () => {
   const names = ['root', 'mount', 'config-map', 'user', 'mode', 'host-path', 'capability', 'script'];
-  expect(names.map((name) => `# ${name}\n${factsOf(name)}`).join('\n')).toMatchInlineSnapshot(`
-    "# root
-    The last file operation that was refused: create /var/last
-    With readOnlyRootFilesystem: true, it can write only to volumes.
-    # mount
-    The last file operation that was refused: create /data/a
-    The mount at /data has readOnly: true.
-    # config-map
-    The last file operation that was refused: remove /data/run
-    The volume v at /data is always read-only, because Kubernetes fills it.
-    # user
-    The last file operation that was refused: chown /etc/passwd
-    It runs as user 1000, which runAsUser sets.
-    /etc/passwd belongs to user 0 and group 0, and has the mode 0644.
-    # mode
-    The last file operation that was refused: read /data/run
-    It runs as user 1000, which runAsUser sets.
-    /data/run belongs to user 0 and group 0, and has the mode 0400.
-    The volume v sets that mode with defaultMode.
-    The pod has no fsGroup, which would give its group access to the volume v.
-    # host-path
-    The last file operation that was refused: create /data/a
-    It runs as user 1000, which runAsUser sets.
-    /data belongs to user 0 and group 0, and has the mode 0755.
-    fsGroup has no effect on a volume of the type hostPath.
-    # capability
-    The last file operation that was refused: chown /tmp
-    It runs as root, but capabilities.drop has taken the capability CHOWN from it.
-    /tmp belongs to user 0 and group 0, and has the mode 1777.
-    # script
-    The last file operation that was refused: execute /tmp/run
-    /tmp/run belongs to user 0 and group 0, and has the mode 0644."
-  `);
+  const valuesOf = (name: string) => crashOf(name).facts?.flatMap(({ values = [] }) => values);
+  expect(Object.fromEntries(names.map((name) => [name, valuesOf(name)]))).toStrictEqual({
+    root: ['create /var/last', 'readOnlyRootFilesystem: true'],
+    mount: ['create /data/a', '/data', 'readOnly: true'],
+    'config-map': ['remove /data/run', 'v', '/data'],
+    user: ['chown /etc/passwd', 1000, 'runAsUser', '/etc/passwd', 0, 0, '0644'],
+    mode: ['read /data/run', 1000, 'runAsUser', '/data/run', 0, 0, '0400', 'v', 'defaultMode', 'fsGroup', 'v'],
+    'host-path': ['create /data/a', 1000, 'runAsUser', '/data', 0, 0, '0755', 'fsGroup', 'hostPath'],
+    capability: ['chown /tmp', 'capabilities.drop', 'CHOWN', '/tmp', 0, 0, '1777'],
+    script: ['execute /tmp/run', '/tmp/run', 0, 0, '0644'],
+  });
+  expect(names.map((name) => `# ${name}\n${factsOf(name)}`).join('\n')).toMatchSnapshot();
 });
 
 it.each(['other-call', 'other-file', 'other-bug', 'tolerated', 'served'])(
@@ -101,24 +81,28 @@ it.each(['other-call', 'other-file', 'other-bug', 'tolerated', 'served'])(
 );
 
 it('finds the file in PATH that the runtime has skipped', () =>
-  expect(tell(crashOf('in-path'))).toMatchInlineSnapshot(`
-    "error Pod in-path (not executable)
-    The file /bin/run is not executable. Its volume gives it the mode 0644. A script needs 0755, which is 493 in decimal.
-    The node says: exec: "run": executable file not found in $PATH
-    (Make it executable) Pod in-path: spec.volumes.0.configMap.defaultMode = 493
-    (Open manifest) manifest of Pod at spec.volumes.0.configMap.defaultMode"
-  `));
+  expectCause(crashOf('in-path'), {
+    id: 'script-mode',
+    health: 'error',
+    object: 'Pod in-path',
+    field: 'spec.volumes.0.configMap.defaultMode',
+    fixes: [{ change: 'Pod in-path', set: { 'spec.volumes.0.configMap.defaultMode': 493 } }],
+  }));
 
 it('finds a space at the end of an argument', () => {
-  expect(crashOf('padded').id).toBe('command-padded');
-  expect(tell(crashOf('padded'))).toMatchInlineSnapshot(`
-    "error Pod padded (stray space)
-    In the command line, “/etc/passwd” ends with a space or another invisible character. No shell removes it, so it is a part of the name.
-    Its log says: cat: can't open '/etc/passwd ': No such file or directory
-    (Change to /etc/passwd) Pod padded: spec.containers.0.command.1 = "/etc/passwd"
-    (Open log) log of Pod"
-  `);
+  expectCause(crashOf('padded'), {
+    id: 'command-padded',
+    health: 'error',
+    object: 'Pod padded',
+    field: 'spec.containers.0.command.1',
+    fixes: [{ change: 'Pod padded', set: { 'spec.containers.0.command.1': '/etc/passwd' } }],
+  });
 });
 
 it('says that an empty volume has no file for a subPath', () =>
-  expect(say(crashOf('sub-path').sentence)).toBe('The volume v has no file “nginx.conf”.'));
+  expectCause(crashOf('sub-path'), {
+    id: 'mount-sub-path',
+    health: 'error',
+    object: 'Pod sub-path',
+    field: 'spec.containers.0.volumeMounts.0.subPath',
+  }));

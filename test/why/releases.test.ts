@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { isProblem, type Reason } from '../../src/why/index.ts';
 import { tell } from './clinic.ts';
+import { awaitCause } from './expect-cause.ts';
 import { adviceOf, commandsOf, openTerminal, type Terminal } from './terminal.ts';
 
 let lab: Terminal;
@@ -24,13 +25,11 @@ async function follow(reason: Reason, indexes: readonly number[], values = '--re
 
 it('names the claim that --wait waits for in vain, only in the namespace of the release', async () => {
   await lab.run(`${install} --set claim=true ${wait}`);
-  const reason = await lab.reason('release-failed');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "error Secret sh.helm.release.v1.shop.v1 (release failed)
-    Revision 1 of the Helm release shop has failed. --wait waits for the claim data, which is not bound until a pod uses it (WaitForFirstConsumer).
-    Helm says: Release "shop" failed: resource PersistentVolumeClaim/default/data not ready. status: InProgress, message: PVC is not Bound. phase: Pending; context deadline exceeded
-    (Describe) description of PersistentVolumeClaim"
-  `);
+  const reason = await awaitCause(lab, {
+    id: 'release-failed',
+    health: 'error',
+    object: 'Secret sh.helm.release.v1.shop.v1',
+  });
   expect([(await lab.why()).filter(isProblem), await lab.why('kube-public')]).toEqual([[reason], []]);
   await follow(reason, [0], '');
 });
@@ -97,9 +96,7 @@ it('needs only the labels of a Secret', async () => {
   await lab.type(
     'kubectl create secret generic x --from-literal=release=junk\nkubectl label secret x owner=helm name=old status=failed version=4',
   );
-  expect(tell(await lab.reason('release-failed'))).toBe(
-    'error Secret x (release failed)\nRevision 4 of the Helm release old has failed.',
-  );
+  await awaitCause(lab, { id: 'release-failed', health: 'error', object: 'Secret x' });
 });
 
 it('keeps the cause at the end of a long error of Helm 3, without the Secret that it quotes', async () => {

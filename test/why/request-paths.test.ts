@@ -16,6 +16,7 @@ import { type FindOptions, lookOnce } from '../../src/why/keeper/index.ts';
 import { type FollowedRequest, followUrl } from '../../src/tools/why/follow-url.ts';
 import { formatFindings } from '../../src/tools/why/findings.ts';
 import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { awaitCause, type CauseFacts, expectCause, expectCauses } from './expect-cause.ts';
 
 let clinic: Clinic;
 let objects: FindOptions;
@@ -91,10 +92,19 @@ const report = (request: FollowedRequest): string =>
     say,
   ).replace(/10\.\d+\.\d+\.\d+/g, 'IP');
 
+const hopsOf = ({ path }: FollowedRequest): string =>
+  path.map(({ type, failure }) => (failure ? `✗${type}` : type)).join(' ');
+
+/** Checks the types of the hops and the causes, and then the wording. */
+function expectReport(request: FollowedRequest, facts: { hops: string; causes: readonly CauseFacts[] }): void {
+  expect(hopsOf(request)).toEqual(facts.hops);
+  expectCauses(request.reasons, facts.causes, report(request));
+}
+
 /** The types of the hops, and the ids of the causes. */
 async function outline(url: string, from?: string): Promise<string> {
-  const { path, reasons } = await follow(url, from);
-  return [...path.map(({ type, failure }) => (failure ? `✗${type}` : type)), ...reasons.map(({ id }) => id)].join(' ');
+  const request = await follow(url, from);
+  return [hopsOf(request), ...request.reasons.map(({ id }) => id)].join(' ');
 }
 
 const causesAbout = async (subject: string): Promise<string> =>
@@ -115,22 +125,18 @@ it('a policy with the port of the Service is the cause for each object on the pa
   for (const subject of ['Pod/client', 'Service/web', 'NetworkPolicy/guard', 'Pod/web'])
     expect(await causesAbout(subject)).toBe('policy-drops');
   expect(await causesAbout('Pod/other')).toBe('');
-  expect(report(await follow('web:8080', 'client'))).toMatchInlineSnapshot(`
-    "  pod/client
-    → DNS  web → IP
-    → service/web  8080 → 80
-    ✗ networkpolicy/guard  ingress
-      No rule allows this connection.
-
-    Warning: networkpolicy/guard
-      The NetworkPolicy “guard” drops traffic from client to web.
-      It allows port 8080 of the Service, but a policy sees the targetPort, which is 80.
-      No ingress rule allows: default/client → default/web:80, the rule for this traffic has only: 8080/TCP
-      The editor offers: Allow port 80 | Open manifest
-
-    The request has failed.
-    "
-  `);
+  expectReport(await follow('web:8080', 'client'), {
+    hops: 'Client DNS Service ✗NetworkPolicy',
+    causes: [
+      {
+        id: 'policy-drops',
+        health: 'warning',
+        object: 'NetworkPolicy guard',
+        field: 'spec.ingress.0.ports',
+        fixes: [{ change: 'NetworkPolicy guard', set: { 'spec.ingress.0.ports.[]': { protocol: 'TCP', port: 80 } } }],
+      },
+    ],
+  });
   await fix(await clinic.reason('policy-drops'));
   expect(await outline('web:8080', 'client')).toBe('Client DNS Service Pod Port HTTP');
   expect(await calls()).toEqual([]);
@@ -154,12 +160,13 @@ it('a call to localhost on the port of another pod’s Service, until the pod op
   await run('wget localhost:9999', 'shop');
   expect(ids()).toEqual([]);
   await run('wget localhost:8080', 'shop');
-  expect(tell(await clinic.reason('calls-localhost'))).toMatchInlineSnapshot(`
-    "warning Pod shop (calls its own pod)
-    The program calls localhost:8080, which is its own pod. Nothing answers there. The Service web has this port.
-    (Change to web) Pod shop: spec.containers.0.env.1.value = "web"
-    (Open manifest) manifest of Pod at spec.containers.0.env.1.value"
-  `);
+  await awaitCause(clinic, {
+    id: 'calls-localhost',
+    health: 'warning',
+    object: 'Pod shop',
+    field: 'spec.containers.0.env.1.value',
+    fixes: [{ change: 'Pod shop', set: { 'spec.containers.0.env.1.value': 'web' } }],
+  });
   await run('touch /tmp/open', 'shop');
   expect(ids()).toEqual([]);
 });
@@ -181,33 +188,46 @@ it('a prefix that the app does not know, but no missing page', async () => {
   await run(visit('/shop/missing'));
   expect(ids()).toEqual([]);
   expect(await outline('shop.localhost/shop/missing')).toBe('Client Ingress Service Pod Port ✗HTTP nginx-response');
-  expect(report(await follow('shop.localhost/shop/index.html'))).toMatchInlineSnapshot(`
-    "  your computer
-    → ingress/site  shop.localhost/shop
-    → service/web  8080 → 80
-    → pod/web
-    → port  80
-    ✗ HTTP  404
-      The request arrives, and the server answers with an error.
-
-    Warning: ingress/site
-      This Ingress passes the path /shop/index.html on unchanged, and the app answers 404.
-      The app serves /index.html. The annotation nginx.ingress.kubernetes.io/rewrite-target can remove the prefix.
-      The request is for: shop.localhost/shop/index.html
-      The editor offers: Add rewrite-target | Open manifest
-
-    The request has failed.
-    "
-  `);
+  expectReport(await follow('shop.localhost/shop/index.html'), {
+    hops: 'Client Ingress Service Pod Port ✗HTTP',
+    causes: [
+      {
+        id: 'ingress-prefix',
+        health: 'warning',
+        object: 'Ingress site',
+        field: 'spec.rules.0.http.paths.0',
+        fixes: [
+          {
+            change: 'Ingress site',
+            set: {
+              'spec.rules.0.http.paths.0.path': '/shop(/|$)(.*)',
+              'spec.rules.0.http.paths.0.pathType': 'ImplementationSpecific',
+              'metadata.annotations.nginx.ingress.kubernetes.io/use-regex': 'true',
+              'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target': '/$2',
+            },
+          },
+        ],
+      },
+    ],
+  });
   await run(visit('/shop'));
-  const reason = await clinic.reason('ingress-prefix');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning Ingress site (wrong path)
-    This Ingress passes the path /shop on unchanged, and the app answers 404. The app serves /. The annotation nginx.ingress.kubernetes.io/rewrite-target can remove the prefix.
-    The request is for: shop.localhost/shop
-    (Add rewrite-target) Ingress site: spec.rules.0.http.paths.0.path = "/shop(/|$)(.*)", spec.rules.0.http.paths.0.pathType = "ImplementationSpecific", metadata.annotations.nginx.ingress.kubernetes.io/use-regex = "true", metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target = "/$2"
-    (Open manifest) manifest of Ingress at spec.rules.0.http.paths.0"
-  `);
+  const reason = await awaitCause(clinic, {
+    id: 'ingress-prefix',
+    health: 'warning',
+    object: 'Ingress site',
+    field: 'spec.rules.0.http.paths.0',
+    fixes: [
+      {
+        change: 'Ingress site',
+        set: {
+          'spec.rules.0.http.paths.0.path': '/shop(/|$)(.*)',
+          'spec.rules.0.http.paths.0.pathType': 'ImplementationSpecific',
+          'metadata.annotations.nginx.ingress.kubernetes.io/use-regex': 'true',
+          'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target': '/$2',
+        },
+      },
+    ],
+  });
   for (const subject of ['Pod/client', 'Ingress/site', 'Service/web', 'Pod/web'])
     expect(await causesAbout(subject)).toBe(reason.id);
   await fix(reason);
@@ -226,13 +246,15 @@ it('a rewrite that the app does not need, and no advice for an app that knows it
     ingress('site', '/api', 'api', 'rewrite-target: /'),
   );
   const reason = (await follow('shop.localhost/api/items')).reasons.find(({ id }) => id === 'ingress-rewrite');
-  expect(reason && tell(reason)).toMatchInlineSnapshot(`
-    "warning Ingress site (wrong path)
-    The app answers 404, because this Ingress rewrites the path to /. The app serves /api/items as it is, without the annotation nginx.ingress.kubernetes.io/rewrite-target.
-    The request is for: shop.localhost/api/items
-    (Remove rewrite-target) Ingress site: metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target = undefined
-    (Open manifest) manifest of Ingress at spec.rules.0.http.paths.0"
-  `);
+  expectCause(reason, {
+    id: 'ingress-rewrite',
+    health: 'warning',
+    object: 'Ingress site',
+    field: 'spec.rules.0.http.paths.0',
+    fixes: [
+      { change: 'Ingress site', set: { 'metadata.annotations.nginx.ingress.kubernetes.io/rewrite-target': undefined } },
+    ],
+  });
   await fix(reason);
   expect(await outline('shop.localhost/api/items')).toBe('Client Ingress Service Pod Port HTTP');
   await run(visit('/api'));
@@ -243,14 +265,15 @@ it('a body that is too large for the Ingress, but not one that the app refuses',
   const upload = (path: string) => run(`head -c 1100000 /dev/zero | ${visit(path)} --data-binary @-`);
   await apply(...app('api', 'return 200;'), ingress('site', '/', 'api'));
   await upload('/upload?token=secret');
-  const reason = await clinic.reason('ingress-body-size');
-  expect(tell(reason)).toMatchInlineSnapshot(`
-    "warning Ingress site (body too large)
-    A request got 413, because its body is larger than this Ingress allows. The limit is 1m. The annotation nginx.ingress.kubernetes.io/proxy-body-size raises it.
-    The request is for: shop.localhost/upload
-    (Set proxy-body-size: 4m) Ingress site: metadata.annotations.nginx.ingress.kubernetes.io/proxy-body-size = "4m"
-    (Open manifest) manifest of Ingress at spec.rules.0.http.paths.0"
-  `);
+  const reason = await awaitCause(clinic, {
+    id: 'ingress-body-size',
+    health: 'warning',
+    object: 'Ingress site',
+    field: 'spec.rules.0.http.paths.0',
+    fixes: [
+      { change: 'Ingress site', set: { 'metadata.annotations.nginx.ingress.kubernetes.io/proxy-body-size': '4m' } },
+    ],
+  });
   await fix(reason);
   await apply(ingress('large', '/large', 'web', 'proxy-body-size: 8m'), ingress('small', '/small', 'api'));
   await upload('/upload');
@@ -268,26 +291,18 @@ it('follows a 502 through an app to the call that has failed', async () => {
     ...app('front', 'location / { proxy_pass http://api; }'),
     ingress('site', '/', 'front'),
   );
-  expect(report(await follow('shop.localhost'))).toMatchInlineSnapshot(`
-    "  your computer
-    → ingress/site  shop.localhost/
-    → service/front  8080 → 80
-    → pod/front
-    → port  80
-    → service/api  80 → 81
-    → pod/web
-    ✗ port  81
-      The connection is refused. The pod listens on 80.
-
-    Warning: service/api
-      A pod of this Service refuses connections.
-      It sends requests to port 81; the program listens on 80.
-      It is set to: targetPort: 81
-      The editor offers: Change to 80 | Open manifest
-
-    The request has failed.
-    "
-  `);
+  expectReport(await follow('shop.localhost'), {
+    hops: 'Client Ingress Service Pod Port Service Pod ✗Port',
+    causes: [
+      {
+        id: 'call-refused',
+        health: 'warning',
+        object: 'Service api',
+        field: 'spec.ports.0.targetPort',
+        fixes: [{ change: 'Service api', set: { 'spec.ports.0.targetPort': 80 } }],
+      },
+    ],
+  });
   await clinic.lab.advance(1_000);
   expect(await causesAbout('Ingress/site')).toBe('call-refused');
   await fix(await clinic.reason('call-refused'));
@@ -347,17 +362,17 @@ it('marks the first hop that fails', async () => {
     lines.push(`${url}: ${await outline(url, 'client')}`);
   for (const url of ['shop.localhost/empty', 'shop.localhost/none', 'localhost:81'])
     lines.push(`${url}: ${await outline(url)}`);
-  expect(lines.join('\n')).toMatchInlineSnapshot(`
-    "tcp://web:8080: Client DNS Service Pod Port
-    wbe: Client ✗DNS name-unknown
-    web:81: Client DNS ✗Service call-wrong-port
-    empty:8080: Client DNS ✗Service service-label
-    https://web:8080: Client DNS Service Pod Port ✗HTTP
-    192.0.2.1: Client ✗Port
-    shop.localhost/empty: Client Ingress ✗Service service-label
-    shop.localhost/none: Client ✗Ingress ingress-service ingress-port
-    localhost:81: Client ✗Port"
-  `);
+  expect(lines).toEqual([
+    'tcp://web:8080: Client DNS Service Pod Port',
+    'wbe: Client ✗DNS name-unknown',
+    'web:81: Client DNS ✗Service call-wrong-port',
+    'empty:8080: Client DNS ✗Service service-label',
+    'https://web:8080: Client DNS Service Pod Port ✗HTTP',
+    '192.0.2.1: Client ✗Port',
+    'shop.localhost/empty: Client Ingress ✗Service service-label',
+    'shop.localhost/none: Client ✗Ingress ingress-service ingress-port',
+    'localhost:81: Client ✗Port',
+  ]);
   await expect(follow('http://elsewhere.invalid')).rejects.toThrow('nothing outside the lab is tried');
   for (const url of ['ftp://web', 'http://me:secret@web', 'tcp://web', ''])
     await expect(clinic.lab.passUntil(createTrace({ from: {}, to: {}, url }))).rejects.toThrow(
@@ -379,17 +394,10 @@ it('a request for a node port that another program has fails, until that program
   const other = await clinic.lab.world.sockets.listen(30_080, () => undefined);
   await apply(service('open', 'port: 80, nodePort: 30080', 'web').replace('spec: {', 'spec: {type: NodePort, '));
   const request = await follow('localhost:30080');
-  expect(request.reasons.map(({ id }) => id)).toEqual(['computer-port']);
-  expect(report(request)).toBe(`  your computer
-✗ port  30080
-  The request does not reach the lab.
-
-Warning: service/open
-  Port 30080 of this computer is used by another program.
-  The lab opens the port as soon as it is free. Or use another port.
-
-The request has failed.
-`);
+  expectReport(request, {
+    hops: 'Client ✗Port',
+    causes: [{ id: 'computer-port', health: 'warning', object: 'Service open' }],
+  });
   other.dispose();
   await clinic.lab.advance(2000);
   expect(clinic.lab.cluster.network.computerPorts.openPorts).toEqual([30_080]);

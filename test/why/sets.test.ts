@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { viewedResources } from '../../src/why/index.ts';
 import { daemonSet, pod, workload } from '../conformance/objects.ts';
 import { type Clinic, openClinic, tell } from './clinic.ts';
+import { awaitCause } from './expect-cause.ts';
 
 let clinic: Clinic;
 beforeEach(async () => {
@@ -11,7 +12,7 @@ beforeEach(async () => {
 afterEach(() => clinic.close());
 
 const create = (object: object) => clinic.apply(JSON.stringify(object));
-const told = async (id: string) => tell(await clinic.reason(id));
+
 const withImage = (image: string) => ({ spec: { template: { spec: { containers: [{ name: 'c', image }] } } } });
 const expectNoReason = async () => {
   await clinic.lab.advance(15_000);
@@ -22,13 +23,22 @@ const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'smal
 describe('a StatefulSet', () => {
   it('without its Service, until the fix creates it', async () => {
     await create(workload('StatefulSet', 'web', 2, { serviceName: 'peers' }));
-    const reason = await clinic.reason('set-no-service');
-    expect(tell(reason)).toMatchInlineSnapshot(`
-      "warning StatefulSet web (no Service)
-      There is no Service called “peers”. Without it, these pods have no DNS names such as web-0.peers.
-      (Create peers) {"apiVersion":"v1","kind":"Service","metadata":{"name":"peers","namespace":"default"},"spec":{"clusterIP":"None","selector":{"app":"web"}}}
-      (Open manifest) manifest of StatefulSet at spec.serviceName"
-    `);
+    const reason = await awaitCause(clinic, {
+      id: 'set-no-service',
+      health: 'warning',
+      object: 'StatefulSet web',
+      field: 'spec.serviceName',
+      fixes: [
+        {
+          create: {
+            apiVersion: 'v1',
+            kind: 'Service',
+            metadata: { name: 'peers', namespace: 'default' },
+            spec: { clusterIP: 'None', selector: { app: 'web' } },
+          },
+        },
+      ],
+    });
     await create(reason.fixes[0]?.kind === 'create' ? reason.fixes[0].manifest : {});
     await expectNoReason();
   });
@@ -41,18 +51,19 @@ describe('a StatefulSet', () => {
   });
   it('whose first pod is broken, and is not replaced when the template is mended', async () => {
     await create(workload('StatefulSet', 'web', 3, {}, { container: { image: 'ngnix' } }));
-    expect(await told('set-waits')).toMatchInlineSnapshot(`
-      "warning StatefulSet web (waits for web-0)
-      This StatefulSet waits for web-0. It changes one pod at a time, and goes on only when that one is ready.
-      (Open manifest) manifest of StatefulSet at spec.template.spec.containers"
-    `);
+    await awaitCause(clinic, {
+      id: 'set-waits',
+      health: 'warning',
+      object: 'StatefulSet web',
+      field: 'spec.template.spec.containers',
+    });
     await clinic.patch('StatefulSet', 'web', withImage('nginx'));
-    expect(await told('set-old-pod')).toMatchInlineSnapshot(`
-      "warning StatefulSet web (rollout stuck)
-      web-0 still has the old template. A StatefulSet updates a pod only while all pods are ready. Delete this one to have it recreated.
-      Run: kubectl delete pod web-0 -n default
-      (Open manifest) manifest of StatefulSet at spec.template.spec.containers"
-    `);
+    await awaitCause(clinic, {
+      id: 'set-old-pod',
+      health: 'warning',
+      object: 'StatefulSet web',
+      field: 'spec.template.spec.containers',
+    });
     await clinic.remove('Pod', 'default', 'web-0');
     await expectNoReason();
     await clinic.patch('StatefulSet', 'web', withImage('ngnix'));
@@ -61,11 +72,12 @@ describe('a StatefulSet', () => {
   it('whose name another pod has', async () => {
     await create(pod('web-1'));
     await create(workload('StatefulSet', 'web', 2));
-    expect(await told('set-name-taken')).toMatchInlineSnapshot(`
-      "warning StatefulSet web (name taken)
-      Another pod has the name web-1. This StatefulSet needs exactly this name. It goes on when that pod is deleted.
-      (Describe) description of Pod"
-    `);
+    await awaitCause(clinic, {
+      id: 'set-name-taken',
+      health: 'warning',
+      object: 'StatefulSet web',
+      field: 'metadata.name',
+    });
     await clinic.remove('Pod', 'default', 'web-1');
     await expectNoReason();
     expect((await clinic.client.resource(viewedResources.Pod).list({ labelSelector: 'app=web' })).items).toHaveLength(
@@ -75,25 +87,28 @@ describe('a StatefulSet', () => {
   it('whose second pod a quota refuses', async () => {
     await create(quota);
     await create(workload('StatefulSet', 'web', 3));
-    expect(await told('refused-quota')).toMatchInlineSnapshot(`
-      "warning StatefulSet web (pod refused)
-      The second pod was refused. The namespace default may have 1 pod, and has 1.
-      Quota “small”: pods 1 / 1
-      (Scale to 1 pod) StatefulSet web: spec.replicas = 1
-      (Raise the quota to 3) ResourceQuota small: spec.hard.pods = "3""
-    `);
+    await awaitCause(clinic, {
+      id: 'refused-quota',
+      health: 'warning',
+      object: 'StatefulSet web',
+      field: 'spec.replicas',
+      fixes: [
+        { change: 'StatefulSet web', set: { 'spec.replicas': 1 } },
+        { change: 'ResourceQuota small', set: { 'spec.hard.pods': '3' } },
+      ],
+    });
   });
 });
 
 describe('a DaemonSet', () => {
   it('that asks for a label which no node has', async () => {
     await create(daemonSet('agent', {}, { spec: { nodeSelector: { disk: 'ssd' } } }));
-    expect(await told('daemon-no-node')).toMatchInlineSnapshot(`
-      "warning DaemonSet agent (no node matches)
-      No node matches this DaemonSet’s node selector or affinity. It has no pods until there is such a node.
-      The pod selects: disk=ssd
-      (Open manifest) manifest of DaemonSet at spec.template.spec.nodeSelector"
-    `);
+    await awaitCause(clinic, {
+      id: 'daemon-no-node',
+      health: 'warning',
+      object: 'DaemonSet agent',
+      field: 'spec.template.spec.nodeSelector',
+    });
     await clinic.patch('Node', 'node-2', { metadata: { labels: { disk: 'ssd' } } });
     await expectNoReason();
   });
@@ -103,31 +118,39 @@ describe('a DaemonSet', () => {
     await create(daemonSet('agent'));
     await expectNoReason();
     await clinic.patch('Node', 'node-2', tainted);
-    expect(await told('daemon-taint')).toMatchInlineSnapshot(`
-      "warning DaemonSet agent (untolerated taint)
-      Taints keep this DaemonSet’s pods from being scheduled. The taint gpu keeps away all pods that do not tolerate it.
-      (Add a toleration) DaemonSet agent: spec.template.spec.tolerations = [{"key":"gpu","operator":"Exists","effect":"NoSchedule"}]
-      (Open manifest) manifest of DaemonSet at spec.template.spec.tolerations"
-    `);
+    await awaitCause(clinic, {
+      id: 'daemon-taint',
+      health: 'warning',
+      object: 'DaemonSet agent',
+      field: 'spec.template.spec.tolerations',
+      fixes: [
+        {
+          change: 'DaemonSet agent',
+          set: { 'spec.template.spec.tolerations': [{ key: 'gpu', operator: 'Exists', effect: 'NoSchedule' }] },
+        },
+      ],
+    });
   });
   it('whose update is stuck', async () => {
     await create(daemonSet('agent'));
     await expectNoReason();
     await clinic.patch('DaemonSet', 'agent', withImage('ngnix'));
-    expect(await told('rollout-stuck')).toMatchInlineSnapshot(`
-      "error DaemonSet agent (rollout stuck)
-      The rollout is stuck. 1 of 2 pods have the new version, and 1 are ready.
-      (Open manifest) manifest of DaemonSet at spec.template.spec.containers"
-    `);
+    await awaitCause(clinic, {
+      id: 'rollout-stuck',
+      health: 'error',
+      object: 'DaemonSet agent',
+      field: 'spec.template.spec.containers',
+    });
   });
   it('whose second pod a quota refuses', async () => {
     await create(quota);
     await create(daemonSet('agent'));
-    expect(await told('refused-quota')).toMatchInlineSnapshot(`
-      "warning DaemonSet agent (pod refused)
-      The second pod was refused. The namespace default may have 1 pod, and has 1.
-      Quota “small”: pods 1 / 1
-      (Raise the quota to 2) ResourceQuota small: spec.hard.pods = "2""
-    `);
+    await awaitCause(clinic, {
+      id: 'refused-quota',
+      health: 'warning',
+      object: 'DaemonSet agent',
+      field: 'ResourceQuota small: spec.hard.pods',
+      fixes: [{ change: 'ResourceQuota small', set: { 'spec.hard.pods': '2' } }],
+    });
   });
 });

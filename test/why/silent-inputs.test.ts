@@ -13,7 +13,7 @@ import {
 } from '../../src/why/index.ts';
 import { type ImageDigests, StaleInputs } from '../../src/lab/cluster/stale-inputs.ts';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
-import { tell } from './clinic.ts';
+import { expectCause } from './expect-cause.ts';
 
 const podOf = (container: string): Pod =>
   parse(`{metadata: {name: web, uid: u}, spec: {containers: [{name: main, ${container}}], volumes: [{name: v, persistentVolumeClaim: {claimName: c}}]},
@@ -28,20 +28,18 @@ const viewOf = (objects: Readonly<Record<string, object>>): HealthView =>
   }) as unknown as HealthView;
 const ask = (pod: Pod, objects = {}): Reason | undefined =>
   needsLook(pod, 'Pod') ? reasonOf(pod, 'Pod', viewOf(objects)) : undefined;
-const told = (id: string, reason: Reason | undefined): string | undefined =>
-  reason?.id === id ? tell(reason) : reason?.id;
 
 describe('a newline at the end of a Secret’s value', () => {
   const pod = podOf('envFrom: [{secretRef: {name: login}, prefix: DB_}], volumeMounts: [{name: v, mountPath: /v}]');
   const withValue = (value: string) =>
     ask(pod, { Secret: { metadata: { name: 'login' }, data: { PASS: btoa(value) } } });
   it('is told without the value', () => {
-    expect(told('secret-newline', withValue('hunter2\r\n'))).toMatchInlineSnapshot(`
-      "none Pod web (newline in Secret)
-      The value of “PASS” in the Secret login ends in a newline. The program gets it as a part of the value. Encode the value with echo -n, or write it in stringData. Then restart the pods.
-      The variable: DB_PASS
-      (Open manifest) manifest of Secret"
-    `);
+    expectCause(withValue('hunter2\r\n'), {
+      id: 'secret-newline',
+      health: 'none',
+      object: 'Pod web',
+      field: 'Secret login',
+    });
   });
   it.each(['hunter2', 'two\nlines\n', '{"a":1}\n'])('is not told for %j', (value) =>
     expect(withValue(value)).toBeUndefined(),
@@ -52,12 +50,13 @@ describe('a database beside its volume', () => {
   const at = (image: string, path: string, more = '') =>
     podOf(`image: "${image}", volumeMounts: [{name: v, mountPath: ${path}}], ${more}`);
   it('is told where it writes', () => {
-    expect(told('data-beside-volume', ask(at('postgres:16', '/srv')))).toMatchInlineSnapshot(`
-      "none Pod web (data is not kept)
-      The database writes to /var/lib/postgresql/data, but its volume is mounted at /srv. Its data is lost whenever its container is replaced, also by a fix. Dump what you need first.
-      (Set PGDATA=/srv/pgdata) Pod web: spec.containers.0.env.[] = {"name":"PGDATA","value":"/srv/pgdata"}
-      (Open manifest) manifest of Pod at spec.containers.0.volumeMounts.0.mountPath"
-    `);
+    expectCause(ask(at('postgres:16', '/srv')), {
+      id: 'data-beside-volume',
+      health: 'none',
+      object: 'Pod web',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
+      fixes: [{ change: 'Pod web', set: { 'spec.containers.0.env.[]': { name: 'PGDATA', value: '/srv/pgdata' } } }],
+    });
   });
   it.each(['postgres:16', 'postgres:18', 'mysql', 'mongo'])('%s gets a fix', (image) => {
     const pod = at(image, '/srv');
@@ -85,13 +84,13 @@ describe('an image that was built again', () => {
     return stale && reasonOf(stale, 'StaleInput', viewOf({ Pod: pod }));
   };
   it('is not pulled by a node that has a copy', () => {
-    expect(told('stale-image', adviceFor('IfNotPresent', { pushed: 'new' }))).toMatchInlineSnapshot(`
-      "none Pod web (old image)
-      This pod runs an earlier build of me/site:1. The tag was pushed again, but a node that has a copy does not pull it. Use a new tag, or always pull.
-      It is set to: imagePullPolicy: [IfNotPresent]
-      (Change to Always) Pod web: spec.containers.0.imagePullPolicy = "Always"
-      (Open manifest) manifest of Pod at spec.containers.0.imagePullPolicy"
-    `);
+    expectCause(adviceFor('IfNotPresent', { pushed: 'new' }), {
+      id: 'stale-image',
+      health: 'none',
+      object: 'Pod web',
+      field: 'spec.containers.0.imagePullPolicy',
+      fixes: [{ change: 'Pod web', set: { 'spec.containers.0.imagePullPolicy': 'Always' } }],
+    });
   });
   it.each([
     ['Always', { pushed: 'new' }, 'Restart {0}'],

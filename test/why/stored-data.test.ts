@@ -5,6 +5,7 @@ import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';
 import { computerDiskReason, type HealthView } from '../../src/why/index.ts';
 import { createSimulatedWorld } from '../../src/platform/simulated/index.ts';
 import { tell } from './clinic.ts';
+import { awaitCause, expectCause } from './expect-cause.ts';
 import { apply, openTerminal } from './terminal.ts';
 
 const claimAndPod = `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
@@ -21,11 +22,7 @@ async function runWriter() {
 it("names the computer's disk while it is full, as the cause of a pod's crash", async () => {
   const { terminal, disk } = await runWriter();
   disk.fill();
-  expect(tell(await terminal.reason('computer-disk-full'))).toMatchInlineSnapshot(`
-    "error ControlPlane lab (disk is full)
-    Your computer’s disk is full, so containers can’t write files that the lab must keep. Deleting some files of a volume frees no room while the disk can’t hold a copy of the others. Deleting all of them, or the claim, does.
-    No room for: ."
-  `);
+  await awaitCause(terminal, { id: 'computer-disk-full', health: 'error', object: 'ControlPlane lab' });
   await terminal.type('sleep 40s');
   const ofPod = (await terminal.why()).filter(({ object }) => object.kind === 'Pod');
   expect(ofPod.map(({ cause }) => cause?.kind)).toEqual(['ControlPlane']);
@@ -37,26 +34,12 @@ it("names the computer's disk while it is full, as the cause of a pod's crash", 
 });
 
 it('asks for a restart after the disk has refused a write of etcd', () => {
-  const tellFor = (fullFolders: readonly string[]) => {
+  const reasonFor = (fullFolders: readonly string[]) => {
     const plane = { metadata: { name: 'lab' }, status: { disk: { fullFolders, storeFailure: 'ENOSPC' } } };
-    const reason = computerDiskReason({ get: () => plane } as unknown as HealthView);
-    return [reason?.id, reason && tell(reason)];
+    return computerDiskReason({ get: () => plane } as unknown as HealthView);
   };
-  expect(tellFor(['/lab'])).toMatchInlineSnapshot(`
-    [
-      "computer-disk-full",
-      "error ControlPlane lab (disk is full)
-    Your computer’s disk is full, so containers can’t write files that the lab must keep. Deleting some files of a volume frees no room while the disk can’t hold a copy of the others. Deleting all of them, or the claim, does.
-    No room for: /lab",
-    ]
-  `);
-  const [id, text] = tellFor([]);
-  expect(id).toBe('computer-disk-failed');
-  expect(text).toMatchInlineSnapshot(`
-    "error ControlPlane lab (disk has failed)
-    Your computer’s disk has refused a write of etcd, so no object can change.
-    etcd says: ENOSPC"
-  `);
+  expectCause(reasonFor(['/lab']), { id: 'computer-disk-full', health: 'error', object: 'ControlPlane lab' });
+  expectCause(reasonFor([]), { id: 'computer-disk-failed', health: 'error', object: 'ControlPlane lab' });
 });
 
 it('reports a claim whose file is missing', async () => {
@@ -64,11 +47,11 @@ it('reports a claim whose file is missing', async () => {
   await terminal.close();
   await disk.remove('volumes');
   const again = await openTerminal(state);
-  expect(tell(await again.reason('claim-damaged')).replace(/claim-\w{32}/, 'claim-HASH')).toMatchInlineSnapshot(`
-    "warning PersistentVolumeClaim data (volume is damaged)
-    The claim data has lost data, because its file in the lab’s folder was damaged or missing.
-    kubelet says: claim-HASH.journal is missing. The files that were in the volume are lost, and it starts empty
-    (Describe) description of PersistentVolumeClaim"
-  `);
+  const reason = await again.reason('claim-damaged');
+  expectCause(
+    reason,
+    { id: 'claim-damaged', health: 'warning', object: 'PersistentVolumeClaim data', field: 'spec.storageClassName' },
+    tell(reason).replace(/claim-\w{32}/, 'claim-HASH'),
+  );
   await again.close();
 });

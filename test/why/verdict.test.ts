@@ -6,6 +6,7 @@ import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { createClient } from '../../src/kubernetes/client/index.ts';
 import { isProblem, type Reason } from '../../src/why/index.ts';
 import { type Clinic, openClinic, say, tell } from './clinic.ts';
+import { awaitCause, expectCauses } from './expect-cause.ts';
 import { entrances, exposed, requestThrough } from './mutation/entrances.ts';
 import { askWhy, reasonsInNamespace } from './mutation/trial.ts';
 
@@ -79,12 +80,7 @@ it('a 500 outlasts its caller and the success of another path, but not its pod, 
   await run('curl web:8080/buy?token=hunter2; curl web:8080');
   await clinic.remove('Pod', 'default', 'visitor');
   await clinic.lab.advance(90_000);
-  expect(tell(await clinic.reason('request-failed'))).toMatchInlineSnapshot(`
-    "warning Pod web (request failed)
-    A request to this app has failed, and has not worked since. The request arrives, and the server answers with an error.
-    The request is for: web:8080/buy → 500
-    (Open log) log of Pod"
-  `);
+  await awaitCause(clinic, { id: 'request-failed', health: 'warning', object: 'Pod web' });
   expect(JSON.stringify(await clinic.client.resource(resourceRefs.FailedCall).list())).not.toMatch('hunter2');
   await clinic.remove('Pod', 'default', 'web');
   await clinic.lab.advance(5_000);
@@ -186,14 +182,10 @@ it('a pod that listens late is a problem until then, and one on 127.0.0.1 has tw
   );
   for (const name of ['late', 'local']) await requestThrough(clinic, `http://${name}:8080`, 'node');
   await clinic.reason('port-closed');
-  expect(clinic.keeper.current.map(tell).join('\n')).toMatchInlineSnapshot(`
-    "warning Pod late (request failed)
-    This pod refuses requests on port 80, where nothing listens. It has opened no port so far. Check that its command starts a server, and read its log. If it is only slow to start, a readinessProbe holds requests back until it listens.
-    (Open manifest) manifest of Pod at spec.containers
-    warning Pod local (request failed)
-    This pod refuses requests on port 80, where nothing listens. The program listens on port 3000, and only at 127.0.0.1. The ports must agree, and it must listen on 0.0.0.0.
-    (Open manifest) manifest of Pod at spec.containers"
-  `);
+  expectCauses(clinic.keeper.current, [
+    { id: 'port-closed', health: 'warning', object: 'Pod late', field: 'spec.containers' },
+    { id: 'port-closed', health: 'warning', object: 'Pod local', field: 'spec.containers' },
+  ]);
   expect(await listed(30_000)).toEqual(['problem port-closed local']);
 });
 
@@ -217,12 +209,7 @@ it('a home page that the image lacks is a problem until it is served, and a 403 
   await run('curl localhost', 'web');
   await run('curl web:8080');
   expect(await listed()).toEqual(['problem home-page web']);
-  expect(tell(await clinic.reason('home-page'))).toMatchInlineSnapshot(`
-    "warning Pod web (request failed)
-    nginx answered a request for / with 403. /srv/ has no index page. Copy your pages there in the image, or mount them there.
-    Its log says: directory index of "/srv/" is forbidden
-    (Open manifest) manifest of Pod at spec.containers"
-  `);
+  await awaitCause(clinic, { id: 'home-page', health: 'warning', object: 'Pod web', field: 'spec.containers' });
   await run('echo hi >/srv/index.html; curl localhost', 'web');
   expect(await listed()).toEqual([]);
 });
@@ -287,31 +274,51 @@ it('a program that opens no port gets the error in its log, or its tiny CPU limi
   );
   await requestThrough(clinic, 'http://plain:8080', 'node');
   await clinic.lab.advance(30_000);
-  expect(
-    clinic.keeper.current.map(
-      ({ object, next, proof }) => `${object.name}: ${next ? say(next) : proof?.parts[0]?.text}`,
-    ),
-  ).toMatchInlineSnapshot(`
+  const { current } = clinic.keeper;
+  expect(current.map(({ next, proof }) => next?.values ?? proof?.parts[0]?.text)).toEqual([
+    'KeyError: colour',
+    'KeyError: colour',
+    'dial tcp 10.244.0.5:80: connect: connection refused',
+    ['5m', 'resources.limits.cpu'],
+  ]);
+  const lines = current.map(({ object, next, proof }) => `${object.name}: ${next ? say(next) : proof?.parts[0]?.text}`);
+  expectCauses(
+    current,
     [
-      "plain: KeyError: colour",
-      "probed: KeyError: colour",
-      "roomy: dial tcp 10.244.0.5:80: connect: connection refused",
-      "starved: Its CPU limit is only 5m, so it may just be very slow. Raise resources.limits.cpu.",
-    ]
-  `);
+      { id: 'port-closed', health: 'warning', object: 'Pod plain', field: 'spec.containers' },
+      {
+        id: 'not-ready',
+        health: 'warning',
+        object: 'Pod probed',
+        field: 'spec.containers.0.readinessProbe.tcpSocket.port',
+      },
+      {
+        id: 'not-ready',
+        health: 'warning',
+        object: 'Pod roomy',
+        field: 'spec.containers.0.readinessProbe.tcpSocket.port',
+      },
+      {
+        id: 'not-ready',
+        health: 'warning',
+        object: 'Pod starved',
+        field: 'spec.containers.0.readinessProbe.tcpSocket.port',
+      },
+    ],
+    lines.join('\n'),
+  );
 });
 
 it('a shell without -c takes a program for a script', async () => {
   await apply(
     '{apiVersion: v1, kind: Pod, metadata: {name: ask}, spec: {containers: [{name: main, image: busybox, args: [sh, nslookup, web]}]}}',
   );
-  expect(tell(await clinic.reason('shell-file-name'))).toMatchInlineSnapshot(`
-    "error Pod ask (script cannot run)
-    The shell takes “nslookup” for the name of a script file. If it is a program, leave out “sh”, or put the whole command in one item after -c.
-    Its log says: sh: can't open 'nslookup': No such file or directory
-    (Open manifest) manifest of Pod at spec.containers.0.args
-    (Open log) log of Pod"
-  `);
+  await awaitCause(clinic, {
+    id: 'shell-file-name',
+    health: 'error',
+    object: 'Pod ask',
+    field: 'spec.containers.0.args',
+  });
 });
 
 it('typos, icons, logins, probes, a slow start, a finished client and a policy at work are no problems', async () => {

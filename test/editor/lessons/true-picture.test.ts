@@ -43,9 +43,8 @@ it('finds a stale picture, a subject that is not drawn, and an undeclared proble
     const stale = await judge({ problems: ['image-not-here'] });
     expect(stale).toContain('apps: missing container: three in Pod pods/cache is not drawn');
     expect(stale).toContain('objects: missing container: three in Pod pods/cache is not drawn');
-    expect(await judge({ view: 'docker' })).toMatchInlineSnapshot(`
-      "the view docker does not draw what the step is about
-      "problems" lacks image-not-here, which Why? reports for Pod cache: This lab does not have the image redis:0.0."
-    `);
+    const wrongView = await judge({ view: 'docker' });
+    expect(wrongView).toMatch(/^the view docker does not draw .*\n"problems" lacks image-not-here, .* Pod cache: /);
+    expect(wrongView).toMatchSnapshot();
     check.dispose();
   }));

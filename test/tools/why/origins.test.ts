@@ -242,46 +242,13 @@ patches:
   });
   await run('kubectl apply -k dev');
   const sources = /## Their kustomizations.*?\n## /s.exec(await why(['--report']))?.[0];
-  expect(sources).toMatchInlineSnapshot(`
-    "## Their kustomizations and charts, as they are now
-
-    \`dev/kustomization.yaml\`
-    \`\`\`
-    resources: [../base]
-    secretGenerator:
-      - name: login
-        literals: [*** (value 4, 7 bytes)]
-        envs: [login.env]
-    configMapGenerator:
-      - name: settings
-        literals: [GREETING=*** (value 1, 12 bytes)]
-    patches:
-      - path: three.yaml
-        target: { group: apps, version: v2, kind: Deployment }
-      - target: { kind: Service }
-        patch: |
-          - op: add
-            path: /stringData/code
-            value: "*** (value 5, 3 bytes)"
-          - op: add
-            path: /metadata/annotations/note
-            value: *** (value 6, 11 bytes)
-    \`\`\`
-
-    \`dev/three.yaml\`
-    \`\`\`
-    - op: add
-      path: /spec/replicas
-      value: 3
-    \`\`\`
-
-    \`base/kustomization.yaml\`
-    \`\`\`
-    resources: [web.yaml]
-    \`\`\`
-
-    ## "
-  `);
+  expect(sources?.match(/^`.*\.yaml`$/gm)).toEqual([
+    '`dev/kustomization.yaml`',
+    '`dev/three.yaml`',
+    '`base/kustomization.yaml`',
+  ]);
+  expect(sources).not.toMatch(/123|456|kumquat|lychee|papaya/);
+  expect(sources).toMatchSnapshot();
 });
 
 it.concurrent('leads from a missing image or its placeholder to its Dockerfile, and in a lesson only to its folder', async () => {

@@ -12,6 +12,7 @@ import { runHere } from '../../support/run-here.ts';
 import { buildProgram } from '../../support/program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
+import { awaitAnswer, expectAnswer } from './expect-answer.ts';
 
 vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
 const home = temporaryFolder();
@@ -24,7 +25,7 @@ const kubectl = async (...args: string[]) => (await runHere(['kubectl', ...args]
 const requests: string[] = [];
 const real = createNodeMachine();
 
-async function why(line: string, environment: Machine['environment'] = env): Promise<string> {
+async function why(line: string, environment: Machine['environment'] = env, run = runWhy): Promise<string> {
   let text = '';
   const output = { ...real.output, write: async (data: string | Uint8Array) => void (text += data) };
   const connect: Machine['connect'] = (server) => {
@@ -36,8 +37,17 @@ async function why(line: string, environment: Machine['environment'] = env): Pro
     return { send, openSocket: () => Promise.reject(new Error('no socket')), dispose: () => client.dispose() };
   };
   const machine = { ...real, environment, homeFolder: home, output, errors: output, connect };
-  const exitCode = await runWhy(machine, line.split(' ').filter(Boolean));
+  const exitCode = await run(machine, line.split(' ').filter(Boolean));
   return `${text}[exit ${exitCode}]`.replaceAll(home, '~').replace(/-[a-z0-9]{8,10}-[a-z0-9]{5}\b/g, '-…');
+}
+
+const asking = (line: string) => (run: typeof runWhy) => why(line, env, run);
+
+/** Checks that each answer has the exit code 2, and then their wording. */
+async function expectRefusals(...answers: readonly Promise<string>[]): Promise<void> {
+  const texts = await Promise.all(answers);
+  for (const text of texts) expect(text).toMatch(/\[exit 2\]$/);
+  expect(texts.join('\n')).toMatchSnapshot();
 }
 
 /** The lab under another name, as a ServiceAccount that may read some kinds of its namespace. */
@@ -63,48 +73,37 @@ beforeAll(async () => {
 });
 
 it('prints the reasons of a namespace, without the control characters of a log', async () => {
-  expect(await why('')).toMatchInlineSnapshot(`
-    "Error: pod/loud
-      The program exits as soon as it starts.
-      Its exit code was 1.
-      Last line of the log: Error:  ]0;title   2J boom
-      The editor offers: Open log
-
-    Error: pod/web-… +1 (deployment/web)
-      There is no image called “ngnix”.
-      Did you mean nginx?
-      It is set to: image: ngnix
-      The editor offers: Change to nginx | Open manifest
-
-    Problems found in the namespace default: 2
-    [exit 1]"
-  `);
-  expect(await why('-n kube-public')).toMatchInlineSnapshot(`
-    "Checked the status and settings of: Node (3)
-    Also checked the failed lookups, connections and requests that the lab has recorded.
-    If something still does not work, try a request: drydock why URL
-
-    If a command has failed, no cause was found for it.
-    To ask somebody for help, print a report: drydock why --report -n kube-public
-    Other namespaces have problems: default. To see them: drydock why -n default
-    Problems found in the namespace kube-public: 0
-    [exit 0]"
-  `);
+  await expectAnswer(asking(''), {
+    exitCode: 1,
+    causes: [
+      { id: 'crash', health: 'error', object: 'Pod loud', field: 'spec.containers.0.args' },
+      {
+        id: 'image-name',
+        health: 'error',
+        object: 'Pod web-…',
+        field: 'Deployment web: spec.template.spec.containers.0.image',
+        fixes: [{ change: 'Deployment web', set: { 'spec.template.spec.containers.0.image': 'nginx' } }],
+      },
+    ],
+  });
+  await expectAnswer(asking('-n kube-public'), { exitCode: 0, causes: [] });
 });
 
 it('tells advice about an object, which is no problem', async () => {
   await kubectl('create', 'deployment', 'idle', '--image=nginx', '--replicas=0', '-n', 'kube-node-lease');
   await kubectl('expose', 'deployment', 'idle', '--port=80', '-n', 'kube-node-lease');
-  const ask = () => why('deploy/idle -n kube-node-lease');
-  await vi.waitFor(async () => expect(await ask()).toMatch('Note'), { timeout: 30_000, interval: 2_000 });
-  expect(await ask()).toBe(`Note: service/idle
-  No pod answers here, because the Deployment idle is scaled to 0.
-  If you want this, nothing is wrong.
-  It is set to: replicas: 0
-  The editor offers: Change to 1 | Open manifest
-
-Problems found for deployment/idle: 0
-[exit 0]`);
+  await awaitAnswer(asking('deploy/idle -n kube-node-lease'), {
+    exitCode: 0,
+    causes: [
+      {
+        id: 'service-scaled-down',
+        health: 'none',
+        object: 'Service idle',
+        field: 'Deployment idle: spec.replicas',
+        fixes: [{ change: 'Deployment idle', set: { 'spec.replicas': 1 } }],
+      },
+    ],
+  });
 });
 
 it('is started by the launcher, and speaks Korean', async () => {
@@ -112,31 +111,23 @@ it('is started by the launcher, and speaks Korean', async () => {
   const { stdout } = await promisify(execFile)(process.execPath, [program.cliPath, 'why', '-n', 'kube-public'], {
     env: variables,
   });
-  expect(stdout).toMatchInlineSnapshot(`
-    "상태와 설정을 확인한 대상: Node (3)
-    실패로 기록된 DNS 조회, 연결, 요청도 확인했습니다.
-    그래도 동작하지 않으면 요청을 보내 보세요: drydock why URL
-
-    실패한 명령이 있다면 그 원인은 찾지 못했습니다.
-    다른 사람에게 도움을 요청하려면 보고서를 출력하세요: drydock why --report -n kube-public
-    다른 네임스페이스에 문제가 있습니다: default. 확인하려면: drydock why -n default
-    네임스페이스 kube-public에서 찾은 문제: 0개
-    "
-  `);
+  expect(stdout).toMatch(/[가-힣]/);
+  expect(stdout).toMatchSnapshot();
 });
 
 it('only reads another cluster, and says what it may not list', async () => {
   requests.length = 0;
-  expect(await why(`deployment web --kubeconfig ${other} --context work`)).toMatchInlineSnapshot(`
-    "Error: pod/web-… +1 (deployment/web)
-      There is no image called “ngnix”.
-      The node says: failed to pull and unpack image "docker.io/library/ngnix:latest": failed to resolve reference "docker.io/library/ngnix:latest": docker.io/library/ngnix:latest: not found; did you mean nginx? This lab's registry has among others: alpine, busybox, curlimages/curl, httpd, luksa/kubia, nginx, node, postgres, python, redis, ubuntu
-      The editor offers: Open manifest
-
-    You may not list these, so reasons may be missing: clusterroles.rbac.authorization.k8s.io, configmaps, cronjobs.batch, daemonsets.apps, endpointslices.discovery.k8s.io, events, horizontalpodautoscalers.autoscaling, ingresses.networking.k8s.io, jobs.batch, namespaces, networkpolicies.networking.k8s.io, nodes, persistentvolumeclaims, persistentvolumes, poddisruptionbudgets.policy, replicationcontrollers, roles.rbac.authorization.k8s.io, statefulsets.apps
-    Problems found for deployment/web: 1
-    [exit 1]"
-  `);
+  await expectAnswer(asking(`deployment web --kubeconfig ${other} --context work`), {
+    exitCode: 1,
+    causes: [
+      {
+        id: 'image-name',
+        health: 'error',
+        object: 'Pod web-…',
+        field: 'Deployment web: spec.template.spec.containers.0.image',
+      },
+    ],
+  });
   expect(requests.filter((request) => !request.startsWith('GET ') || request.includes('watch'))).toEqual([]);
   expect(requests.length).toBeGreaterThan(10);
 });
@@ -147,64 +138,25 @@ it('does not call a namespace healthy whose pods it may not list', async () => {
 
 it('says what is wrong with its arguments, and dials nothing without a server', async () => {
   const lines = ['web', 'deploy/nope', 'secret/x', 'pod/loud -A', '-n nope', '--language fr', '--what'];
-  expect((await Promise.all(lines.map((line) => why(line)))).join('\n')).toMatchInlineSnapshot(`
-    "error: name one object as KIND/NAME, such as deploy/web, not "web"
-    [exit 2]
-    Error from server (NotFound): deployments.apps "nope" not found
-    [exit 2]
-    error: no reasons are known for the kind Secret, only for: ClusterRole, ClusterRoleBinding, ConfigMap, CronJob, DaemonSet, Deployment, DockerContainer, HorizontalPodAutoscaler, Ingress, Job, Namespace, NetworkPolicy, Node, PersistentVolume, PersistentVolumeClaim, Pod, PodDisruptionBudget, ReplicaSet, ReplicationController, Role, RoleBinding, Service, ServiceAccount, StatefulSet, Application, Gateway, HTTPRoute, PodMonitor, PrometheusRule, ServiceMonitor
-    [exit 2]
-    error: an object is in one namespace: use -n, not -A
-    [exit 2]
-    error: there is no namespace "nope"
-    [exit 2]
-    error: --language takes en or ko, not "fr"
-    [exit 2]
-    error: unknown flag: --what
-    [exit 2]"
-  `);
+  await expectRefusals(...lines.map((line) => why(line)));
   requests.length = 0;
   const nowhere = [
     why('', { KUBECONFIG: path.join(home, 'none') }),
     why(`--kubeconfig ${other}`),
     why('--kubeconfig none'),
   ];
-  expect((await Promise.all(nowhere)).join('\n')).toMatchInlineSnapshot(`
-    "error: No lab was found: ~/none does not exist.
-    Start it with "Drydock: Start Cluster" in the editor. Without the editor, run: drydock up
-    If it runs in another folder, set DRYDOCK_LAB and DRYDOCK_KUBECONFIG as "drydock up" has printed them.
-    [exit 2]
-    error: ~/other names no server for this context. Choose another with --context
-    [exit 2]
-    error: stat none: no such file or directory
-    [exit 2]"
-  `);
+  await expectRefusals(...nowhere);
   expect(requests).toEqual([]);
 });
 
 it('tries a URL only in the lab, and says what another cluster hides', async () => {
   const elsewhere = `--kubeconfig ${other} --context work`;
   const lines = ['localhost:1', 'web --from pod/loud', '--from deploy/web', 'ftp://web', `localhost ${elsewhere}`];
-  expect((await Promise.all(lines.map((line) => why(line)))).join('\n')).toMatchInlineSnapshot(`
-    "  your computer
-    ✗ port  1
-      The lab knows no load balancer, node port, container or port-forward at this port.
-
-    The request was not sent, because other programs on your computer are not tried.
-    [exit 2]
-    error: pod/loud has no running pod to send from. --from takes a pod or a workload
-    [exit 2]
-    error: give one URL, such as: drydock why http://api --from deploy/web
-    [exit 2]
-    error: give a URL such as http://web:8080/path or tcp://db:5432, without a user or a password. tcp needs a port from 1 to 65535, and IPv6 is not supported
-    [exit 2]
-    error: a URL can be tried only in the lab, not in another cluster
-    [exit 2]"
-  `);
-  expect((await why(`svc/kubernetes ${elsewhere}`)).split('\n\n')[0]).toMatchInlineSnapshot(`
-    "Checked the status and settings of: service/kubernetes
-    Only the lab records failed lookups, connections and requests. In this cluster they could not be seen."
-  `);
+  await expectRefusals(...lines.map((line) => why(line)));
+  await expectAnswer(async (run) => (await why(`svc/kubernetes ${elsewhere}`, env, run)).split('\n\n')[0], {
+    exitCode: 0,
+    causes: [],
+  });
 });
 
 it('fails instead of finding nothing if its credentials are refused', async () => {
@@ -224,21 +176,30 @@ it('explains a refused request with its nearest rule, and counts no problem', as
   await inPublic(`patch clusterrole audit -p ${rules}`);
   await inPublic('create rolebinding audit --clusterrole=audit --serviceaccount=kube-public:audit');
   await inPublic('get deployments --as=system:serviceaccount:kube-public:audit');
-  expect(await why('sa/audit -n kube-public')).toMatchInlineSnapshot(`
-    "Note: serviceaccount/audit
-      The API server has refused the request “list deployments” of the ServiceAccount audit.
-      The ClusterRole audit has “” in apiGroups, but the request needs “apps”.
-      Run: kubectl auth can-i list deployments.apps -n kube-public --as system:serviceaccount:kube-public:audit
-      The editor offers: Add a rule for “list deployments” | Open manifest
-
-    Note: clusterrole/audit
-      This rule grants nothing for deployments, which are in the API group apps.
-      Its apiGroups has only "".
-      The editor offers: Add the API group apps | Open manifest
-
-    Problems found for serviceaccount/audit: 0
-    [exit 0]"
-  `);
+  await expectAnswer(asking('sa/audit -n kube-public'), {
+    exitCode: 0,
+    causes: [
+      {
+        id: 'request-forbidden',
+        health: 'none',
+        object: 'ServiceAccount audit',
+        field: 'ClusterRole audit: rules.[]',
+        fixes: [
+          {
+            change: 'ClusterRole audit',
+            set: { 'rules.[]': { apiGroups: ['apps'], resources: ['deployments'], verbs: ['list'] } },
+          },
+        ],
+      },
+      {
+        id: 'role-group',
+        health: 'none',
+        object: 'ClusterRole audit',
+        field: 'rules.0.resources.1',
+        fixes: [{ change: 'ClusterRole audit', set: { 'rules.0.apiGroups.[]': 'apps' } }],
+      },
+    ],
+  });
   for (const subject of ['', 'clusterrole/audit', 'rolebinding/audit'])
     expect(await why(`${subject} -n kube-public`)).toMatch(/request “list deployments”.*: 0\n\[exit 0\]$/s);
   expect(await why('-n nope')).toMatch('there is no namespace');
@@ -256,45 +217,50 @@ it('explains a refused request with its nearest rule, and counts no problem', as
   );
   await kubectl('config', 'set-context', '--current', '--user=audit', '--kubeconfig', own);
   await inPublic(`delete secret x --kubeconfig ${own}`);
-  expect((await why(`-n kube-public --kubeconfig ${own}`)).match(/request “.*”|No rule .*/g)).toMatchInlineSnapshot(`
-    [
-      "request “list deployments”",
-      "request “delete secrets”",
-      "No rule allows it. The nearest one is in the ClusterRole audit: apiGroups: [""], resources: [pods, deployments], verbs: [list]",
-    ]
-  `);
+  await expectAnswer(asking(`-n kube-public --kubeconfig ${own}`), {
+    exitCode: 0,
+    causes: [
+      {
+        id: 'request-forbidden',
+        health: 'none',
+        object: 'ServiceAccount audit',
+        field: 'ClusterRole audit: rules.[]',
+        fixes: [
+          {
+            change: 'ClusterRole audit',
+            set: { 'rules.[]': { apiGroups: ['apps'], resources: ['deployments'], verbs: ['list'] } },
+          },
+        ],
+      },
+      { id: 'request-forbidden', health: 'none', object: 'ServiceAccount audit', field: 'ClusterRole audit: rules.0' },
+    ],
+  });
 
   await inPublic('delete clusterrole audit');
   await inPublic('create rolebinding all --clusterrole=admin --serviceaccount=kube-public:audit');
-  expect(await why('sa/audit -n kube-public')).toMatchInlineSnapshot(`
-    "Note: rolebinding/audit
-      This binding grants nothing.
-      The roleRef of the RoleBinding audit names the ClusterRole audit, which does not exist.
-      The editor offers: Open manifest
-
-    Problems found for serviceaccount/audit: 0
-    [exit 0]"
-  `);
+  await expectAnswer(asking('sa/audit -n kube-public'), {
+    exitCode: 0,
+    causes: [{ id: 'binding-role', health: 'none', object: 'RoleBinding audit', field: 'roleRef.name' }],
+  });
 });
 
 it('says how to run an image on a real cluster', async () => {
   await kubectl('run', 'java', '--image=tomcat:10');
-  await vi.waitFor(async () => expect(await why('pod/java')).toMatch('Error'), { timeout: 30_000, interval: 500 });
-  expect(await why('pod/java')).toMatchInlineSnapshot(`
-    "Error: pod/java
-      This lab cannot run Java programs.
-      Choose a real cluster for them, or go on here with a placeholder.
-      It is set to: image: tomcat:10
-      The editor offers: Run a placeholder | Open manifest
-
-    To run such an image, start a real cluster on this computer: Docker Desktop, kind, minikube, k3d, Rancher Desktop.
-    Then click “Run on a real cluster” in VS Code on the desktop, or use your own kubectl in an ordinary terminal:
-      kubectl config get-contexts
-      kubectl --context NAME apply -f FILE
-
-    Problems found for pod/java: 1
-    [exit 1]"
-  `);
+  await awaitAnswer(asking('pod/java'), {
+    exitCode: 1,
+    causes: [
+      {
+        id: 'image-language',
+        health: 'error',
+        object: 'Pod java',
+        field: 'spec.containers.0.image',
+        fixes: [
+          { kind: 'realCluster', object: 'Pod java', image: 'tomcat:10' },
+          { change: 'Pod java', set: { 'spec.containers.0.image': 'lab.drydock.dev/placeholder/tomcat:10' } },
+        ],
+      },
+    ],
+  });
 });
 
 it('follows a dependency in another cluster as far as it may look', async () => {
@@ -343,25 +309,15 @@ it('names no cause in a namespace where the learner has to find it', async () =>
 });
 
 it('follows no URL while the terminal says that a puzzle hides causes', async () => {
-  expect(await why('shop.localhost --language ko', { ...env, DRYDOCK_HIDDEN_NAMESPACES: '*' })).toMatchInlineSnapshot(`
-    "error: 원인을 직접 찾아야 하는 동안에는 경로를 보여 주지 않습니다.
-    [exit 2]"
-  `);
+  await expectRefusals(why('shop.localhost --language ko', { ...env, DRYDOCK_HIDDEN_NAMESPACES: '*' }));
 });
 
 it('says why the API server is down, whatever it is asked', async () => {
   const session = await connectSession(lab.kubeconfig, 60_000, () => undefined);
   await runOnNode(session, 'node-1', 'mv /etc/kubernetes/manifests/etcd.yaml /root').finally(session.dispose);
-  await vi.waitFor(async () => expect(await why('')).toMatch('nothing else'), { timeout: 30_000, interval: 500 });
-  expect(await why('shop.localhost')).toBe(await why('deploy/web'));
-  expect(await why('deploy/web')).toMatchInlineSnapshot(`
-    "Error: node/node-1
-      etcd does not run, because its manifest is missing.
-      The kubelet starts it as soon as /etc/kubernetes/manifests/etcd.yaml is back.
-      Type “ssh node-1”, and then: find /etc /root /tmp -name '*etcd*'
-      The editor offers: Shell on node-1 | Restore the Nodes’ Configuration
-
-    The API server is down, so nothing else was checked. To restore the nodes’ configuration: drydock repair-nodes
-    [exit 1]"
-  `);
+  await awaitAnswer(asking('deploy/web'), {
+    exitCode: 1,
+    causes: [{ id: 'manifest-missing', health: 'error', object: 'Node node-1', fixes: [{ kind: 'restoreNodes' }] }],
+  });
+  for (const line of ['', 'shop.localhost']) expect(await why(line)).toBe(await why('deploy/web'));
 });

@@ -27,33 +27,39 @@ it('shares the losses between two causes, whose fixes work one after the other',
   expect(idsOf(findings).sort()).toEqual(['no-pre-stop', 'no-readiness-probe']);
   const shares = findings.map(({ weakness }) => (weakness.type === 'lost-requests' ? weakness.lost : 0));
   expect(shares.reduce((sum, share) => sum + share)).toBe(lost);
-  expect(findings.map((each) => project.tell(each, createTranslate(korean))).sort()).toMatchInlineSnapshot(`
-    [
-      "no-pre-stop (rollout/zero-downtime): 이전 파드들이 응답을 멈춘 뒤에도 N초 동안 요청을 받았습니다.
-    app.yaml at “- name: shop”: 컨테이너 shop에 preStop 훅이 없어서, 파드가 빠진다는 것을 노드가 알기 전에 종료 시그널을 받습니다. 5초 동안 기다리는 preStop 훅을 추가하세요.
-    [종료 전에 5초 기다리기]
-    app.yaml
-    +          lifecycle:
-    +            preStop:
-    +              sleep:
-    +                seconds: 5",
-      "no-readiness-probe (rollout/zero-downtime): 새 파드들이 포트를 열기 N초 전부터 요청을 받았습니다.
-    app.yaml at “- name: shop”: 컨테이너 shop에 readinessProbe가 없어서, 시작하자마자 준비된 것으로 간주됩니다. 포트 8080의 / 경로를 요청하는 readinessProbe를 추가하세요. /healthz 같은 가벼운 전용 경로가 더 좋습니다.
-    [readinessProbe 추가]
-    app.yaml
-    +          readinessProbe:
-    +            httpGet:
-    +              path: /
-    +              port: 8080
-    +            periodSeconds: 2
-    +            timeoutSeconds: 5",
-    ]
-  `);
-
-  expect((await project.fixUntilPassed('rollout')).match(/^\[.*\]$/gm)?.sort()).toEqual([
-    '[Add a readinessProbe]',
-    '[Sleep for 5 s before stopping]',
+  expect(findings.map(project.factsOf).sort((a, b) => `${a.id}`.localeCompare(`${b.id}`))).toStrictEqual([
+    {
+      id: 'no-pre-stop',
+      at: 'app.yaml at “- name: shop”',
+      edits: {
+        'app.yaml': [
+          '+          lifecycle:',
+          '+            preStop:',
+          '+              sleep:',
+          '+                seconds: 5',
+        ],
+      },
+    },
+    {
+      id: 'no-readiness-probe',
+      at: 'app.yaml at “- name: shop”',
+      edits: {
+        'app.yaml': [
+          '+          readinessProbe:',
+          '+            httpGet:',
+          '+              path: /',
+          '+              port: 8080',
+          '+            periodSeconds: 2',
+          '+            timeoutSeconds: 5',
+        ],
+      },
+    },
   ]);
+  expect(findings.map((each) => project.tell(each, createTranslate(korean))).sort()).toMatchSnapshot();
+
+  const titles = (await project.fixUntilPassed('rollout')).match(/^\[.*\]$/gm);
+  expect(project.fixed.map(({ id }) => id).sort()).toEqual(['no-pre-stop', 'no-readiness-probe']);
+  expect(titles?.sort()).toMatchSnapshot();
 });
 
 it('blames the only replica for what a readiness probe would not have saved in a drain', async () => {
@@ -119,26 +125,29 @@ replicas:
     },
     'dev',
   );
-  expect(await project.fixUntilPassed('drain')).toMatchInlineSnapshot(`
-    "one-replica (node-down/maintenance): The only pod was evicted before a new one was ready.
-    dev/kustomization.yaml at “count: 1 # enough here”: With replicas: 1, dev-shop has no other pod that could answer. Set replicas: 2. Add a PodDisruptionBudget with maxUnavailable: 1, so that a drain takes one pod at a time.
-    [Run 2 replicas, and evict one at a time]
-    prod uses the same file, and changes too.
-    dev/kustomization.yaml
-    -    count: 1 # enough here
-    +    count: 2 # enough here
-    base/app.yaml
-    +---
-    +apiVersion: policy/v1
-    +kind: PodDisruptionBudget
-    +metadata:
-    +  name: shop
-    +spec:
-    +  maxUnavailable: 1
-    +  selector:
-    +    matchLabels:
-    +      app: shop"
-  `);
+  const told = await project.fixUntilPassed('drain');
+  expect(project.fixed).toStrictEqual([
+    {
+      id: 'one-replica',
+      at: 'dev/kustomization.yaml at “count: 1 # enough here”',
+      edits: {
+        'dev/kustomization.yaml': ['-    count: 1 # enough here', '+    count: 2 # enough here'],
+        'base/app.yaml': [
+          '+---',
+          '+apiVersion: policy/v1',
+          '+kind: PodDisruptionBudget',
+          '+metadata:',
+          '+  name: shop',
+          '+spec:',
+          '+  maxUnavailable: 1',
+          '+  selector:',
+          '+    matchLabels:',
+          '+      app: shop',
+        ],
+      },
+    },
+  ]);
+  expect(told).toMatchSnapshot();
 });
 
 const chartOf = (template: string, values: string) => ({
@@ -153,33 +162,41 @@ const counted = 'replicas: {{ .Values.replicaCount }}';
 it('edits a chart’s values, and adds to its template with the template’s own lines', async () => {
   const template = shop({ ...one, spec: counted, preStop: '' });
   const project = createProject(chartOf(template, '# How many\nreplicaCount: 1\nlabels: { app: shop }\n'), 'web');
-  expect(await project.fixUntilPassed('drain')).toMatchInlineSnapshot(`
-    "one-replica (node-down/maintenance): The only pod was evicted before a new one was ready.
-    web/values.yaml at “replicaCount: 1”: With replicas: 1, my-shop has no other pod that could answer. Set replicas: 2. Add a PodDisruptionBudget with maxUnavailable: 1, so that a drain takes one pod at a time.
-    [Run 2 replicas, and evict one at a time]
-    web/values.yaml
-    -replicaCount: 1
-    +replicaCount: 2
-    web/templates/app.yaml
-    +---
-    +apiVersion: policy/v1
-    +kind: PodDisruptionBudget
-    +metadata:
-    +  name: {{ .Release.Name }}-shop
-    +spec:
-    +  maxUnavailable: 1
-    +  selector:
-    +    matchLabels:
-    +      {{- toYaml .Values.labels | nindent 6 }}
-    no-pre-stop (rollout/zero-downtime): Old pods still got requests for N s after they had stopped answering.
-    web/templates/app.yaml at “- name: shop”: The container shop has no preStop hook, so it is told to stop before the nodes know that it is leaving. Add a preStop hook that sleeps for 5 s.
-    [Sleep for 5 s before stopping]
-    web/templates/app.yaml
-    +          lifecycle:
-    +            preStop:
-    +              sleep:
-    +                seconds: 5"
-  `);
+  const told = await project.fixUntilPassed('drain');
+  expect(project.fixed).toStrictEqual([
+    {
+      id: 'one-replica',
+      at: 'web/values.yaml at “replicaCount: 1”',
+      edits: {
+        'web/values.yaml': ['-replicaCount: 1', '+replicaCount: 2'],
+        'web/templates/app.yaml': [
+          '+---',
+          '+apiVersion: policy/v1',
+          '+kind: PodDisruptionBudget',
+          '+metadata:',
+          '+  name: {{ .Release.Name }}-shop',
+          '+spec:',
+          '+  maxUnavailable: 1',
+          '+  selector:',
+          '+    matchLabels:',
+          '+      {{- toYaml .Values.labels | nindent 6 }}',
+        ],
+      },
+    },
+    {
+      id: 'no-pre-stop',
+      at: 'web/templates/app.yaml at “- name: shop”',
+      edits: {
+        'web/templates/app.yaml': [
+          '+          lifecycle:',
+          '+            preStop:',
+          '+              sleep:',
+          '+                seconds: 5',
+        ],
+      },
+    },
+  ]);
+  expect(told).toMatchSnapshot();
 });
 
 itIfLong('offers no edit of a value that would scale a database too', async () => {
@@ -204,13 +221,11 @@ it('quotes a crash without its Secret, and leads to the line of the user’s cod
   });
   const project = createProject({ 'app.yaml': manifest, 'src/db.js': '' });
   const { findings } = await project.run('outage');
-  expect(idsOf(findings)).toEqual(['crash']);
+  expect(findings.map(project.factsOf)).toStrictEqual([{ id: 'crash', at: 'app.yaml at “- name: shop”', edits: {} }]);
   expect(JSON.stringify(findings)).not.toContain('hunter22');
-  expect(findings.map((each) => project.tell(each)).join('\n')).toMatchInlineSnapshot(`
-    "crash (debugging/crashes): The program exited when it could not reach store.
-    Its log says: Error: lost redis://app:***@store
-    app.yaml at “- name: shop”: The container shop ended with exit code 1. Its stack leads to src/db.js:12. Catch that error in the program, and let it connect again later."
-  `);
+  const told = findings.map((each) => project.tell(each)).join('\n');
+  expect(told).toContain('src/db.js:12');
+  expect(told).toMatchSnapshot();
 });
 
 itIfLong('blames the container that has stopped, and not its proxy', async () => {

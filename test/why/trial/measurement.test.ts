@@ -37,30 +37,5 @@ it('words each measurement in both languages, with its plurals and units', () =>
   const lines = measured.flatMap((each) =>
     [inEnglish, createTranslate(korean)].map((t) => say(describeWeakness(...each), t)),
   );
-  expect(lines.join('\n')).toMatchInlineSnapshot(`
-    "The rollout of shop lost 61 of 215 requests in 4 s.
-    shop의 롤아웃이 요청 215개 중 61개를 4초 사이에 잃었습니다.
-    The rollout of shop lost 1 of 215 requests.
-    shop의 롤아웃이 요청 215개 중 1개를 잃었습니다.
-    The rollout of shop lost its only request.
-    shop의 롤아웃이 하나뿐인 요청을 잃었습니다.
-    During the drain, shop lost 3 of 215 requests in 0.1 s.
-    드레인 중에 shop이 요청 215개 중 3개를 0.1초 사이에 잃었습니다.
-    During the rollout of postgres, shop lost 20 of 215 requests in 1 s.
-    postgres의 롤아웃 중에 shop이 요청 215개 중 20개를 1초 사이에 잃었습니다.
-    The rollout of shop could not end.
-    shop의 롤아웃이 끝나지 못했습니다.
-    The drain of node-2 could not end, because of shop.
-    shop 때문에 node-2의 드레인이 끝나지 못했습니다.
-    During the rollout of shop, 1 pod of shop had to be killed after 30 s.
-    shop의 롤아웃 중에 shop의 파드 1개가 30초 뒤에 강제 종료되었습니다.
-    While postgres was away, 2 pods of shop crashed.
-    postgres가 중단된 사이에 shop의 파드 2개가 비정상 종료되었습니다.
-    While postgres was away, a probe restarted 1 pod of shop.
-    postgres가 중단된 사이에 프로브가 shop의 파드 1개를 재시작했습니다.
-    When postgres was back, shop did not recover.
-    postgres가 돌아온 뒤에도 shop이 복구되지 않았습니다.
-    A file in /data was gone after the pod of postgres was replaced.
-    postgres의 파드를 교체하자 /data에 둔 파일이 사라졌습니다."
-  `);
+  expect(lines.join('\n')).toMatchSnapshot();
 });

@@ -12,6 +12,15 @@ import { tryObjects } from '../../tools/project/trial/scenario-fixture.ts';
 
 const computer = createNodeMachine();
 
+/** What a finding claims, without its wording. */
+export interface FindingFacts {
+  readonly id: string | undefined;
+  /** The file, and the text of the blamed line. */
+  readonly at: string;
+  /** The lines that the fix removes and adds, by file. */
+  readonly edits: Readonly<Record<string, readonly string[]>>;
+}
+
 /** A project on the disk. `folder` has a kustomization or a chart. Without it, the source is `app.yaml`. */
 export function createProject(texts: Readonly<Record<string, string>>, folder?: string) {
   const root = temporaryFolder();
@@ -86,6 +95,9 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
     }
   }
 
+  /** The findings whose fixes `fixUntilPassed` has applied. */
+  const fixed: FindingFacts[] = [];
+
   /** Repeats a scenario with the first fix of each try, as *Fix and Try Again* does. Resolves with what they have said. */
   async function fixUntilPassed(...scenario: Parameters<typeof run>): Promise<string> {
     const told: string[] = [];
@@ -93,28 +105,33 @@ export function createProject(texts: Readonly<Record<string, string>>, folder?: 
       const [finding] = tried.findings;
       if (finding?.cause?.fix === undefined || told.length === 3) throw new Error([tried.summary, ...told].join('\n'));
       told.push(tell(finding));
+      fixed.push(factsOf(finding));
       applyFix(finding.cause.fix);
     }
     return told.join('\n');
   }
 
-  /** All of a finding but its measurement, which has the scenario's figures. */
-  function tell({ cause }: Finding, t: Translate = inEnglish): string {
-    if (cause === undefined) return 'no cause';
-    const { id, sentence, advice, place, lesson, fix } = cause;
+  function factsOf({ cause }: Finding): FindingFacts {
+    const { id, place, fix } = cause ?? {};
     const line = place && readFileSync(place.file, 'utf8').split('\n')[place.line - 1]?.trim();
     const changed = (diff: string): string[] => diff.split('\n').filter((each) => /^[+-]/.test(each));
+    const edits = fix?.edits.map(({ file, before = '', after }) => [shown(file), changed(unifiedDiff(before, after))]);
+    return { id, at: `${place && shown(place.file)} at “${line}”`, edits: Object.fromEntries(edits ?? []) };
+  }
+
+  /** All of a finding but its measurement, which has the scenario's figures. */
+  function tell(finding: Finding, t: Translate = inEnglish): string {
+    if (finding.cause === undefined) return 'no cause';
+    const { id, sentence, advice, lesson, fix } = finding.cause;
+    const { at, edits } = factsOf(finding);
     return [
       `${id} (${lesson}): ${say(sentence, t).replace(/[\d.]+( s|초)/, 'N$1')}`,
-      `${place && shown(place.file)} at “${line}”: ${say(advice, t)}`,
+      `${at}: ${say(advice, t)}`,
       ...(fix === undefined ? [] : [`[${say(fix.title, t)}]`, ...fix.sideEffects.map((each) => say(each, t))]),
-      ...(fix?.edits ?? []).flatMap(({ file, before = '', after }) => [
-        shown(file),
-        ...changed(unifiedDiff(before, after)),
-      ]),
+      ...Object.entries(edits).flat(2),
     ].join('\n');
   }
-  return { write, run, applyFix, fixUntilPassed, tell };
+  return { write, run, applyFix, fixUntilPassed, fixed, factsOf, tell };
 }
 
 const hasPods = ({ apiVersion }: KubernetesObject): boolean => apiVersion === 'apps/v1';

@@ -61,13 +61,11 @@ describe.concurrent('the wait', () => {
     const ends = Object.entries(broken).map(
       async ([name, text]) => (await createProject(name, { 'k8s/all.yaml': text }).run(['k8s'])).end,
     );
-    expect((await Promise.all(ends)).map((end) => end.split('\n')[0])).toMatchInlineSnapshot(`
-      [
-        "not-ready at k8s/all.yaml:15: There is no Secret called “nope”.",
-        "not-ready at k8s/all.yaml:15: No node has enough resources for this pod.",
-        "not-ready at k8s/all.yaml:10: The first pod was refused.",
-      ]
-    `);
+    const lines = (await Promise.all(ends)).map((end) => end.split('\n')[0]);
+    expect(lines.map((line) => line?.split(': ')[0])).toEqual(
+      [15, 15, 10].map((line) => `not-ready at k8s/all.yaml:${line}`),
+    );
+    expect(lines).toMatchSnapshot();
   });
 
   it('ends for a failed Job, which does not run again by itself', async () => {

@@ -82,36 +82,29 @@ async function offer(command: Partial<ShellHttpRequest>, hidden: readonly string
 }
 
 it('marks the hop that fails, and the one that causes it', async () => {
-  expect(await ask({ type: 'send', url: 'shop.localhost/shop' })).toMatchInlineSnapshot(`
-    "Client your computer → Ingress shop ! → Service web:80 → Pod web:80 → HTTP 404 ✕
-    ingress-prefix"
-  `);
+  expect(await ask({ type: 'send', url: 'shop.localhost/shop' })).toBe(
+    'Client your computer → Ingress shop ! → Service web:80 → Pod web:80 → HTTP 404 ✕\ningress-prefix',
+  );
 });
 
 it('gives the same cause for each object on a failed path', async () => {
   const answer = await ask({ type: 'object', ref: ref('Pod', 'client') });
-  expect(answer).toMatchInlineSnapshot(`
-    "Client client → Service api:80 ! → Pod api:8080 ✕
-    call-refused
-    The lab recorded this failure earlier. Nothing was sent now."
-  `);
+  expect(answer.split('\n').slice(0, 2)).toEqual(['Client client → Service api:80 ! → Pod api:8080 ✕', 'call-refused']);
+  expect(answer).toMatchSnapshot();
   for (const kind of ['Service', 'Pod']) expect(await ask({ type: 'object', ref: ref(kind, 'api') })).toBe(answer);
 });
 
 it('says what was checked, and what another cluster does not show', async () => {
-  expect(await ask({ type: 'object', ref: ref('Pod', 'idle') })).toMatchInlineSnapshot(`
-    "No cause was found.
-    Facts are still being collected: Pod idle has just started. Some problems show only after 30 seconds, so ask again then.
-    Checked the status and settings of: Pod idle
-    Also checked the failed lookups, connections and requests that the lab has recorded."
-  `);
   const objects = { ...sources.objects, isOtherCluster: true };
-  expect(await ask({ type: 'object', ref: ref('Pod', 'client') }, { objects })).toMatchInlineSnapshot(`
-    "No cause was found.
-    Facts are still being collected: Pod client has just started. Some problems show only after 30 seconds, so ask again then.
-    Checked the status and settings of: Pod client
-    Only the lab records failed lookups, connections and requests. In this cluster they could not be seen."
-  `);
+  for (const [name, more] of [
+    ['idle', {}],
+    ['client', { objects }],
+  ] as const) {
+    const question = { type: 'object', ref: ref('Pod', name) } as const;
+    const { path, reasons, notes } = await clinic.lab.passUntil(answerQuestion(question, { ...sources, ...more }));
+    expect([path, reasons]).toEqual([[], []]);
+    expect(notes.map(say).join('\n')).toMatchSnapshot();
+  }
 });
 
 it('calls a Docker container by its name alone', async () =>
@@ -180,9 +173,8 @@ it('does not take an old record without a cause for the result of a curl', async
 it('suggests a request from a pod that is not behind the Service', async () => {
   const snapshot = { ...sources.objects, namespace: 'default' } as Snapshot;
   const lines = await clinic.lab.passUntil(coverageOf(snapshot, ref('Service', 'api')));
-  expect(lines.map(say).at(-1)).toMatchInlineSnapshot(
-    `"If something still does not work, try a request: drydock why http://api:80 --from pod/client -n default"`,
-  );
+  expect(lines.map(say).at(-1)).toContain('drydock why http://api:80 --from pod/client -n default');
+  expect(lines.map(say).at(-1)).toMatchSnapshot();
 });
 
 it('does not repeat through the Ingress what an app’s own nginx has answered', async () => {
