@@ -87,10 +87,14 @@ function fieldsOf(object: KubernetesObject): readonly Field[] {
   return fields;
 }
 
+/** True for the volume with the ServiceAccount's token, or its mount. The API server adds both, so no file has them. */
+const isTokenVolume = (value: unknown): boolean =>
+  isJsonObject(value) && typeof value['name'] === 'string' && value['name'].startsWith('kube-api-access-');
+
 function fieldsBelow(parent: unknown, above: FieldPath): readonly Field[] {
   const entries = Array.isArray(parent) ? [...parent.entries()] : isJsonObject(parent) ? Object.entries(parent) : [];
   return entries.flatMap(([key, value]) => {
-    if (key === 'status' || key === 'managedFields' || above.length === depthMax) return [];
+    if (key === 'status' || key === 'managedFields' || isTokenVolume(value) || above.length === depthMax) return [];
     const path = [...above, key];
     return [{ path, dotted: path.join('.'), value }, ...fieldsBelow(value, path)];
   });

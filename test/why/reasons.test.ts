@@ -431,7 +431,7 @@ describe('a configuration', () => {
       id: 'config',
       health: 'error',
       object: 'Pod web',
-      field: 'spec.volumes.1.projected.sources.1.configMap.name',
+      field: 'spec.containers.0',
     });
   });
 });
