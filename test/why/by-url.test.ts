@@ -47,6 +47,7 @@ let clinic: Clinic;
 let objects: FindOptions;
 beforeAll(async () => {
   clinic = await openClinic();
+  clinic.keeper.dispose(); // each test asks the rules itself
   const { clock } = clinic.lab.world;
   const informers = createInformerFactory({ client: clinic.client, clock });
   informers.start();

@@ -1,7 +1,9 @@
+// @module-tag also-long
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HiddenValue } from '../../../src/tools/why/report/part.ts';
 import { dataPlace } from '../../../src/tools/why/report/values/places.ts';
+import { everyNth } from '../../support/gate-sample.ts';
 import { showParts, withoutNotes } from './show-parts.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
@@ -272,7 +274,7 @@ it('takes linear time on hostile files', () => {
     '\n- name: key\n- value: a',
   ];
   const commands = ['a$b;', 'token= ', 'token=a&', '?key=a&b', "echo 'a;", 'create secret --from-literal=a '];
-  const slow = [...units, ...commands].filter((unit) => {
+  const slow = everyNth(4, [...units, ...commands]).filter((unit) => {
     const before = process.cpuUsage();
     maskFile(`PASSWORD=a$b\n${head}data:\n  a: ${unit.repeat(50_000 / unit.length)}`);
     maskFile(`${head}${unit.repeat(50_000 / unit.length)}`);

@@ -32,6 +32,7 @@ const ingress = (name: string, path: string): string =>
 
 beforeAll(async () => {
   clinic = await openClinic();
+  clinic.keeper.dispose(); // each test asks the rules itself
   const { client, lab } = clinic;
   const informers = createInformerFactory({ client, clock: lab.world.clock });
   informers.start();
