@@ -22,6 +22,7 @@ const foreground = projectsOf(half === 'foreground' ? files.filter((file) => !ha
 export default defineConfig({
   test: {
     tags: [...tags],
+    update: process.env['UPDATE'] === '1' ? 'all' : 'none', // otherwise a missing or an obsolete snapshot fails
     globalSetup: ['test/generate-first.ts'],
     projects: (half === 'background' ? [background] : foreground).map((test) => ({ test })),
   },
