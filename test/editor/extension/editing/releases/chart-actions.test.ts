@@ -245,6 +245,18 @@ describe('Apply of a chart in the lab', () => {
     expect(await run('helm status web -o json')).not.toContain('values_files');
   });
 
+  it('looks for the origin of a refused field with the values that the release keeps', async () => {
+    const { apply, run, write, source } = await openChart();
+    await run('helm install web . --set port=99999');
+    write('templates/a.yaml', object('Service', 'a', 'spec: {ports: [{port: {{ .Values.port }} }]}'));
+    const originOf = vi.spyOn(language, 'originOf');
+    onTestFinished(() => originOf.mockRestore());
+
+    expect(await apply()).toContain('Service a can’t be applied.');
+    const withValues = { ...source, values: { port: 99_999 } };
+    expect(originOf).toHaveBeenCalledWith(withValues, expect.anything(), expect.anything());
+  });
+
   it('keeps the files of reused values in the record of the built-in helm', async () => {
     const { run } = await openChart({ 'dev.yaml': 'size: 2', 'other.yaml': 'color: green' });
     const recordAfter = async (line: string) => {
