@@ -4,6 +4,8 @@ import path from 'node:path';
 import { lessonsFileName } from '../../src/editor/lessons/lessons-file.ts';
 import { downloadListFile, offlineWorkerFile } from '../../src/editor/web/offline/protocol.ts';
 import type { Folders } from '../../src/editor/web/page/workbench.ts';
+import { whenFree } from '../../src/lab/cli/when-free.ts';
+import { lockFolder } from '../../src/platform/real/lock.ts';
 import { openBuildCache, type StepFiles } from '../build-cache.ts';
 import { buildBundle, buildLessonsAndPages } from '../build.ts';
 import { ensureCodeServer } from '../code-server.ts';
@@ -11,7 +13,7 @@ import { noticeOf } from '../notice.ts';
 import { root } from '../root.ts';
 import { listSiteBuilds } from './bundles.ts';
 import { listDownloads, listFilesBelow, packLargeFile } from './download-list.ts';
-import { packOwnFiles, writeExtension } from './extension-files.ts';
+import { extensionSources, packOwnFiles, writeExtension } from './extension-files.ts';
 import { formatIndexPage, handbookFileOf } from './index-page.ts';
 import { writePageScripts } from './lab-pages.ts';
 import { startBundlesFile } from './start-chunks.ts';
@@ -24,12 +26,45 @@ const step = openBuildCache(root, ['package.json', 'package-lock.json', 'tsconfi
 const bundlerSources = ['bundles', 'browser-build', 'node-modules', 'check-members', 'start-chunks'].map(
   (name) => `scripts/site/${name}.ts`,
 );
+/** What writes the pages and the notices, and the texts that it reads. */
+const assemblySources = [
+  'scripts/site',
+  'scripts/notice.ts',
+  'scripts/licences',
+  'src/editor/web',
+  'media/l10n',
+  'LICENSE',
+];
 
-/** Writes the site into a folder, whose content it replaces, apart from a teacher's lessons. Only changed parts are built again. Resolves with the folder. */
+/**
+ * Writes the site into a folder, whose content it replaces, apart from a teacher's lessons. Only changed parts are built
+ * again. Several processes may call it at once. Resolves with the folder.
+ */
 export async function buildSite(site = path.join(root, 'site')): Promise<string> {
+  const never = new AbortController().signal;
+  const lock = await whenFree(
+    parts,
+    () => lockFolder(parts),
+    never,
+    async (pid) => console.log(`Waiting for the process ${pid}, which builds the site`),
+  );
+  try {
+    await buildParts();
+    mkdirSync(site, { recursive: true });
+    for (const name of readdirSync(site))
+      if (name !== lessonsFileName) rmSync(path.join(site, name), { recursive: true, force: true });
+    cpSync(path.join(parts, 'site'), site, { recursive: true });
+    return site;
+  } finally {
+    lock?.dispose();
+  }
+}
+
+/** The last part is the whole site. */
+async function buildParts(): Promise<void> {
   const [{ folder: codeServer }, pages] = await Promise.all([ensureCodeServer(console.log), buildLessonsAndPages()]);
   const programs = await buildPrograms();
-  await makePart('vscode', async (folder) => {
+  const vscode = await makePart('vscode', async (folder) => {
     copyVsCode(codeServer, folder);
     packLargeFile(folder);
     return [
@@ -41,11 +76,19 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
       'media/drydock.svg',
     ];
   });
-  await makePart('handbooks', writeHandbooks);
+  const handbooks = await makePart('handbooks', writeHandbooks);
 
-  mkdirSync(site, { recursive: true });
-  for (const name of readdirSync(site))
-    if (name !== lessonsFileName) rmSync(path.join(site, name), { recursive: true, force: true });
+  await makePart('site', async (site) => {
+    assembleSite(site, codeServer, [...pages, ...programs]);
+    return [
+      ...assemblySources,
+      ...extensionSources,
+      ...[...programs, vscode, handbooks].flatMap(({ outputs }) => outputs),
+    ];
+  });
+}
+
+function assembleSite(site: string, codeServer: string, bundles: readonly StepFiles[]): void {
   cpSync(path.join(parts, 'handbooks'), site, { recursive: true });
   const vscode = addFolder(site, 'vscode');
   const folders = { vscode, drydock: addFolder(site, assembleDrydock(), vscode) };
@@ -56,12 +99,11 @@ export async function buildSite(site = path.join(root, 'site')): Promise<string>
   const downloads = listDownloads(site, Object.values(folders), listStartFiles(folders));
   writeFileSync(path.join(site, folders.drydock, downloadListFile), JSON.stringify(downloads));
 
-  const notices = [noticeOf([...pages, ...programs].flatMap(({ inputs }) => inputs)), formatVsCodeNotice(codeServer)];
+  const notices = [noticeOf(bundles.flatMap(({ inputs }) => inputs)), formatVsCodeNotice(codeServer)];
   // A host may name no encoding for a text file.
   writeFileSync(path.join(site, 'NOTICE.txt'), `\ufeff${notices.join(`\n${'='.repeat(80)}\n\n`)}\n`);
   cpSync(path.join(root, 'LICENSE'), path.join(site, 'LICENSE'));
   writeFileSync(path.join(site, '.nojekyll'), ''); // Jekyll, on GitHub Pages, would convert the Markdown files
-  return site;
 }
 
 async function buildPrograms(): Promise<StepFiles[]> {

@@ -14,6 +14,15 @@ const served = ['media/monitoring', 'media/walkthrough', 'media/drydock.svg', 'm
 /** What the extension and the lab read with node:fs. A glob would skip hidden folders, such as a lesson's .github. */
 const packed = ['dist/dashboard-site.js', 'dist/lessons', 'media/my-lesson', 'media/sample-workspace'];
 
+/** The files and folders that `writeExtension` and `packOwnFiles` read. */
+export const extensionSources: readonly string[] = [
+  ...served,
+  ...packed,
+  'dist/webview',
+  'package.nls.json',
+  'package.nls.ko.json',
+];
+
 /**
  * Writes the extension's folder for one language. VS Code's own language stays English, and it would translate the
  * manifest only to that one. So each language has a folder whose default texts are in that language.

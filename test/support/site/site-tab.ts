@@ -1,4 +1,3 @@
-import { cpSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
@@ -31,12 +30,9 @@ const reloadNotes = /Long running operations during shutdown|multiple 'beforeunl
 /** VS Code sometimes creates a file of its own log twice. */
 const logFileRace = /Unable to create file 'vscode-log:/;
 
-/** Builds the site into a test's folder, and serves it until the test ends. DRYDOCK_TEST_SITE names a built one to copy. */
+/** Puts the site into a test's folder, where the test may change it, and serves it until the test ends. */
 export async function startSite(scratch: string): Promise<Site> {
-  const folder = path.join(scratch, 'site');
-  const built = process.env['DRYDOCK_TEST_SITE'];
-  if (built === undefined) await buildSite(folder);
-  else cpSync(built, folder, { recursive: true });
+  const folder = await buildSite(path.join(scratch, 'site'));
   const { url, stop } = await serveSite(folder, { basePath: '/class/lab/' });
   onTestFinished(stop);
   return { folder, url };
