@@ -1,9 +1,13 @@
 // @module-tag browser-only
-import type { Page } from 'playwright-core';
-import { beforeAll } from 'vitest';
+import { build } from 'esbuild';
+import type { Browser, Page } from 'playwright-core';
+import { beforeAll, expect, it } from 'vitest';
 import { launchChromium } from '../../scripts/browser.ts';
+import { browserOptions } from '../../scripts/site/browser-build.ts';
 import type { WebWorker } from '../../src/platform/browser/bundles.ts';
 import { buildNodeWorker, describeNodeWorker } from '../editor/web/node-worker-contract.ts';
+import { runInWorker } from '../support/site/run-in-worker.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** The page only holds the Workers. The lab runs in this process, beside the one that runs the real Node.js. */
 interface Holder {
@@ -21,10 +25,12 @@ const holderPage = `<script>
 </script>`;
 
 const workers: WebWorker[] = [];
+let browser: Browser;
 let page: Page;
 
 beforeAll(async () => {
-  const [browser, script] = await Promise.all([launchChromium(), buildNodeWorker()]);
+  const script = await buildNodeWorker();
+  browser = await launchChromium();
   page = await browser.newPage();
   await page.route('**/*', (route) =>
     route.request().url().endsWith('.js')
@@ -54,3 +60,17 @@ describeNodeWorker(() => {
   workers.push(worker);
   return worker;
 }, 'browser');
+
+it('bundles find each other in a browser, and jq streams without shared memory', async () => {
+  const folder = temporaryFolder();
+  const entryPoints = { threads: 'test/support/site/threads.ts', jq: 'src/lab/jq/jq-worker.ts' };
+  await build(browserOptions({ entryPoints, outdir: folder }));
+
+  expect(await runInWorker(browser, folder, 'threads.js')).toEqual({
+    sibling: 'sibling',
+    missing: true,
+    stream: '[1,1]\n["한",2]\n[{},3]\nexit 0',
+    noFile: 'jq: error: Could not open file absent.json: No such file or directory\nexit 2',
+    endless: 'Error: EPIPE',
+  });
+});
