@@ -78,6 +78,8 @@ export async function checkTrialBehaviour(browser: Browser): Promise<void> {
   await show({ status: 'running', notes: [] }, failed, { ...scenes.outage, state: 'running' });
   await picture('running');
   assert.equal(await verdict(), 'Trying shop… 2/2 · Outage of store');
+  const cutPx = await page.locator('.edit pre').evaluate((box) => box.scrollHeight - box.clientHeight);
+  assert.equal(cutPx, 0, 'the usual fix is whole');
   await press('Fix and Try Again');
   assert.deepEqual(await lastSent(), { type: 'ready' });
   await press('Stop');

@@ -99,8 +99,11 @@ const cause: Partial<FindingView> = {
         place: 'k8s/app.yaml:22',
         lines: [
           '+          readinessProbe:',
-          '+            tcpSocket: { port: 8080 }',
+          '+            httpGet:',
+          '+              path: /',
+          '+              port: 8080',
           '+            periodSeconds: 2',
+          '+            timeoutSeconds: 3',
         ],
       },
     ],
