@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { toDockerPicture } from '../../src/editor/graph/index.ts';
 import { crowded, podWith, twoBuilds } from '../editor/graph/docker/scenes.ts';
 import { node } from '../editor/graph/items.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
-import { settle } from './objects-page.ts';
-import { screens } from '../support/window/walk.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
+import { settle, settleForPicture } from './objects-page.ts';
 
 const apiVersion = 'lab.drydock.dev/v1alpha1';
 const refOf = (name: string) => ({ apiVersion, kind: 'DockerContainer', name });
@@ -35,7 +33,7 @@ export async function checkDockerTab(browser: Browser): Promise<void> {
   const panel = await openGraphPage(browser, { width: 800, height: 420 });
   for (const check of [checkOpening, checkKeys, checkLesson, checkFit]) await check(panel);
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 /** The tab appears with Docker's first use, asks for nothing until it is opened, and has Docker's problems. */
@@ -113,7 +111,7 @@ async function checkFit({ page, post, change }: GraphPage): Promise<void> {
     for (const [name, picture] of Object.entries(pictures)) {
       await post({ type: 'docker', picture });
       await page.locator('.dk-card').first().waitFor();
-      await page.screenshot({ path: path.join(screens, `docker-${name}-${look.width}.png`) });
+      await settleForPicture(page, `docker-${name}-${look.width}`);
       const flaws = await page.evaluate(`{
         const cards = [...document.querySelectorAll('.dk-card')].map((card) => [card, card.getBoundingClientRect()]);
         const meet = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

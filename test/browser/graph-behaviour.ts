@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
 import { isKind } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, workload } from '../editor/graph/items.ts';
-import { openGraphPage } from './graph-page.ts';
+import { openGraphPage, releasePage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 import { settle } from './objects-page.ts';
 
@@ -78,7 +78,7 @@ export async function checkGraphBehaviour(browser: Browser): Promise<void> {
     .locator('[role=status].sr-only', { hasText: /kubia: \d of 3 ready|\d+ of \d+ pods ready/ })
     .waitFor({ state: 'attached' });
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
   await checkProblems(browser);
   await checkRefused(browser);
   await checkNodeProblem(browser);
@@ -123,7 +123,7 @@ async function checkClosedTab(browser: Browser): Promise<void> {
   await page.locator('.narrow .problems').click();
   await page.locator('.box', { hasText: 'It stops.' }).waitFor();
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** A healthy mark has no element of its own, but it has a name under the pointer, and a click opens it. */
@@ -136,7 +136,7 @@ async function checkMarks(browser: Browser): Promise<void> {
   await page.mouse.click(x + 5, y + 5);
   await page.locator('.box', { hasText: /frontend-\S+ runs on node-1\./ }).waitFor();
   assert.match((await page.locator('.pod.ready').getAttribute('title')) ?? '', /^frontend-/);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** A row says what its pods use, and how many have finished. */
@@ -161,7 +161,7 @@ async function checkParts(browser: Browser): Promise<void> {
   assert.equal(await page.locator('.box').count(), 0);
   await row.locator('[role=rowheader]').click();
   await page.locator('.box.calm', { hasText: words.sentence }).waitFor();
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** Each request that the network has counted is one dot, also if it is too rare to have a rate. */
@@ -225,7 +225,7 @@ async function checkProblems(browser: Browser): Promise<void> {
   await page.locator('.row.own').waitFor({ state: 'detached' });
   await button.waitFor({ state: 'hidden' });
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** An app without all its pods does not look healthy, its name leads to the reason, and a fix shows that it is at work. */
@@ -247,7 +247,7 @@ async function checkRefused(browser: Browser): Promise<void> {
   await row('typo').locator('[role=rowheader]').click();
   await page.locator('.box', { hasText: 'There is no image called “ngnix”.' }).waitFor();
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** Beside a lesson, the count of problems and the name of a lost node both lead to the button that repairs it. */
@@ -284,7 +284,7 @@ async function checkNodeProblem(browser: Browser): Promise<void> {
   await page.locator('.head').first().locator('.state').click();
   await page.locator('.row', { hasText: 'node-1Node' }).waitFor({ state: 'detached' });
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** A box does not lead to the lesson that is open. */
@@ -309,7 +309,7 @@ async function checkOwnLesson(browser: Browser): Promise<void> {
   await panel.post({ type: 'point', marks: [], apps: [], lesson: 'pods' });
   await link.waitFor({ state: 'detached' });
   assert.deepEqual(await panel.page.locator('.box .actions button').allInnerTexts(), ['Describe']);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 /** Advice marks no pod and opens no box. The box of its app tells it, and keeps its buttons. */
@@ -326,7 +326,7 @@ async function checkAdvice(browser: Browser): Promise<void> {
   await page.locator('[role=rowheader]').first().click();
   await page.locator('.box.calm', { hasText: words.sentence }).locator('button', { hasText: 'YAML' }).waitFor();
   assert.equal(await page.getByText(words.short).count(), 0);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** The row that a lesson's step checks stays in sight, until the user scrolls. */
@@ -350,7 +350,7 @@ async function checkRowInSight(browser: Browser): Promise<void> {
   await panel.post({ ...point, checked });
   await panel.change({ width: 545, height: 300 });
   assert.equal(await page.evaluate("document.querySelector('.grid').scrollTop"), 0);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** Five heads beside a lesson have whole words. An update names the image only if that changes. */
@@ -387,7 +387,7 @@ async function checkNarrowWords(browser: Browser): Promise<void> {
   await panel.change({ width: 300, height: 500, language: 'ko' });
   await panel.show(graphScenes['faults']?.() ?? { items: [] });
   await page.locator('.faults button', { hasText: '다시 켜기' }).waitFor();
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** Each row says its kind at every width, and the menu *View* says what its levels show. */
@@ -403,5 +403,5 @@ async function checkKindsAndLevels(browser: Browser): Promise<void> {
   await page.locator('.view-menu').click();
   await page.locator('[role=menuitem]', { hasText: 'Fewer detailsEach pod with its name' }).click();
   await page.locator('.row.chip').first().waitFor();
-  await page.context().close();
+  await releasePage(page);
 }

@@ -1,10 +1,9 @@
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
-import { settle } from './objects-page.ts';
+import { settle, settleForPicture } from './objects-page.ts';
 import { openTimeLine } from './time-line.ts';
-import { partsOf } from '../support/window/walk.ts';
 
 /** The graph's share of a 1366×768 screen, beside a lesson and above a terminal. */
 const size = { width: 802, height: 400 };
@@ -23,7 +22,7 @@ export async function checkGraphBesideLesson(browser: Browser): Promise<void> {
     const panel = await openGraphPage(browser, size);
     await check(panel);
     assert.deepEqual(panel.problems, []);
-    await panel.page.context().close();
+    await releasePage(panel.page);
   }
 }
 
@@ -60,7 +59,7 @@ async function checkProblems({ page, show }: GraphPage): Promise<void> {
     content: '.tools { letter-spacing: .7px; } .tools :is(.slow, .follow-packet) { display: block !important; }',
   });
   assert.ok(await page.locator('.summary').evaluate((summary) => summary.scrollWidth <= summary.clientWidth));
-  await partsOf(page).picture('graph-full-toolbar');
+  await settleForPicture(page, 'graph-full-toolbar');
   await page.setViewportSize({ width: 520, height: 320 });
   for (let problem = 0; problem < 4; problem++) {
     await page.locator('.problems').click();
@@ -128,7 +127,7 @@ async function checkTimeLine({ page, show, post }: GraphPage): Promise<void> {
   await add('change', '2');
   await settle(page);
   assert.equal(await time.isVisible(), false);
-  await partsOf(page).picture('graph-folded-timeline');
+  await settleForPicture(page, 'graph-folded-timeline');
   await page.setViewportSize({ ...size, height: 700 });
   await time.waitFor();
   await page.setViewportSize(size);

@@ -5,7 +5,7 @@ import type { GraphEvent } from '../../src/editor/protocol/index.ts';
 import { node, ownedBy, pod, service, workload } from '../editor/graph/items.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { findViolations } from './axe.ts';
-import { type GraphPage, openGraphPage, setTheme } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage, setTheme } from './graph-page.ts';
 
 const image = `registry.example.com/team/notes-api:drydock-${'0123456789abcdef'.repeat(4)}`;
 const api = workload('StatefulSet', 'api', { wanted: 2, image });
@@ -74,7 +74,7 @@ export async function checkCardAndList(browser: Browser): Promise<void> {
   await page.getByRole('button', { name: 'Objects' }).click();
   assert.deepEqual(await lastSent('watchUsage'), { type: 'watchUsage', isOn: false });
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** Four apps in the graph beside an editor and above the terminal, in a window of 1366 by 650. */
@@ -118,7 +118,7 @@ export async function checkCardInSight(browser: Browser): Promise<void> {
     await page.keyboard.press('Escape');
     await page.locator('.box').waitFor({ state: 'detached' });
   }
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** The card of a web app opens its Service, and that of a database does not offer to. */
@@ -134,7 +134,7 @@ export async function checkCardOpensBrowser(browser: Browser): Promise<void> {
   expect((await sent()).filter(({ type }) => type === 'action')).toMatchObject([
     { action: 'openInBrowser', ref: { apiVersion: 'v1', kind: 'Service', name: 'api', namespace: 'default' } },
   ]);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** No cell of the list wraps or touches its neighbour, and a search says when it finds nothing. */
@@ -166,5 +166,5 @@ export async function checkListRoom(browser: Browser): Promise<void> {
   await page.keyboard.type('s');
   await page.getByRole('status').getByText(t('No pod matches “{0}”.', 'defaults')).waitFor();
   assert.equal(await page.locator('.list table').count(), 0);
-  await page.context().close();
+  await releasePage(page);
 }

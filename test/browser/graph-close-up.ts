@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Browser, Page } from 'playwright-core';
 import { shopFlow, shopItems, shopPodName } from '../editor/graph/close-scenes.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { settle } from './objects-page.ts';
 
 /** Checks the close level of *Apps* in the room that it has beside a lesson. */
@@ -12,7 +12,7 @@ export async function checkCloseUp(browser: Browser): Promise<void> {
   await panel.page.locator('.pod.close').first().waitFor();
   for (const check of [checkKeysAndMenus, checkFacts, checkRollout, checkWideName, checkFailures]) await check(panel);
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 /** Texts that a Service's line crosses, and pods whose content does not fit their box. */

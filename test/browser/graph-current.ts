@@ -4,9 +4,9 @@ import type { GraphItem, Labels } from '../../src/editor/graph/index.ts';
 import type { GraphHostMessage, GraphMoment, GraphPacket, WhyView } from '../../src/editor/protocol/index.ts';
 import { itemOf, node, ownedBy, pod, service, slice, workload } from '../editor/graph/items.ts';
 import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf, type Step } from '../support/window/walk.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
-import { settle } from './objects-page.ts';
+import type { Step } from '../support/window/walk.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
+import { settle, settleForPicture } from './objects-page.ts';
 import { findUnreadableTexts } from './unreadable-texts.ts';
 
 /** The graph's panes in a window of 1366 × 650. */
@@ -57,14 +57,11 @@ export async function checkCurrentGraph(browser: Browser, step: Step): Promise<v
       await panel.page.emulateMedia({ reducedMotion: 'reduce' });
       await check(panel);
       assert.deepEqual(panel.problems, []);
-      await panel.page.context().close();
+      await releasePage(panel.page);
     });
 }
 
-async function picture(page: Page, name: string): Promise<void> {
-  await settle(page);
-  await partsOf(page).picture(`graph-current-${name}`);
-}
+const picture = (page: Page, name: string): Promise<void> => settleForPicture(page, `graph-current-${name}`);
 
 async function checkOldPath({ page, show, post, sent }: GraphPage): Promise<void> {
   const object = { apiVersion: 'v1', kind: 'Service', namespace: 'default', name: 'web' };

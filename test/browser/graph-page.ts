@@ -25,6 +25,10 @@ const themes = {
 } as const;
 
 export type ThemeName = keyof typeof themes;
+export const themeNames = Object.keys(themes) as readonly ThemeName[];
+
+/** A new page needs a new process, which has to load the fonts and compile the panel again. */
+const idlePages = new WeakMap<Browser, Page[]>();
 
 export interface GraphPageOptions {
   readonly width: number;
@@ -40,8 +44,8 @@ export interface GraphPage {
   sent(): Promise<readonly { readonly type: string }[]>;
   /** Errors of the page. */
   readonly problems: readonly string[];
-  /** Resolves when the page has received the message. */
-  post(message: GraphHostMessage): Promise<void>;
+  /** Resolves when the page has received the messages. */
+  post(...messages: readonly GraphHostMessage[]): Promise<void>;
   /** Gives the panel another size, theme and language. */
   change(look: GraphPageOptions): Promise<void>;
   /** Sends a scene, in batches as the extension does. */
@@ -53,8 +57,8 @@ export async function openPage(
   browser: Browser,
   { width, height, theme = 'dark' }: Omit<GraphPageOptions, 'language'>,
 ): Promise<Page> {
-  const context = await browser.newContext({ viewport: { width, height }, deviceScaleFactor: 1 });
-  const page = await context.newPage();
+  const page = idlePages.get(browser)?.pop() ?? (await (await browser.newContext({ deviceScaleFactor: 1 })).newPage());
+  await page.setViewportSize({ width, height });
   await page.setContent('<!DOCTYPE html><html lang="en"><title>Drydock</title><body></body></html>');
   await page.evaluate(`
     globalThis.sent = [];
@@ -62,6 +66,16 @@ export async function openPage(
   `);
   await setTheme(page, theme);
   return page;
+}
+
+/** Empties a page of `openPage`, and keeps it for the next call. A page with a clock has to be closed instead. */
+export async function releasePage(page: Page): Promise<void> {
+  page.removeAllListeners('pageerror');
+  await page.mouse.move(-1, -1);
+  await page.goto('about:blank');
+  await page.emulateMedia({ reducedMotion: null });
+  const browser = page.context().browser() as Browser;
+  idlePages.set(browser, [...(idlePages.get(browser) ?? []), page]);
 }
 
 /** Gives a page the class and the colours of a theme. */
@@ -88,7 +102,7 @@ export async function watchProcessor(page: Page): Promise<() => Promise<number>>
   };
 }
 
-/** Opens the panel. Close its page's context when done. With `hasClock`, `page.clock` can put its time forward. */
+/** Opens the panel. Release its page when done. With `hasClock`, `page.clock` can put its time forward. */
 export async function openGraphPage(
   browser: Browser,
   options: GraphPageOptions & { readonly hasClock?: true },
@@ -99,16 +113,14 @@ export async function openGraphPage(
   page.on('pageerror', (error) => problems.push(error.message));
   await page.addScriptTag({ content: readFileSync(path.join(root, 'dist', 'webview', 'graph.js'), 'utf8') });
   await page.evaluate("dispatchEvent(new Event('load'))"); // only now do VS Code's controls read the theme
-  const post = (message: GraphHostMessage) =>
-    page.evaluate(
-      (data) =>
-        new Promise<void>((resolve) => {
-          const window = globalThis as unknown as EventTarget & { postMessage(data: unknown, target: string): void };
-          window.addEventListener('message', () => resolve(), { once: true });
-          window.postMessage(data, '*');
-        }),
-      JSON.stringify(message),
-    );
+  const post = (...messages: readonly GraphHostMessage[]) =>
+    page.evaluate<void>(`new Promise((resolve) => {
+      const all = ${JSON.stringify(messages.map((message) => JSON.stringify(message)))};
+      let leftCount = all.length;
+      const count = () => --leftCount === 0 && (removeEventListener('message', count), resolve());
+      addEventListener('message', count);
+      for (const data of all) postMessage(data, '*');
+    })`);
   const korean = () =>
     JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json'), 'utf8')) as Record<string, string>;
   const speak = ({ language = 'en' }: GraphPageOptions) =>

@@ -3,7 +3,7 @@ import type { Browser, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import type { GraphItem } from '../../src/editor/graph/index.ts';
 import { node, ownedBy, pod, service, slice, workload } from '../editor/graph/items.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { settle } from './objects-page.ts';
 import { findUnreadableTexts } from './unreadable-texts.ts';
 
@@ -30,7 +30,7 @@ export async function checkGraphRoom(browser: Browser): Promise<void> {
   await settle(panel.page);
   for (const check of [checkWhole, checkScrolling, checkHealth]) await check(panel);
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 async function checkWhole({ page }: GraphPage): Promise<void> {

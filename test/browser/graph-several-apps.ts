@@ -5,7 +5,7 @@ import { shopFlow, shopItems } from '../editor/graph/close-scenes.ts';
 import { pod, service, slice } from '../editor/graph/items.ts';
 import { canaryItems, serviceItems, slotItems, threeNodes } from '../editor/graph/release-scenes.ts';
 import { flawsOfCloseUp } from './graph-close-up.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { settle } from './objects-page.ts';
 
 /** Checks the calls between apps, the graph beside a manifest, and a change of lab. */
@@ -16,7 +16,7 @@ export async function checkSeveralApps(browser: Browser): Promise<void> {
   for (const check of [checkCalledService, checkToolbar, checkOneAppUpClose, checkChangeOfLab]) await check(panel);
   await checkSharedRow(browser);
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 const shop = shopItems(3);
@@ -107,7 +107,7 @@ async function checkSharedRow(browser: Browser): Promise<void> {
   const names = await page.locator('.workload').allTextContents();
   assert.deepEqual(names, ['StatefulSet shop-green', 'Deployment shop-blue']);
   assert.deepEqual(problems, []);
-  await page.context().close();
+  await releasePage(page);
 }
 
 /** The list of empty machines never ends. */

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { nameObject, toGraphItem } from '../../src/editor/graph/index.ts';
 import type { GraphPoint } from '../../src/editor/protocol/index.ts';
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { findFlaws, settle, showItems } from './objects-page.ts';
 
 type Sample = KubernetesObject & { readonly apiVersion: string; readonly kind: string };
@@ -14,7 +14,7 @@ export async function checkSubjects(browser: Browser): Promise<void> {
   await panel.page.emulateMedia({ reducedMotion: 'reduce' });
   for (const check of [checkInView, checkContents, checkContainerCounts]) await check(panel);
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 function sample(key: string, fields: object = {}, metadata: object = {}): Sample {

@@ -5,6 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { LessonHostMessage, LessonStepView } from '../../src/editor/protocol/index.ts';
 import { isTextInView } from './lesson-parts.ts';
+import { settleForPicture } from './objects-page.ts';
 
 /** So low that a result is out of sight. */
 const viewport = { width: 530, height: 420 };
@@ -36,7 +37,7 @@ const step: LessonStepView = {
 const result = 'You did not start a container yourself. You asked for a pod, and the cluster chose a node for it.';
 
 /** What the learner did brings its answer into sight. What the cluster did waits until the learner presses Next. */
-export async function checkLessonBehaviour(browser: Browser, picture: string): Promise<void> {
+export async function checkLessonBehaviour(browser: Browser): Promise<void> {
   const page = await (await browser.newContext({ viewport })).newPage();
   await page.setContent('<!DOCTYPE html><html><body class="vscode-light"></body></html>');
   await page.evaluate(
@@ -65,7 +66,7 @@ export async function checkLessonBehaviour(browser: Browser, picture: string): P
   await page.locator('[data-focus=next]').click();
   assert.equal(await isInSight(), true, 'the first press of Next leads to the result');
   assert.equal((await sent()).includes('next'), false);
-  await page.screenshot({ path: picture });
+  await settleForPicture(page, '21-lesson-result');
   await page.locator('[data-focus=next]').dblclick();
   assert.equal((await sent()).filter((type) => type === 'next').length, 1, 'a double click counts once');
 

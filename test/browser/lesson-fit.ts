@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { readCourse, readCourseFile, readGlossary, readLessons } from '../../scripts/lesson/course.ts';
+import { readCourse, readCourseFile, readGlossary, readLessonAt, readLessons } from '../../scripts/lesson/course.ts';
 import { parseLearnerScript } from '../../src/editor/extension/course/player/learner-script.ts';
 import { root } from '../../scripts/root.ts';
 import type { ClusterView } from '../../src/editor/lessons/checks/shared/cluster-view.ts';
@@ -18,7 +18,7 @@ import {
   stateWithoutCluster,
 } from '../../src/editor/lessons/index.ts';
 import type { LessonHostMessage, LessonView } from '../../src/editor/protocol/index.ts';
-import { openPage, type ThemeName } from './graph-page.ts';
+import { openPage, releasePage, type ThemeName } from './graph-page.ts';
 import { findHiddenParts, findPinningFaults } from './lesson-parts.ts';
 
 /** A lesson's page in a window of 1366 × 768. The walk `layout` checks this in VS Code. */
@@ -55,16 +55,17 @@ const emptyCluster: ClusterView = {
   written: () => undefined,
 };
 
-/** Shows each step of the course. Each has to keep the rules of findHiddenParts. */
-export async function checkLessonFit(browser: Browser): Promise<void> {
+/** Shows each step of these lessons, or of all. Each has to keep the rules of findHiddenParts. */
+export async function checkLessonFit(browser: Browser, lessonIds?: readonly string[]): Promise<void> {
   const page = await openLessonPage(browser, readFileSync(path.join(root, 'dist', 'webview', 'lesson.js'), 'utf8'));
   assert.ok(await page.evaluate(hasKoreanFont), 'this test needs a Korean font, such as fonts-nanum');
   const problems: string[] = [];
   for (const language of ['en', 'ko'] as const) {
-    const course = await viewsOfLessons(await readLessons(language), language);
+    const chosen = lessonIds?.map((id) => readLessonAt(id, language));
+    const course = await viewsOfLessons(await (chosen ? Promise.all(chosen) : readLessons(language)), language);
     problems.push(...(await findUnfitSteps(page, course)), ...(await findUnfitStates(page, course)));
   }
-  await page.context().close();
+  await releasePage(page);
   assert.deepEqual(problems, []);
 }
 
@@ -104,11 +105,10 @@ export async function findUnfitSteps(page: Page, { init, moments }: StepViews): 
 /** Says what is out of view or moves when a sample of steps goes through its states in small pages. */
 async function findUnfitStates(page: Page, { init, moments }: StepViews): Promise<readonly string[]> {
   const steps = moments.filter(({ name, isWide }) => name === 'opening' && !isWide);
+  const stride = Math.min(stepsPerSample, steps.length);
   const problems: string[] = [];
   for (const [offset, size] of smallPages.entries()) {
-    const sample = steps.filter(
-      (_, index) => index % stepsPerSample === Math.floor((offset * stepsPerSample) / smallPages.length),
-    );
+    const sample = steps.filter((_, index) => index % stride === Math.floor((offset * stride) / smallPages.length));
     assert.ok(sample.length > 0);
     await page.setViewportSize(size);
     const shown = sample

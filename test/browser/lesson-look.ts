@@ -4,9 +4,10 @@ import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { LessonStepView, LessonView } from '../../src/editor/protocol/index.ts';
-import { openPage } from './graph-page.ts';
+import { openPage, releasePage } from './graph-page.ts';
 import { laptopPage } from './lesson-fit.ts';
 import { findPinningFaults } from './lesson-parts.ts';
+import { settleForPicture } from './objects-page.ts';
 
 const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
 const manifest = read('lessons/first-app/files/hello-app.yaml').split('\n').slice(1, 26).join('\n');
@@ -30,8 +31,8 @@ const step: LessonStepView = {
   missing: ['Choose an answer.'],
 };
 
-/** Checks answers, a long hint and the end of a lesson in each theme, and saves their pictures in a folder. */
-export async function checkLessonLook(browser: Browser, folder: string): Promise<void> {
+/** Checks answers, a long hint and the end of a lesson in each theme. */
+export async function checkLessonLook(browser: Browser): Promise<void> {
   for (const theme of ['light', 'dark', 'high-contrast'] as const) {
     const page = await openPage(browser, { ...laptopPage, theme });
     await page.addScriptTag({ content: read('dist/webview/lesson.js') });
@@ -44,9 +45,9 @@ export async function checkLessonLook(browser: Browser, folder: string): Promise
       end: checkEnd,
     })) {
       await check(page);
-      await page.screenshot({ path: path.join(folder, `22-lesson-${name}-${theme}.png`) });
+      await settleForPicture(page, `22-lesson-${name}-${theme}`);
     }
-    await page.context().close();
+    await releasePage(page);
   }
 }
 

@@ -5,6 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { root } from '../../scripts/root.ts';
 import type { LessonStepView } from '../../src/editor/protocol/index.ts';
+import { releasePage } from './graph-page.ts';
 import { openLessonPage, viewsOfLessons } from './lesson-fit.ts';
 import { isTextInView } from './lesson-parts.ts';
 
@@ -27,7 +28,7 @@ export async function checkLessonOrder(browser: Browser): Promise<void> {
   await post({ type: 'lesson', lesson: views.find(({ step }) => step.id === 'write') });
   await page.getByText('See the earlier example').press('Enter');
   await page.locator('.examples pre', { hasText: 'livenessProbe' }).waitFor();
-  await page.context().close();
+  await releasePage(page);
 }
 
 const isInView = (page: Page, selector: string): Promise<boolean> =>

@@ -6,10 +6,10 @@ import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { root } from '../../scripts/root.ts';
 import type { LessonStepView } from '../../src/editor/protocol/index.ts';
 import { findViolations } from './axe.ts';
-import { settle } from './objects-page.ts';
+import { releasePage } from './graph-page.ts';
+import { settle, settleForPicture } from './objects-page.ts';
 import { laptopPage, openLessonPage, viewsOfLessons, widePage } from './lesson-fit.ts';
 import { findHiddenParts, visibleShare } from './lesson-parts.ts';
-import { screens } from '../support/window/walk.ts';
 
 /** With keys only: looks back at a reading from a later step, steps through its picture, and returns. */
 export async function checkLessonReading(browser: Browser): Promise<void> {
@@ -33,7 +33,7 @@ export async function checkLessonReading(browser: Browser): Promise<void> {
   await dialog.locator('[aria-live]', { hasText: 'The leader dies' }).waitFor();
   await show('replicate'); // as after a change in the cluster
   await dialog.locator('.dg-gone').scrollIntoViewIfNeeded();
-  await page.screenshot({ path: path.join(screens, '23-lesson-reading.png') });
+  await settleForPicture(page, '23-lesson-reading');
 
   await page.keyboard.press('Escape');
   await explanation.and(page.locator(':focus')).waitFor();
@@ -44,7 +44,7 @@ export async function checkLessonReading(browser: Browser): Promise<void> {
     post({ type: 'lesson', lesson: { ...reading, step: { ...reading.step, ...changes } } });
   await checkWideReading(page, reading.step, showStep);
   await checkCrowdedStep(page, showStep);
-  await page.context().close();
+  await releasePage(page);
 }
 
 type ShowStep = (changes: Partial<LessonStepView>) => Promise<unknown>;

@@ -4,8 +4,16 @@ import type { Browser } from 'playwright-core';
 import { type GraphItem, toGraphItem } from '../../src/editor/graph/index.ts';
 import { labVersion } from '../editor/graph/items.ts';
 import { rolloutItems, shopItems } from '../editor/graph/objects/scenes.ts';
-import type { GraphPage, GraphPageOptions } from './graph-page.ts';
-import { findFlaws, openObjectsPage, pointAtLine, settle, showItems, wholeListing } from './objects-page.ts';
+import { type GraphPage, type GraphPageOptions, releasePage } from './graph-page.ts';
+import {
+  findFlaws,
+  openObjectsPage,
+  pointAtLine,
+  settle,
+  settleForPicture,
+  showItems,
+  wholeListing,
+} from './objects-page.ts';
 import { screens } from '../support/window/walk.ts';
 
 const noChange = { type: 'objects', reset: false, upserted: [], deleted: [], more: false } as const;
@@ -43,7 +51,7 @@ export async function checkEntryPoints(browser: Browser): Promise<void> {
   ];
   assert.deepEqual(counts, [1, 1, 0]);
   assert.deepEqual(await findFlaws(panel.page), []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 /** Uses the view *Objects* with the pointer, with keys, and beside a lesson. */
@@ -63,7 +71,7 @@ export async function checkObjectsBehaviour(browser: Browser): Promise<void> {
     [true, false],
   );
   assert.deepEqual(panel.problems, []);
-  await panel.page.context().close();
+  await releasePage(panel.page);
 }
 
 async function checkPointerAndKeys({ page, sent }: GraphPage, items: readonly GraphItem[]): Promise<void> {
@@ -165,7 +173,7 @@ async function checkSavedFile(browser: Browser, { page, sent }: GraphPage): Prom
   assert.deepEqual(await places(viewer), await places(page));
   assert.equal(await viewer.getByRole('button', { name: /^Deployment web/ }).count(), 1);
   assert.equal(await viewer.locator('text', { hasText: 'shop.localhost/ → 80' }).count(), 1);
-  await viewer.screenshot({ path: path.join(screens, '88-objects-saved.png') });
+  await settleForPicture(viewer, '88-objects-saved');
   await viewer.close();
 }
 
@@ -194,6 +202,6 @@ export async function takeObjectsPictures(browser: Browser): Promise<void> {
       await panel.page.setViewportSize(look);
     }
     assert.deepEqual(panel.problems, []);
-    await panel.page.context().close();
+    await releasePage(panel.page);
   }
 }

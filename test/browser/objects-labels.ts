@@ -4,6 +4,7 @@ import { manifestToItem, nameObject, type GraphItem } from '../../src/editor/gra
 import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
 import { parseLabelSelector } from '../../src/kubernetes/api/index.ts';
 import { runningPod } from '../editor/graph/items.ts';
+import { releasePage } from './graph-page.ts';
 import { findFlaws, openObjectsPage, settle, showItems } from './objects-page.ts';
 
 const podOf = (name: string, labels: object): GraphItem =>
@@ -40,5 +41,5 @@ export async function checkLabels(browser: Browser): Promise<void> {
   assert.deepEqual(await findFlaws(page), []);
   assert.equal((await textsAfter({ ...point, step: 'a/two' }, typed)).at(-1), 'Pod bare, 1/1 Running, no labels');
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
 }

@@ -6,9 +6,8 @@ import { parseAllDocuments } from 'yaml';
 import { root } from '../../scripts/root.ts';
 import { type GraphItem, manifestToItem, nameObject } from '../../src/editor/graph/index.ts';
 import { startScene } from '../editor/graph/objects/scenes.ts';
-import { partsOf } from '../support/window/walk.ts';
-import { openGraphPage, openPage } from './graph-page.ts';
-import { findFlaws, openObjectsPage, settle, sendItems } from './objects-page.ts';
+import { openGraphPage, openPage, releasePage } from './graph-page.ts';
+import { findFlaws, openObjectsPage, sendItems, settle, settleForPicture } from './objects-page.ts';
 
 const manifests = parseAllDocuments(
   readFileSync(path.join(root, 'test/editor/graph/true-graph/testdata/twelve-apps.yaml'), 'utf8'),
@@ -71,7 +70,7 @@ export async function checkOverview(browser: Browser): Promise<void> {
   });
   await sendItems(panel, items);
   assert.deepEqual([await page.locator('.ov-node, .ob-other').count(), panel.problems], [0, []]);
-  await page.context().close();
+  await releasePage(page);
   await checkPreview(browser);
 }
 
@@ -87,8 +86,7 @@ async function checkOpening(browser: Browser, items: readonly GraphItem[]): Prom
 
   for (const width of [540, 1308]) {
     await page.setViewportSize({ width, height: 585 });
-    await settle(page);
-    await partsOf(page).picture(`graph-current-overview-${width}`);
+    await settleForPicture(page, `graph-current-overview-${width}`);
     const shares: readonly number[] = await page.evaluate(`(() => {
       const boxes = [...document.querySelectorAll('.ov-node')].map((box) => box.getBoundingClientRect());
       const span = (from, to) => Math.max(...boxes.map((box) => box[to])) - Math.min(...boxes.map((box) => box[from]));
@@ -105,7 +103,7 @@ async function checkOpening(browser: Browser, items: readonly GraphItem[]): Prom
   await page.locator('[data-view=apps]').click();
   await settle(page);
   assert.equal(await page.locator('body').getAttribute('data-shows'), 'apps');
-  await page.context().close();
+  await releasePage(page);
 }
 
 async function checkWhole(page: Page): Promise<void> {
@@ -156,5 +154,5 @@ async function checkPreview(browser: Browser): Promise<void> {
   assert.deepEqual(await page.evaluate('sent.at(-1)'), { type: 'peek', firstLine: line, lastLine: line });
   await page.keyboard.press('Escape');
   await page.locator('.ov-node').first().waitFor();
-  await page.context().close();
+  await releasePage(page);
 }

@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { type Listing, drawnKinds, type GraphItem } from '../../src/editor/graph/index.ts';
+import { partsOf } from '../support/window/walk.ts';
 import { type GraphPage, type GraphPageOptions, openGraphPage } from './graph-page.ts';
 
 /** Nothing is missing. */
@@ -46,6 +47,12 @@ export async function settle(page: Pick<Page, 'evaluate'>): Promise<void> {
     do for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
     while (document.querySelector('.ob-pane[data-stale]')?.checkVisibility());
   })()`);
+}
+
+/** Waits until the panel is drawn. With SCREENSHOTS=1, it then saves a picture in the folder `screens`. */
+export async function settleForPicture(page: Page, name: string): Promise<void> {
+  await settle(page);
+  if (process.env['SCREENSHOTS'] === '1') await partsOf(page).picture(name);
 }
 
 /** What is cut off or overlaps, as the browser has drawn it. */

@@ -1,6 +1,6 @@
 // @module-tag rest
 // @module-tag browser-only
-import path from 'node:path';
+import { readCourse } from '../../scripts/lesson/course.ts';
 import { checkDockerTab } from './docker-tab.ts';
 import { checkGraphBehaviour } from './graph-behaviour.ts';
 import { checkGraphBesideLesson } from './graph-beside-lesson.ts';
@@ -21,11 +21,12 @@ import { checkLabels } from './objects-labels.ts';
 import { checkOverview } from './objects-overview.ts';
 import { checkTrialBehaviour, checkTrialFits } from './trial-page.ts';
 import { it } from '../support/window/fixture.ts';
-import { screens } from '../support/window/walk.ts';
 
-/** The panels in pages of their own, without VS Code. */
-it('the panels can be used', async ({ walk }) => {
-  const { browser, step } = walk;
+/** The walk `pictures` measures all lessons. */
+const fitSample = readCourse('en').core.filter((_, index) => index % 4 === 0);
+
+/** The panels in pages of their own, without VS Code. SCREENSHOTS=1 saves their pictures in `screens`. */
+it('the panels can be used', async ({ browser, steps: { step } }) => {
   await step('the graph can be used with keys, beside a lesson and as a list', () => checkGraphBehaviour(browser));
   await step('a card has its image and events, and the list kubectl’s columns', () => checkCardAndList(browser));
   await step('a card opens with its actions in sight', () => checkCardInSight(browser));
@@ -48,15 +49,12 @@ it('the panels can be used', async ({ walk }) => {
   await step('the tab Inside plays a change, and keeps a lesson’s secret', () => checkInsideBehaviour(browser));
   await step('a trial’s first finding is in sight with its picture, also of 20 pods', () => checkTrialFits(browser));
   await step('a trial is stopped, read as text and repeated by keyboard', () => checkTrialBehaviour(browser));
-  await step('replies and results of a lesson come into sight', () =>
-    checkLessonBehaviour(browser, path.join(screens, '21-lesson-result.png')),
-  );
+  await step('replies and results of a lesson come into sight', () => checkLessonBehaviour(browser));
   await step('a step reads as explanation, task, question and result', () => checkLessonOrder(browser));
-  await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser, screens));
+  await step('answers, hints and the end of a lesson are clear in each theme', () => checkLessonLook(browser));
   await step('a reading stays one click away, and its picture can be stepped through', () =>
     checkLessonReading(browser),
   );
-  await step('each step of the course is one column, and its button leads to the task', () => checkLessonFit(browser));
+  await step('each step is one column, and its button leads to the task', () => checkLessonFit(browser, fitSample));
+  await checkCurrentGraph(browser, step);
 });
-
-it('the graph shows what is current', ({ walk }) => checkCurrentGraph(walk.browser, walk.step));

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { measureGraphFrames } from './graph-frames.ts';
 import { takeGraphPictures } from './graph-pictures.ts';
 import { takeInsidePictures } from './inside-pictures.ts';
+import { checkLessonFit } from './lesson-fit.ts';
 import { takeObjectsPictures } from './objects-behaviour.ts';
 import { takeRaftPictures } from './raft-pictures.ts';
 import { it } from '../support/window/fixture.ts';
@@ -27,3 +28,5 @@ it('the graph can be read', async ({ walk }) => {
     assert.ok(times.frames > 0, text); // npm run bench -- graph measures the speed
   });
 });
+
+it('each step of the course is one column, and its button leads to the task', ({ browser }) => checkLessonFit(browser));

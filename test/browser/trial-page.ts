@@ -5,10 +5,9 @@ import type { Browser, Frame, Page } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import { message } from '../../src/base/index.ts';
 import type { ScenarioView, TrialHostMessage, TrialView } from '../../src/editor/protocol/index.ts';
-import { screens } from '../support/window/walk.ts';
 import { findViolations } from './axe.ts';
-import { type GraphPageOptions, openPage, setTheme } from './graph-page.ts';
-import { settle } from './objects-page.ts';
+import { type GraphPageOptions, openPage, releasePage, setTheme } from './graph-page.ts';
+import { settle, settleForPicture } from './objects-page.ts';
 import { scenes } from './trial-scenes.ts';
 
 /** The panel in a window of 1366×650 with the side bar open: alone, and beside an editor. */
@@ -30,7 +29,7 @@ async function openTrialPage(browser: Browser, { language = 'en', ...look }: Gra
     await post({ type: 'trial', trial: { project: 'shop', status: 'failed', notes, ...trial }, scenarios });
     await settle(page);
   };
-  const picture = (name: string) => page.screenshot({ path: path.join(screens, `trial-page-${name}.png`) });
+  const picture = (name: string) => settleForPicture(page, `trial-page-${name}`);
   return { page, show, picture };
 }
 
@@ -61,7 +60,7 @@ export async function checkTrialFits(browser: Browser): Promise<void> {
       await setTheme(page, theme);
       assert.deepEqual(await findViolations(page), [], theme);
     }
-    await page.context().close();
+    await releasePage(page);
   }
   assert.deepEqual(hidden, []);
 }
@@ -117,5 +116,5 @@ export async function checkTrialBehaviour(browser: Browser): Promise<void> {
   assert.equal(await verdict(), 'shop could not be tried');
   await press('Choose Workloads…');
   assert.deepEqual(await lastSent(), { type: 'chooseWorkloads' });
-  await page.context().close();
+  await releasePage(page);
 }
