@@ -5,7 +5,7 @@ import { type Area, lessonLayout, terminalPxOf } from '../../src/editor/extensio
 import { TerminalHeight } from '../../src/editor/extension/course/layout/terminal-height.ts';
 import { layoutOf, type Lesson } from '../../src/editor/lessons/index.ts';
 import { screens } from '../support/window/walk.ts';
-import { openGraphPage } from './graph-page.ts';
+import { openGraphPage, releasePage } from './graph-page.ts';
 import type { GraphSnapshot } from './graph-recorder.ts';
 import { visibleShare } from './lesson-parts.ts';
 import { findFlaws } from './objects-page.ts';
@@ -45,7 +45,7 @@ export async function findHiddenInGraph(
   windowSize: WindowSize,
 ): Promise<readonly string[]> {
   assert.ok(snapshots.length > 0, 'no step shows the graph');
-  const { page, problems } = await openGraphPage(browser, { ...editorAreas[windowSize], language });
+  const { page, post, problems } = await openGraphPage(browser, { ...editorAreas[windowSize], language });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.evaluate(`document.documentElement.style.setProperty('--vscode-font-family', '${fontFamily}')`);
   const panes = panesOf(lesson, editorAreas[windowSize]);
@@ -58,10 +58,7 @@ export async function findHiddenInGraph(
     await page.setViewportSize(pane);
     // A fresh replay would take many seconds to reach the present.
     const settled = messages.map((message) => (message.type === 'replay' ? { ...message, isFresh: false } : message));
-    const all = [{ type: 'guided', isGuided: true }, point, ...settled, ...translated[language]];
-    await page.evaluate(
-      `for (const data of ${JSON.stringify(all.map((message) => JSON.stringify(message)))}) postMessage(data, '*')`,
-    );
+    await post({ type: 'guided', isGuided: true }, point, ...settled, ...translated[language]);
 
     const hidden = [
       ...(await findHidden(page, partsOf(snapshot, snapshots[index - 1], pane))),
@@ -76,7 +73,7 @@ export async function findHiddenInGraph(
     if (hidden.length > 0 || (process.env['SCREENSHOTS'] === '1' && moment === 'end'))
       await page.screenshot({ path: path.join(screens, 'graph', language, picture) });
   }
-  await page.context().close();
+  await releasePage(page);
   return [...findings, ...problems];
 }
 
@@ -144,7 +141,8 @@ function findHidden(page: Page, parts: readonly Part[]): Promise<readonly string
     };
     const nextFrame = () => new Promise(requestAnimationFrame);
     // The tab etcd draws by a timer, and all others in the next frames.
-    await new Promise((resolve) => setTimeout(resolve, 120));
+    if (document.querySelector('.raft')?.checkVisibility()) await new Promise((resolve) => setTimeout(resolve, 120));
+    await nextFrame();
     await nextFrame();
     do await nextFrame(); while (document.querySelector('[data-stale]')?.checkVisibility());
 

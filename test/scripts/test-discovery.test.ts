@@ -17,7 +17,6 @@ it('has each walk in one suite', () => {
   const others = walks.filter((file) => !listed.includes(nameOfWalk(file)));
   expect(others.map((file) => [nameOfWalk(file), suiteOf(file)])).toEqual([
     ['walks/first', 'core'],
-    ['walks/graph-in-view-sample', 'rest'],
     ['walks/panels', 'rest'],
     ['walks/site-first', 'rest'],
     ['walks/typing', 'rest'],
