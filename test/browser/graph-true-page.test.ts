@@ -13,7 +13,7 @@ import { type Level, levels } from '../../src/editor/graph/index.ts';
 import { readManifestDocuments } from '../../src/formats/index.ts';
 import { buildCluster, inNewLab } from '../editor/graph/true-graph/build-cluster.ts';
 import { type GeneratedCluster, generateCluster, type Manifest } from '../editor/graph/true-graph/generate-cluster.ts';
-import { countOf } from '../support/gate-sample.ts';
+import { countOf, everyNth } from '../support/gate-sample.ts';
 import { buildProgram } from '../support/program.ts';
 import { type GraphPage, openGraphPage } from './graph-page.ts';
 import { readApps, readRows, type Rows } from './true-page/read-apps.ts';
@@ -31,7 +31,7 @@ for (const file of readdirSync(testdata)) {
   const manifests = [...readManifestDocuments(readFileSync(path.join(testdata, file), 'utf8'))] as Manifest[];
   clusters.set(file, { manifests, changes: [] });
 }
-for (let seed = 1; seed <= countOf(3, 12); seed++) clusters.set(`the generated cluster ${seed}`, generateCluster(seed));
+for (let seed = 1; seed <= countOf(1, 12); seed++) clusters.set(`the generated cluster ${seed}`, generateCluster(seed));
 
 const scenes = new Map<string, Scene>();
 let browser: Browser;
@@ -52,9 +52,14 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(() => browser?.close());
 
-it.each([...clusters.keys()])('the page shows exactly what is true of %s', async (name) => {
-  for (const language of ['en', 'ko'] as const)
-    expect.soft(await findDifferences(name, language), language).toEqual([]);
+/** The languages take turns. The long suite draws each cluster in both. */
+const cases = [...clusters.keys()].flatMap((name, index) => {
+  const languages = index % 2 === 0 ? (['en', 'ko'] as const) : (['ko', 'en'] as const);
+  return everyNth(2, languages).map((language) => ({ name, language }));
+});
+
+it.each(cases)('the page shows exactly what is true of $name, in $language', async ({ name, language }) => {
+  expect(await findDifferences(name, language)).toEqual([]);
   expect(panel.problems).toEqual([]);
 });
 

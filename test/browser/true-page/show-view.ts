@@ -15,8 +15,7 @@ export async function showApps(
 ): Promise<void> {
   await panel.post({ type: 'forgetLab' });
   await panel.change({ ...roomySize, language });
-  for (const message of messages) await panel.post(message);
-  await panel.post({ type: 'showView', view: 'apps' });
+  await panel.post(...messages, { type: 'showView', view: 'apps' });
   // The column for pods without a node comes a moment later. A picture without nodes has such a column too, as its first.
   const items = messages.flatMap((message) => (message.type === 'objects' ? message.upserted : []));
   const pods = new Map(items.flatMap((item) => (isKind(item, 'Pod') ? [[item.uid, item] as const] : [])));
