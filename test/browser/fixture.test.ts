@@ -13,15 +13,16 @@ import { screens } from '../support/window/walk.ts';
 const file = 'test/browser/testdata/failing-walks.ts';
 const failed = path.join(screens, 'failed', path.basename(file));
 
-it('counts each step, goes on after a failed one, and leaves its trace and a screenshot', async ({ skip }) => {
+it('counts each step, stops at a failed one, and leaves its trace and a screenshot', async ({ skip }) => {
   const { tally, output } = await runWalk('steps');
-  expect(tally).toMatchObject({ passed: 2, failures: [`${file}: second: wrong text`] });
+  expect(tally).toMatchObject({ passed: 1, failures: [`${file}: second: wrong text`] });
   expect(tally.skips).toContain('steps: no port');
+  expect(output).not.toMatch(/^went on$/m);
 
   const left = readdirSync(failed);
-  expect(left).toEqual(['1-second-0-0.png', '1-second-0.zip']);
+  expect(left).toEqual(['second-0-0.png', 'second-0.zip']);
   for (const name of left) expect(output).toContain(path.join(failed, name));
-  const trace = spawnSync('unzip', ['-p', path.join(failed, '1-second-0.zip'), 'trace.trace'], { encoding: 'utf8' });
+  const trace = spawnSync('unzip', ['-p', path.join(failed, 'second-0.zip'), 'trace.trace'], { encoding: 'utf8' });
   skip(trace.error !== undefined, 'only unzip can read the trace');
   expect(trace.stdout).toContain('failed-marker');
   expect(trace.stdout).not.toContain('passed-marker');
@@ -30,7 +31,7 @@ it('counts each step, goes on after a failed one, and leaves its trace and a scr
 it('records the window of a test that fails outside a step, then stops VS Code and deletes its folder', async () => {
   const { tally, output } = await runWalk('window');
   expect(tally).toMatchObject({ passed: 0, failures: [`${file}: no step`] });
-  expect(readdirSync(failed)).toEqual(['1-outside-a-step-0-0.png', '1-outside-a-step-0.zip']);
+  expect(readdirSync(failed)).toEqual(['outside-a-step-0-0.png', 'outside-a-step-0.zip']);
 
   const [, scratch = '', url = ''] = /^left behind: (.+) (\S+)$/m.exec(output) ?? expect.unreachable(output);
   expect(existsSync(scratch)).toBe(false);

@@ -85,11 +85,8 @@ async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Pr
   for (const id of ids) {
     await step(id, async () => {
       const lesson = await read(id);
-      const finished = panel;
-      panel = undefined;
       panel = await withTwoLessonLabsAtMost(code.lab, async () => {
-        const opened =
-          (finished && (await goOnTo(finished, lesson, language))) ?? (await openWay(page, lesson, language));
+        const opened = (panel && (await goOnTo(panel, lesson, language))) ?? (await openWay(page, lesson, language));
         await takeLesson(opened, code.lab, scratch, lesson);
         done.push(lesson);
         return opened;
@@ -97,10 +94,8 @@ async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Pr
       assertLabsStay(code.lab, done.slice(0, -1));
       assert.deepEqual(await takeDialogs(), []);
     });
-    if ((await takeDialogs()).length > 0) await page.keyboard.press('Escape'); // a failed lesson's would stop the next
     const findings = inspector.takeFindings();
-    if (panel !== undefined)
-      await step(`each step of ${id} is in view`, async () => assert.ok(findings.length === 0, findings.join('\n')));
+    await step(`each step of ${id} is in view`, async () => assert.ok(findings.length === 0, findings.join('\n')));
     if (assertUsersLab) await step(`the user’s lab is unchanged after ${id}`, assertUsersLab);
   }
 

@@ -7,12 +7,13 @@ import { startVsCode } from '../../support/window/walk.ts';
 it('steps', async ({ walk }) => {
   const page = await walk.browser.newPage();
   await walk.step('first', () => page.setContent('<p>passed-marker</p>'));
+  walk.skipStep('no port');
   await walk.step('second', async () => {
     await page.setContent('<p>failed-marker</p>');
     throw new Error('wrong text');
   });
-  await walk.step('third', () => page.close());
-  walk.skipStep('no port');
+  await page.close();
+  console.log('went on');
 });
 
 it('window', async ({ walk }) => {

@@ -27,7 +27,8 @@ const vsix = path.join(root, `drydock-${manifest.version}.vsix`);
 
 /**
  * vitest's `it` for an end-to-end test. With the fixture `walk`, `startVsCode` starts a real VS Code with the packaged
- * extension. A failure leaves Playwright's trace and a screenshot of each open window in `screens/failed`.
+ * extension. The first failure ends the test. It leaves Playwright's trace and a screenshot of each open window in
+ * `screens/failed`.
  */
 export const it = test.extend<Fixtures>({
   // biome-ignore lint/correctness/noEmptyPattern: vitest demands a pattern for the fixtures
@@ -51,14 +52,10 @@ export const it = test.extend<Fixtures>({
     await use(recorder);
   },
 
-  async steps({ recorder, task, signal, onTestFinished }, use) {
+  async steps({ recorder, task, signal }, use) {
     const counts: StepCounts = { passed: 0, skips: [] };
-    const errors: Error[] = [];
     let runningCount = 0;
     Object.assign(task.meta, { steps: counts });
-    onTestFinished(() => {
-      if (errors.length > 0) throw new AggregateError(errors); // vitest reports each of them
-    });
 
     await use({
       async step(name, run) {
@@ -71,10 +68,9 @@ export const it = test.extend<Fixtures>({
           console.log(`  ✔ ${name} (${Math.round(performance.now() - startedMs)} ms)`);
           if (runningCount === 1) await recorder.discard(); // steps may overlap, and then share a trace
         } catch (thrown) {
-          const error = thrown instanceof Error ? thrown : new Error(String(thrown));
-          errors.push(withStepName(name, error));
-          console.log(`  ✖ ${name}: ${error.message.slice(0, 600)}`);
-          await recorder.save(name);
+          console.log(`  ✖ ${name}`);
+          await recorder.saveOnce(name); // before the test's own clean-up closes the window
+          throw withStepName(name, thrown instanceof Error ? thrown : new Error(String(thrown)));
         } finally {
           runningCount--;
         }
@@ -106,7 +102,7 @@ export const it = test.extend<Fixtures>({
     assert.ok(existsSync(vsix), 'npm run package comes first');
     mkdirSync(screens, { recursive: true });
     await use({ browser, vsix, scratch, manage, ...steps });
-    if (task.result?.state === 'fail') await recorder.save('outside a step');
+    if (task.result?.state === 'fail') await recorder.saveOnce('outside a step');
   },
 });
 

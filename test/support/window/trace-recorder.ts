@@ -8,12 +8,12 @@ const traceOptions = { snapshots: isFull, screenshots: isFull, sources: true };
 /** A window that hangs gives no screenshot. */
 const screenshotMsMax = 20_000;
 
-/** Records Playwright's trace of browser contexts, and keeps only the parts that have failed. Its methods never reject. */
+/** Records Playwright's trace of browser contexts, and keeps only the part that has failed. Its methods never reject. */
 export class TraceRecorder {
   private readonly folder: string;
   /** The last request to each open context's tracing, which takes one at a time. */
   private readonly requests = new Map<BrowserContext, Promise<unknown>>();
-  private savedCount = 0;
+  private hasSaved = false;
 
   /** Deletes what an earlier run has left in the folder. */
   constructor(folder: string) {
@@ -33,10 +33,11 @@ export class TraceRecorder {
     await Promise.all([...this.requests.keys()].map((context) => this.endChunk(context)));
   }
 
-  /** Saves a screenshot of each open page and the trace of each context, and prints their paths. */
-  async save(title: string): Promise<void> {
-    const slug = title.replace(/\W+/g, '-').slice(0, 60);
-    const stem = path.join(this.folder, `${++this.savedCount}-${slug}`);
+  /** Saves a screenshot of each open page and the trace of each context, and prints their paths. Later calls do nothing. */
+  async saveOnce(title: string): Promise<void> {
+    if (this.hasSaved) return;
+    this.hasSaved = true;
+    const stem = path.join(this.folder, title.replace(/\W+/g, '-').slice(0, 60));
     for (const [contextIndex, context] of [...this.requests.keys()].entries()) {
       for (const [pageIndex, page] of context.pages().entries()) {
         const file = `${stem}-${contextIndex}-${pageIndex}.png`;

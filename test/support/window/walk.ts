@@ -35,7 +35,7 @@ export const quietSettings = {
   'editor.minimap.enabled': false,
 };
 
-/** Runs a step and reports how it went. After a failed step, the test goes on, and fails at its end. */
+/** Runs a step and reports how it went. It rejects if the step fails, which ends the test. */
 export type Step = (name: string, run: () => Promise<void>) => Promise<void>;
 
 /** Where a walk happens, and what it reports to. A test gets it from fixture.ts. */
