@@ -16,6 +16,7 @@ export const tags = [
   { name: 'mocks-vscode', description: 'Replaces vscode, or modules of the extension.' },
   { name: 'cpu-bound', description: 'Takes seconds and never waits in real time, so it runs at a low priority.' },
   { name: 'browser-only', description: 'A walk that opens pages without VS Code.' },
+  { name: 'fixed-ports', description: 'A walk that needs certain ports of the computer, so it runs alone.' },
   { name: 'hours', description: 'A walk that may take three hours.', timeout: 10_800_000 },
 ] as const;
 
