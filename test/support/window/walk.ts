@@ -5,6 +5,7 @@ import manifest from '../../../package.json' with { type: 'json' };
 import { plainFiles } from '../../../scripts/browser.ts';
 import { type CodeServer, ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
 import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
+import { copyInstalledExtension } from '../../../scripts/installed-extension.ts';
 import { root } from '../../../scripts/root.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
 import { type DesktopOptions, prepareDesktop, type Windows } from './desktop.ts';
@@ -114,7 +115,11 @@ function writeMachineSettings({ userDataFolder, settings }: DesktopOptions): voi
 async function serveTo(browser: Browser, server: CodeServer, options: DesktopOptions): Promise<Windows> {
   writeMachineSettings(options);
   const logFile = openSync(`${options.userDataFolder}.log`, 'w');
-  const running = await startCodeServer(server, { ...options, logFile });
+  const { vsix, ...withoutVsix } = options;
+  // Another system installs the extension itself.
+  const copies = vsix !== undefined && server.otherSystem === undefined;
+  if (copies) await copyInstalledExtension(server, vsix, options.extensionsFolder);
+  const running = await startCodeServer(server, { ...(copies ? withoutVsix : options), logFile });
   const context = await browser.newContext({ viewport, ...plainFiles });
   context.setDefaultTimeout(waitMsMax * waitFactor());
   return {
