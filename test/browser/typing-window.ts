@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeWelcome, openFile } from '../../scripts/browser.ts';
-import { installStandIn, type StandIn } from './stand-ins.ts';
+import type { UserWindow } from '../support/window/user-window.ts';
 import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+import { installStandIn, type StandIn } from './stand-ins.ts';
 
 export type Window = ReturnType<typeof windowOf> & { readonly name: string };
 
@@ -32,10 +33,28 @@ export async function inWindow(walk: Walk, profile: Profile, use: (window: Windo
   const page = await code.open(workspace);
   await page.setViewportSize({ width: 1366, height: 768 });
   await closeWelcome(page);
+  await use(await startTyping({ page, workspace, lab: code.lab }, name, lineEnd));
+  await code.stop();
+}
+
+/** Opens the window's app.yaml. `name` tells this round of typing from others, in steps and pictures. */
+export async function startTyping(
+  { page, workspace, lab }: Pick<UserWindow, 'page' | 'workspace' | 'lab'>,
+  name: string,
+  lineEnd = '\n',
+): Promise<Window> {
   await openFile(page, 'app.yaml');
   await partsOf(page).lens(/./).waitFor();
-  await use({ name, ...windowOf(page, workspace, lineEnd, code.lab) });
-  await code.stop();
+  return { name, ...windowOf(page, workspace, lineEnd, lab) };
+}
+
+/** Saves the active editor, which must have changes, and reads its file. */
+export async function saveAndRead(page: Page, file: string): Promise<string> {
+  const unsaved = page.locator('.tab.active.dirty');
+  await unsaved.waitFor();
+  await page.keyboard.press('ControlOrMeta+S');
+  await unsaved.waitFor({ state: 'detached' });
+  return readFileSync(file, 'utf8');
 }
 
 const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) => ({
@@ -47,11 +66,5 @@ const windowOf = (page: Page, workspace: string, lineEnd: string, lab: string) =
     await page.locator('.tab', { hasText: 'app.yaml' }).click();
     for (const key of ['Escape', 'ControlOrMeta+A', 'Delete']) await page.keyboard.press(key);
   },
-  async saved(name = 'app.yaml') {
-    const unsaved = page.locator('.tab.active.dirty');
-    await unsaved.waitFor();
-    await page.keyboard.press('ControlOrMeta+S');
-    await unsaved.waitFor({ state: 'detached' });
-    return readFileSync(path.join(workspace, name), 'utf8');
-  },
+  saved: (name = 'app.yaml') => saveAndRead(page, path.join(workspace, name)),
 });

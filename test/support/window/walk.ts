@@ -30,6 +30,8 @@ export const quietSettings = {
   'terminal.integrated.suggest.enabled': false,
   'files.autoSave': 'off', // as on the desktop
   'workbench.secondarySideBar.defaultVisibility': 'hidden', // Chat would open again after the welcome page
+  // A webview takes the focus some time after VS Code has given it back, and would close a list that has opened since.
+  'workbench.quickOpen.closeOnFocusLost': false,
   // Without a graphics card, everything that moves costs the processor much.
   'workbench.reduceMotion': 'on',
   'editor.cursorBlinking': 'solid',
@@ -60,7 +62,8 @@ export interface VsCode extends Windows {
   readonly lab: string;
 }
 
-interface Profile {
+/** How one VS Code differs from the usual one of the walks. */
+export interface Profile {
   readonly settings?: Readonly<Record<string, unknown>>;
   readonly environment?: Readonly<Record<string, string>>;
   readonly asksForTrust?: true;

@@ -1,0 +1,48 @@
+import { readdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { runCommand } from '../../../scripts/browser.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { lockHolder } from '../../../src/platform/real/index.ts';
+import { agree } from './take-lesson.ts';
+import { type Files, type UserWindow, writeFiles } from './user-window.ts';
+
+/** Gives a walk's next part an empty window, a folder with only these files, and a new lab that runs. */
+export async function startOver(window: UserWindow, files: Files = {}): Promise<void> {
+  const { page, lab, translate } = window;
+  await replaceFiles(window, files);
+
+  const before = await lockHolder(lab);
+  await runCommand(page, 'Drydock: Reset Cluster');
+  await agree(page);
+  const isNew = async (): Promise<boolean> => ![before, undefined].includes(await lockHolder(lab));
+  await until(() => 'the lab does not start again', isNew, 100);
+  await page.locator('.statusbar-item', { hasText: `${translate('My lab')} · ` }).waitFor();
+}
+
+/** Gives a walk's next part an empty window, and an Explorer with only these files. The lab stays as it is. */
+export async function replaceFiles(window: UserWindow, files: Files): Promise<void> {
+  const { page, workspace } = window;
+  await clearWindow(window);
+
+  for (const name of readdirSync(workspace)) rmSync(path.join(workspace, name), { recursive: true });
+  writeFiles(workspace, files);
+  await runCommand(page, 'Refresh Explorer');
+}
+
+/** Closes the editors, a lesson, the terminals and the notifications. Unsaved text is lost. */
+export async function clearWindow({ page, translate }: UserWindow): Promise<void> {
+  const unsaved = page.locator('.tab.dirty');
+  for (let count = await unsaved.count(); count > 0; count = await unsaved.count()) {
+    await unsaved.first().click();
+    await runCommand(page, 'View: Revert and Close Editor');
+    await unsaved.nth(count - 1).waitFor({ state: 'detached' });
+  }
+
+  await runCommand(page, 'Terminal: Kill All Terminals');
+  await runCommand(page, 'View: Close All Editors');
+  await page.locator('.tab').first().waitFor({ state: 'detached' });
+  const inOwnLab = new RegExp(`${translate('My lab')} · |Drydock: ${translate('stopped')}`);
+  await page.locator('.statusbar-item', { hasText: inOwnLab }).waitFor();
+  await page.locator('.part.sidebar').waitFor(); // a lesson gives it back
+  await runCommand(page, 'Notifications: Clear All Notifications');
+}
