@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
-import { typeText } from '../support/window/typist.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { openFile, runCommand } from '../../../scripts/browser.ts';
+import { typeText } from '../../support/window/typist.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 const compose = `services:
   web:
@@ -29,23 +27,15 @@ images:
     newTag: alpine
 `;
 const header = 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n';
-const files = {
-  'compose.yaml': '',
-  'kustomization.yaml': '',
-  'web.yaml': `${header}  template:\n    spec:\n      containers: [{name: web, image: nginx}]\n`,
-  'scale.yaml': `${header}  replicas: 3`,
+export const toolFiles = {
+  'typed-shop/compose.yaml': '',
+  'typed-shop/kustomization.yaml': '',
+  'typed-shop/web.yaml': `${header}  template:\n    spec:\n      containers: [{name: web, image: nginx}]\n`,
+  'typed-shop/scale.yaml': `${header}  replicas: 3`,
 };
 
-/** A user who reads Korean types a Compose file and a kustomization key by key. */
-it('the editor helps with the files of tools', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const folder = path.join(scratch, 'typed-shop');
-  mkdirSync(folder);
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(folder, name), text);
-  const code = await startVsCode(walk, 'tool-files', {
-    settings: { 'drydock.language': 'ko', 'drydock.autoStart': 'never', 'files.autoSave': 'off', 'files.eol': '\n' },
-  });
-  const page = await code.open(folder);
+/** Types a Compose file and a kustomization key by key. */
+export async function typeToolFiles({ page, step, read }: UserWindow): Promise<void> {
   const { keyboard } = page;
   const { picture, lens } = partsOf(page);
   const line = (text: string) => page.locator('.view-line', { hasText: text }).first();
@@ -63,9 +53,8 @@ it('the editor helps with the files of tools', async ({ walk }) => {
     assert.ok((await typeText(page, text, 'Enter')).accepted > 0, 'no suggestion came while typing');
     await keyboard.press('ControlOrMeta+S');
     await page.locator('.tab.active.dirty').waitFor({ state: 'detached' });
-    assert.equal(readFileSync(path.join(folder, name), 'utf8'), text);
+    assert.equal(read(`typed-shop/${name}`), text);
   };
-  await closeWelcome(page);
   await step('Enter indents and completes a Compose file', () => typeFile('compose.yaml', compose));
   await step('the error of Compose stands on its line until it is fixed', async () => {
     await squiggle.waitFor();
@@ -101,4 +90,4 @@ it('the editor helps with the files of tools', async ({ walk }) => {
     await page.locator('.marker-widget', { hasText: '파일이나 폴더가 없습니다' }).waitFor();
     await picture('tool-files-kustomization');
   });
-});
+}

@@ -1,21 +1,22 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { runCommand, systemKeys } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { inWindow, type Window } from './typing-window.ts';
-import { typeText } from '../support/window/typist.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, type Walk } from '../support/window/walk.ts';
+import { openFile, runCommand, systemKeys } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import { typeText } from '../../support/window/typist.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
+import { saveAndRead } from '../typing-window.ts';
+import { listFixesOfNextProblem } from './quick-fixes.ts';
 
 const header = (kind: string, name: string): string => `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`;
 const inNamespace = (name: string, namespace: string): string =>
   `${header('ConfigMap', name)}  namespace: ${namespace}\n`;
 const pod = `${header('Pod', 'web')}spec:\n  containers:\n  - name: web\n`;
 const keyRef = '    env:\n    - name: A\n      valueFrom:\n        secretKeyRef:\n          name: db\n          key: ';
-const files: Readonly<Record<string, string>> = {
+export const helpedFiles = {
+  'app.yaml': '',
   'image.yaml': `${pod}    image: `,
   'key.yaml': `${pod}    image: nginx:1.27\n${keyRef}`,
   'secret.yaml': `${header('Secret', 'pay')}data:\n  USER: test1234\n  TOKEN: aGVsbG8K`,
@@ -36,17 +37,14 @@ rules:
       - get
 `;
 
-/** Completion, a Secret's data, and marks that follow the cluster. In Korean. */
-it('the editor helps with a manifest', ({ walk }) =>
-  inWindow(
-    { ...walk, scratch: mkdtempSync(path.join(walk.scratch, 'h')) },
-    { language: 'ko', files },
-    async (window) => {
-      await completionSteps(walk, window);
-      await secretSteps(walk, window);
-      await clusterSteps(walk, window);
-    },
-  ));
+/** Completion, a Secret's data, and marks that follow the cluster. */
+export async function writeWithHelp(window: UserWindow): Promise<void> {
+  await openFile(window.page, 'app.yaml');
+  await partsOf(window.page).lens(/./).waitFor();
+  await completionSteps(window);
+  await secretSteps(window);
+  await clusterSteps(window);
+}
 
 function editorOf(page: Page) {
   const { keyboard } = page;
@@ -69,9 +67,8 @@ function editorOf(page: Page) {
     },
     async fixFirstProblem(hasText: string, picture: string) {
       await marks.first().waitFor();
-      for (const key of [systemKeys.fileStart, 'F8']) await keyboard.press(key);
-      await page.locator('[class*=codicon-gutter-lightbulb], .lightBulbWidget').first().waitFor();
-      await keyboard.press('ControlOrMeta+.');
+      await keyboard.press(systemKeys.fileStart);
+      await listFixesOfNextProblem(page);
       await page.locator('.action-widget .monaco-list-row.focused', { hasText }).waitFor();
       await partsOf(page).picture(picture);
       await keyboard.press('Enter');
@@ -79,13 +76,14 @@ function editorOf(page: Page) {
   };
 }
 
-async function completionSteps({ step }: Walk, { page, saved }: Window): Promise<void> {
+async function completionSteps({ page, step, workspace }: UserWindow): Promise<void> {
+  const saved = (name: string) => saveAndRead(page, path.join(workspace, name));
   const { openAtEnd, pressBeside } = editorOf(page);
   await step('a Role comes out as typed, and Tab completes in brackets', async () => {
     await typeText(page, role, 'pausing');
     await pressBeside('  - verbs: ["wa', 'watch', 'Tab');
     await pressBeside(']\nresources: [deploym', 'deployments', 'Tab');
-    assert.equal((await saved()).replaceAll('\r', ''), `${role}  - verbs: ["watch"]\n    resources: [deployments`);
+    assert.equal(await saved('app.yaml'), `${role}  - verbs: ["watch"]\n    resources: [deployments`);
   });
   await step('Enter keeps a typed image, and completes memory and a label key', async () => {
     await openAtEnd('image.yaml');
@@ -105,7 +103,8 @@ async function completionSteps({ step }: Walk, { page, saved }: Window): Promise
   });
 }
 
-async function secretSteps({ step }: Walk, { page, saved }: Window): Promise<void> {
+async function secretSteps({ page, step, workspace }: UserWindow): Promise<void> {
+  const saved = (name: string) => saveAndRead(page, path.join(workspace, name));
   const { marks, openAtEnd, pressBeside, fixFirstProblem, untilClean } = editorOf(page);
   const terminal = terminalOf(page);
   await step('the hover decodes a Secret, and two fixes repair its data', async () => {
@@ -137,7 +136,7 @@ async function secretSteps({ step }: Walk, { page, saved }: Window): Promise<voi
   });
 }
 
-async function clusterSteps({ step }: Walk, { page }: Window): Promise<void> {
+async function clusterSteps({ page, step }: UserWindow): Promise<void> {
   const { marks, openAtEnd, fixFirstProblem, untilClean } = editorOf(page);
   const { lens, picture } = partsOf(page);
   const terminal = terminalOf(page);

@@ -1,27 +1,19 @@
 import assert from 'node:assert/strict';
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, openFile, runCommand } from '../../scripts/browser.ts';
-import { root } from '../../scripts/root.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, setTheme, startVsCode } from '../support/window/walk.ts';
+import { openFile, runCommand } from '../../../scripts/browser.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-/** A user who reads Korean changes a template of a chart, and sees its output beside it. */
-it('a chart’s output follows its template', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const folder = path.join(scratch, 'web');
-  cpSync(path.join(root, 'test', 'editor', 'language', 'chart'), folder, { recursive: true });
+/** Changes a template of the chart in the folder `web`, and sees its output beside it. */
+export async function editChart({ page, step, scratch, workspace }: UserWindow): Promise<void> {
+  const folder = path.join(workspace, 'web');
   writeFileSync(path.join(scratch, 'private.txt'), 'a secret');
   writeFileSync(path.join(folder, 'templates', 'spy.yaml'), '# found: [{{ .Files.Get "link.txt" }}]\n');
-  const code = await startVsCode(walk, 'chart', {
-    settings: { 'drydock.language': 'ko', 'drydock.autoStart': 'never' },
-  });
-  const page = await code.open(folder);
   const { picture } = partsOf(page);
   const showRendered = () => runCommand(page, 'Drydock: Show Rendered Manifest');
   const line = (text: string | RegExp) => page.locator('.view-line', { hasText: text }).first();
   await step('the output of a template is shown beside it, and follows the values on the disk', async () => {
-    await closeWelcome(page);
     await openFile(page, 'deployment.yaml');
     await showRendered();
     await line('image: nginx:1.29').waitFor();
@@ -33,7 +25,11 @@ it('a chart’s output follows its template', async ({ walk }) => {
   await step('values are offered with their comments, and the output follows each key', async () => {
     await line('name: {{ .Release.Name }}').click();
     await page.keyboard.press('End');
-    await page.keyboard.type('-{{ .Values.', { delay: 100 });
+    await page.keyboard.type('-{{ .Values');
+    // A dot opens no list while VS Code is still at work on the keys before it.
+    for (const key of ['Escape', 'Control+Space']) await page.keyboard.press(key);
+    await page.locator('.suggest-widget.visible .monaco-list-row', { hasText: 'Values' }).waitFor();
+    for (const key of ['Escape', '.']) await page.keyboard.press(key);
     await page.locator('.suggest-widget .monaco-list-row', { hasText: 'replicaCount' }).waitFor();
     await page.keyboard.type('re', { delay: 100 });
     await page.keyboard.press('Control+Space');
@@ -58,10 +54,6 @@ it('a chart’s output follows its template', async ({ walk }) => {
     await picture('76-chart-hover');
     await page.keyboard.press('F12');
     await page.locator('.tab.active', { hasText: 'values.yaml' }).waitFor();
-    await setTheme(page, 'Dark High Contrast');
-    await picture('77-chart-high-contrast');
-    await setTheme(page, 'Light Modern');
-    await picture('78-chart-light');
   });
   await step("a template can't read a file outside the chart through a link", async () => {
     symlinkSync(path.join(scratch, 'private.txt'), path.join(folder, 'link.txt'));
@@ -71,4 +63,4 @@ it('a chart’s output follows its template', async ({ walk }) => {
     await line('# found: []').waitFor();
     assert.equal(await line('a secret').count(), 0);
   });
-});
+}
