@@ -5,26 +5,33 @@ import path from 'node:path';
 import { openFile, runCommand, systemKeys } from '../../scripts/browser.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import type { Window } from './typing-window.ts';
 import { type Habit, typeText } from '../support/window/typist.ts';
 import { partsOf, type Walk } from '../support/window/walk.ts';
+import type { Window } from './typing-window.ts';
 
 export const habits: readonly Habit[] = ['pausing', 'Enter', 'fast', 'Tab'];
 /** A Service, an Ingress, a Deployment and a ConfigMap. */
 const app = readFileSync(path.join(import.meta.dirname, 'testdata', 'typed-app.yaml'), 'utf8');
 
-/** Types the app into the empty file, each manifest with the next habit. */
+/** Types the app into the empty file, each manifest with the next habit. A manifest without one is pasted. */
 export async function typeApp(
   { step }: Walk,
   { page, saved, lineEnd }: Window,
-  order: readonly Habit[],
+  order: readonly (Habit | undefined)[],
 ): Promise<void> {
   let typed = '';
   for (const [index, manifest] of app.split(/^(?=---)/m).entries()) {
-    const habit = order[index] ?? 'fast';
+    const habit = order[index];
+    typed += manifest.replaceAll('\n', lineEnd);
+    if (habit === undefined) {
+      await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+      await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(manifest)})`);
+      await page.keyboard.press('ControlOrMeta+V');
+      assert.equal(await saved(), typed);
+      continue;
+    }
     await step(`the ${/kind: (\w+)/.exec(manifest)?.[1]} comes out as typed (${habit})`, async () => {
       const { accepted } = await typeText(page, manifest, habit);
-      typed += manifest.replaceAll('\n', lineEnd);
       assert.equal(await saved(), typed);
       assert.equal(accepted > 0, habit === 'Enter' || habit === 'Tab');
     });
