@@ -67,6 +67,16 @@ describe('the exit code of a command', () => {
     await tracker.review(() => []);
     expect([state.discounted, isAwaited()]).toEqual([[first], false]);
   });
+  it('is awaited for a request that is seen before its shell has reported the command', async () => {
+    const { tracker, state, isAwaited } = track(top);
+    tracker.start('ls', false);
+    await tracker.end('ls', 0);
+    await tracker.review(() => [trace]);
+    expect(isAwaited()).toBe(true);
+    tracker.start('kubectl top pods', false);
+    await tracker.end('kubectl top pods', 1);
+    expect(state.discounted).toEqual([first]);
+  });
   it('is not awaited once another command has done the work', async () => {
     const { tracker, isAwaited } = track(top);
     tracker.start('top', false);

@@ -1,25 +1,23 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
+import { it } from '../support/window/fixture.ts';
+import { untilBaseline } from '../support/window/stored-state.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { openWindow, writeFiles } from '../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../support/window/walk.ts';
+import { enterReported } from './system-shell/enter-reported.ts';
+import { waitForCommands, waitingLesson } from './system-shell/lesson-waits.ts';
 
 /** A user who has chosen the system's shell, in a folder that is trusted only later. */
-it('the terminal follows the user’s choice of shell', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const home = path.join(scratch, 'profiles-home');
-  const folderSettings = path.join(scratch, 'later', '.vscode', 'settings.json');
-  for (const folder of [home, path.dirname(folderSettings)]) mkdirSync(folder, { recursive: true });
-  writeFileSync(folderSettings, '{ "drydock.kubectl": "builtin" }');
+it('a user takes lessons in the system’s shell', async ({ walk }) => {
+  const home = path.join(walk.scratch, 'home');
   // This user works with another cluster, too. The lab's kubectl must win.
-  writeFileSync(
-    path.join(home, '.bashrc'),
-    'export KUBECONFIG="$HOME/production"\nalias kubectl="echo another kubectl"\n',
-  );
-  const code = await startVsCode(walk, 'profiles', {
+  writeFiles(home, { '.bashrc': 'export KUBECONFIG="$HOME/production"\nalias kubectl="echo another kubectl"\n' });
+  const window = await openWindow(walk, {
+    folder: 'later',
+    files: { ...waitingLesson, '.vscode/settings.json': '{ "drydock.kubectl": "builtin" }' },
     settings: {
       'drydock.lessonButtons': 'all',
       'terminal.integrated.allowInUntrustedWorkspace': true,
@@ -28,8 +26,9 @@ it('the terminal follows the user’s choice of shell', async ({ walk }) => {
     },
     environment: { HOME: home, SHELL: '/bin/bash' },
     asksForTrust: true,
+    keepsWelcome: true,
   });
-  const page = await code.open(path.join(scratch, 'later'));
+  const { page, step, lab, workspace } = window;
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const closeAll = async () => {
@@ -73,21 +72,23 @@ it('the terminal follows the user’s choice of shell', async ({ walk }) => {
     }
     await closeAll();
   });
-  await step('on the system’s shell, a command that fails does not count', async () => {
-    writeFileSync(folderSettings, '{ "drydock.kubectl": "builtin", "drydock.terminal": "system" }');
+
+  writeFiles(workspace, { '.vscode/settings.json': '{ "drydock.kubectl": "builtin", "drydock.terminal": "system" }' });
+  await waitForCommands(window);
+  await step('a command that fails does not count', async () => {
     const lesson = await openLesson(page, 'Labels and selectors: grouping pods');
     await lesson.locator('.option').first().click();
     await goOn(lesson);
-    await lesson.getByRole('button', { name: 'Run kubectl get pods --show-labels' }).click();
-    await terminal.shows(/LABELS[\s\S]*@.*[$#]$/);
-    await terminal.enter('kubectl get pods -l app=kubia -o "jsonpath={.items[99]}"');
+    await untilBaseline(page, lab, 'labels', 'select');
+    await terminal.shows(/labels[$#]$/);
+    await enterReported(page, 'kubectl get pods -l app=kubia -o "jsonpath={.items[99]}"');
     await lesson.locator('.checks').getByText('The command has failed').waitFor();
     await lesson.getByRole('button', { name: 'Run kubectl get pods -l app=kubia' }).click();
     await lesson.locator('.checks .passed').waitFor();
     await closeAll();
   });
   await step('a command is not run where it might reach another cluster; a plain shell is the way out', async () => {
-    writeFileSync(path.join(home, '.bashrc'), 'PROMPT_COMMAND=\n'); // what keeps our kubectl first is gone
+    writeFiles(home, { '.bashrc': 'PROMPT_COMMAND=\n' }); // what keeps our kubectl first is gone
     await (await webviewWith(page, '.command')).locator('.command button').first().click();
     const warning = toast('Not run: the settings of your shell');
     await warning.waitFor();
