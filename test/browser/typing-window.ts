@@ -11,8 +11,6 @@ export type Window = ReturnType<typeof windowOf> & { readonly name: string };
 interface Profile {
   readonly language: 'ko' | 'en';
   readonly beside?: StandIn;
-  /** More files of the workspace, by name. */
-  readonly files?: Readonly<Record<string, string>>;
   readonly settings?: Readonly<Record<string, unknown>>;
 }
 
@@ -25,7 +23,6 @@ export async function inWindow(walk: Walk, profile: Profile, use: (window: Windo
   const workspace = path.join(scratch, `typed-${language}`);
   mkdirSync(workspace);
   for (const file of ['app.yaml', 'application.yaml']) writeFileSync(path.join(workspace, file), '');
-  for (const [file, text] of Object.entries(profile.files ?? {})) writeFileSync(path.join(workspace, file), text);
   const lineEnd = language === 'ko' ? '\r\n' : '\n';
   const settings = { 'drydock.language': language, 'files.eol': lineEnd, 'files.autoSave': 'off', ...profile.settings };
   const code = await startVsCode({ ...walk, scratch }, `typing-${language}`, { settings });
