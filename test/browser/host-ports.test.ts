@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { get } from 'node:http';

@@ -1,4 +1,5 @@
 // @module-tag hours
+// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { copyFileSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
