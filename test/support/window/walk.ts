@@ -5,6 +5,7 @@ import manifest from '../../../package.json' with { type: 'json' };
 import { plainFiles } from '../../../scripts/browser.ts';
 import { type CodeServer, ensureCodeServer, startCodeServer } from '../../../scripts/code-server.ts';
 import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
+import { copyInstalledExtension } from '../../../scripts/installed-extension.ts';
 import { root } from '../../../scripts/root.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
 import { type DesktopOptions, prepareDesktop, type Windows } from './desktop.ts';
@@ -29,13 +30,15 @@ export const quietSettings = {
   'terminal.integrated.suggest.enabled': false,
   'files.autoSave': 'off', // as on the desktop
   'workbench.secondarySideBar.defaultVisibility': 'hidden', // Chat would open again after the welcome page
+  // A webview takes the focus some time after VS Code has given it back, and would close a list that has opened since.
+  'workbench.quickOpen.closeOnFocusLost': false,
   // Without a graphics card, everything that moves costs the processor much.
   'workbench.reduceMotion': 'on',
   'editor.cursorBlinking': 'solid',
   'editor.minimap.enabled': false,
 };
 
-/** Runs a step and reports how it went. After a failed step, the test goes on, and fails at its end. */
+/** Runs a step and reports how it went. It rejects if the step fails, which ends the test. */
 export type Step = (name: string, run: () => Promise<void>) => Promise<void>;
 
 /** Where a walk happens, and what it reports to. A test gets it from fixture.ts. */
@@ -59,7 +62,8 @@ export interface VsCode extends Windows {
   readonly lab: string;
 }
 
-interface Profile {
+/** How one VS Code differs from the usual one of the walks. */
+export interface Profile {
   readonly settings?: Readonly<Record<string, unknown>>;
   readonly environment?: Readonly<Record<string, string>>;
   readonly asksForTrust?: true;
@@ -114,7 +118,11 @@ function writeMachineSettings({ userDataFolder, settings }: DesktopOptions): voi
 async function serveTo(browser: Browser, server: CodeServer, options: DesktopOptions): Promise<Windows> {
   writeMachineSettings(options);
   const logFile = openSync(`${options.userDataFolder}.log`, 'w');
-  const running = await startCodeServer(server, { ...options, logFile });
+  const { vsix, ...withoutVsix } = options;
+  // Another system installs the extension itself.
+  const copies = vsix !== undefined && server.otherSystem === undefined;
+  if (copies) await copyInstalledExtension(server, vsix, options.extensionsFolder);
+  const running = await startCodeServer(server, { ...(copies ? withoutVsix : options), logFile });
   const context = await browser.newContext({ viewport, ...plainFiles });
   context.setDefaultTimeout(waitMsMax * waitFactor());
   return {
