@@ -16,7 +16,6 @@ const electrons = realElectron
   ? [{ name: 'a real Electron', range: '' }]
   : electronNodeRanges.map((range) => ({ name: `the stand-in with Node.js ${range}`, range }));
 
-// SAMPLE=all plays each of the first ten lessons.
 const lessons = sampleOf('Electron', (await readLessons('en')).slice(0, 10), 1);
 const plays = electrons.flatMap((electron) => lessons.map(({ id }) => ({ ...electron, id })));
 

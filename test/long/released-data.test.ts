@@ -1,6 +1,6 @@
 /**
  * Builds a sample of the releases, lets each store data, and opens that with today's Drydock. Then it goes back: the
- * release must refuse the migrated lab, or lose nothing of it. SAMPLE=all takes all releases.
+ * release must refuse the migrated lab, or lose nothing of it.
  * UPDATE=1 also records the data for test/releases.
  */
 import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 
-/** The released commits, oldest first. To add one, see docs/testing.md. */
+/** The released commits, oldest first. To add one, see README.md. */
 export const releases = [
   'd8aef317',
   'b1c1bcab',
