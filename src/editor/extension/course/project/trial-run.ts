@@ -6,6 +6,7 @@ import { type Clock, pollUntil } from '../../../../platform/index.ts';
 import { byLesson, type TrialReport } from '../../../lessons/index.ts';
 import type { LabSession } from '../../cluster/connection/session.ts';
 import { clientWithCommand } from '../scene/lesson-scene.ts';
+import { PodStops } from './pod-stops.ts';
 import { chooseCause, isStuck, readReasons, type Suspects } from './trial-cause.ts';
 import { isServing, trialLabel, wantedPodsOf } from '../../../../tools/project/trial/disruptions/index.ts';
 import { sendRequests } from '../../../../tools/project/trial/traffic/index.ts';
@@ -53,7 +54,17 @@ export class TrialFailure extends Error {
 }
 
 /** Ends a trial without a verdict: the app may be wrong, or the computer slow. */
-export class TrialTimeout extends TrialFailure {}
+export class TrialTimeout extends TrialFailure {
+  constructor(waitedMs: number, advice: Advice) {
+    super(
+      message(
+        'No result after {0} seconds of waiting. If your computer is busy, run the trial again.',
+        waitedMs / 1000,
+      ),
+      advice,
+    );
+  }
+}
 
 /** One run of a trial: its access to the cluster, and its progress report. Its waits reject once it is stopped. */
 export class TrialRun {
@@ -95,10 +106,7 @@ export class TrialRun {
     };
     await pollUntil(this.clock, isSolved, { periodMs: pollMs, waitMsMax: msMax });
     if (problem === undefined) return;
-    throw new TrialTimeout(
-      message('No result after {0} seconds of waiting. If your computer is busy, run the trial again.', msMax / 1000),
-      { suspects, fallback: problem },
-    );
+    throw new TrialTimeout(msMax, { suspects, fallback: problem });
   }
 
   /** Finds none if the API server does not answer in time. */
@@ -116,6 +124,13 @@ export class TrialRun {
     const query = { namespace: this.namespace, labelSelector: `app=${app}` };
     const { items } = await this.client.resource(resourceRefs.Pod).list(query);
     return items.filter(({ status }) => status?.phase !== 'Failed' && status?.phase !== 'Succeeded');
+  }
+
+  /** Follows the pods that stop from now on. The caller disposes of the result. */
+  async followStops(): Promise<PodStops> {
+    const pods = this.options.session.objects.informer(resourceRefs.Pod);
+    await pods.waitForSync();
+    return new PodStops(pods);
   }
 
   /** Waits until all pods of these parts are ready, and no old one is left. */

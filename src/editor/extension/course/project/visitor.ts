@@ -7,14 +7,18 @@ import {
   type SentRequest,
   sendRequests,
   startTraffic,
+  type Traffic,
   type TrafficTarget,
 } from '../../../../tools/project/trial/traffic/index.ts';
-import { type Advice, TrialFailure, type TrialRun } from './trial-run.ts';
+import type { PodStops } from './pod-stops.ts';
+import { type Advice, TrialFailure, type TrialRun, TrialTimeout } from './trial-run.ts';
 
 /** A response of the guestbook. */
 export interface Reply {
   /** Undefined if the app has answered with 200. */
   readonly problem: Message | undefined;
+  /** It has taken so long that a timeout may have ended it. */
+  readonly isSlow: boolean;
   readonly body: string;
   readonly pod?: string;
   readonly version?: string;
@@ -71,26 +75,39 @@ export class Visitor {
 
   /** Keeps requesting each target while `action` runs, and counts the responses. */
   async browseDuring(targets: readonly string[], action: () => Promise<void>): Promise<void> {
+    const stops = await this.run.followStops();
+    try {
+      const traffic = await this.startBrowsing(targets, stops);
+      await action().finally(traffic.stop);
+    } finally {
+      stops.dispose();
+    }
+  }
+
+  private startBrowsing(targets: readonly string[], stops: PodStops): Promise<Traffic> {
     let failed = 0;
-    const traffic = await startTraffic(this.run.client, {
+    return startTraffic(this.run.client, {
       ...this.sender,
       urls: targets.map(trafficTargetOf),
       perSecond: Math.ceil(perSecond / targets.length),
       underWayMax,
       onRequest: (request) => {
         const reply = replyOf(request);
+        if (reply.problem !== undefined && stops.excuses(request)) return;
         this.replies.push({ ...reply, body: '' });
         if (reply.problem !== undefined) failed++;
         this.run.tally = [message('Requests: {0}. Failed: {1}.', this.replies.length, failed)];
       },
     });
-    await action().finally(traffic.stop);
   }
 
-  /** Fails the trial if a request of `browseDuring` has failed. */
+  /** Fails the trial if a request of `browseDuring` has failed. Timeouts alone give no verdict. */
   expectNoLoss(advice: Advice): void {
-    const problem = this.replies.find((reply) => reply.problem !== undefined)?.problem;
-    if (problem !== undefined) throw new TrialFailure(message('First failure: {0}.', problem), advice);
+    const lost = this.replies.filter(({ problem }) => problem !== undefined);
+    if (lost[0]?.problem === undefined) return;
+    const finding = message('First failure: {0}.', lost[0].problem);
+    if (lost.every(({ isSlow }) => isSlow)) throw new TrialTimeout(slowMs, { ...advice, fallback: finding });
+    throw new TrialFailure(finding, advice);
   }
 
   /** How many different pods have answered in `browseDuring`. */
@@ -105,9 +122,10 @@ const trafficTargetOf = (target: string): TrafficTarget =>
 function replyOf(request: SentRequest): Reply {
   const { result, body = '' } = request;
   const { error, ...fields } = parseStrings(body);
-  if (result === 200 && 'pod' in fields) return { ...fields, body, problem: undefined };
-  if (error) return { body, problem: message('HTTP {0}, {1}', result, shortText(error, errorLengthMax)) };
-  return { body, problem: describeRequest(request) };
+  const isSlow = request.durationMs >= slowMs;
+  if (result === 200 && 'pod' in fields) return { ...fields, body, isSlow, problem: undefined };
+  if (error) return { body, isSlow, problem: message('HTTP {0}, {1}', result, shortText(error, errorLengthMax)) };
+  return { body, isSlow, problem: describeRequest(request) };
 }
 
 /** The string fields of a JSON object. An error page has none. */

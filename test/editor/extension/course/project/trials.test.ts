@@ -3,9 +3,12 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { chooseCause } from '../../../../../src/editor/extension/course/project/trial-cause.ts';
 import type { Reason } from '../../../../../src/why/index.ts';
 import { runTrial } from '../../../../../src/editor/extension/course/project/trials.ts';
+import { TrialRun } from '../../../../../src/editor/extension/course/project/trial-run.ts';
+import { Visitor } from '../../../../../src/editor/extension/course/project/visitor.ts';
 import type { TrialReport } from '../../../../../src/editor/lessons/index.ts';
 import { type Container, resourceRefs } from '../../../../../src/kubernetes/api/index.ts';
 import { TrafficSender } from '../../../../../src/lab/controllers/traffic-sender.ts';
+import type { Clock } from '../../../../../src/platform/index.ts';
 import { startNodeLab } from '../../../../lab/cluster/node-config/harness.ts';
 import { simulatedSession } from '../../simulated-session.ts';
 
@@ -13,8 +16,10 @@ const namespace = 'default';
 const allApps = ['web', 'db', 'api'];
 afterEach(() => void vi.restoreAllMocks());
 
+type Answer = { result: number; body: string };
+
 /** Answers each request that the lab sends. `answer` gets the name of the sending pod. */
-function fakeResponses(answer: (sender: string) => { result: number; body: string }): void {
+function fakeResponses(answer: (sender: string) => Answer | Promise<Answer>): void {
   type Sender = { spec: { pod: string }; request(): Promise<unknown> };
   vi.spyOn(TrafficSender.prototype as unknown as Sender, 'request').mockImplementation(async function (this: Sender) {
     return answer(this.spec.pod);
@@ -60,7 +65,12 @@ it.each([
 });
 
 /** Tries a front end beside a broken pod that is no part of the app. */
-async function tryPage(container: Partial<Container>, selected = 'web', status = 200, lateSecret = '') {
+async function tryPage(
+  container: Partial<Container>,
+  selected = 'web',
+  status = async (_: Clock) => 200,
+  lateSecret = '',
+) {
   const lab = await startNodeLab({ nodes: 1 });
   const { client, world } = lab;
   for (const [name, fields] of [
@@ -78,7 +88,7 @@ async function tryPage(container: Partial<Container>, selected = 'web', status =
   }
   const spec = { selector: { app: selected }, ports: [{ port: 80 }] };
   await lab.passUntil(client.resource(resourceRefs.Service).create({ metadata: { namespace, name: 'web' }, spec }));
-  fakeResponses(() => ({ result: status, body: '{"pod":"web"}' }));
+  fakeResponses(async () => ({ result: await status(world.clock), body: '{"pod":"web"}' }));
   const startMs = world.clock.elapsedMs();
   const options = {
     session: simulatedSession(lab),
@@ -109,14 +119,59 @@ it('a trial passes an app that fails its probe for a minute while it starts', as
 });
 
 it('a trial passes an app that was applied before its Secret', async () => {
-  expect((await tryPage({ envFrom: [{ secretRef: { name: 'late' } }] }, 'web', 200, 'late')).phase).toBe('passed');
+  expect((await tryPage({ envFrom: [{ secretRef: { name: 'late' } }] }, 'web', undefined, 'late')).phase).toBe(
+    'passed',
+  );
 });
 
 it('a failed trial lists what to check only if the app has no known cause', async () => {
-  const [known, unknown] = [await tryPage({}, 'wbe', 502), await tryPage({}, 'web', 502)];
+  const [known, unknown] = [await tryPage({}, 'wbe', async () => 502), await tryPage({}, 'web', async () => 502)];
   expect([known.cause?.object.kind, known.sentences.length]).toEqual(['Service', 1]);
   expect([unknown.cause, unknown.sentences.length]).toEqual([undefined, 2]);
 });
+
+it.each([
+  ['failed', 0],
+  ['stopped', 12_000],
+])('a trial has %s if one request fails after %i ms, since a busy computer may cause a timeout', async (phase, ms) => {
+  let count = 0;
+  const status = async (clock: Clock) => (++count === 5 ? clock.sleep(ms).then(() => 500) : 200);
+  expect((await tryPage({}, 'web', status)).phase).toBe(phase);
+});
+
+/** Deletes one of two pods under traffic, in a lab so busy that its Service follows only 6 s later. */
+async function isLossCounted(preStopSeconds: number): Promise<boolean> {
+  const lab = await startNodeLab({ nodes: 1, scheduleEndpointRemoval: (remove) => clock.schedule(6000, remove) });
+  const clock: Clock = lab.world.clock;
+  const pods = lab.client.resource(resourceRefs.Pod);
+  const container = {
+    name: 'web',
+    image: 'nginx',
+    command: ['sh', '-c', 'echo "$SITE" >/etc/nginx/conf.d/default.conf; exec nginx -g "daemon off;"'],
+    env: [{ name: 'SITE', value: `server { return 200 '{"pod":"web"}'; }` }],
+    lifecycle: { preStop: { sleep: { seconds: preStopSeconds } } },
+  };
+  const { signal } = new AbortController();
+  const run = new TrialRun({ session: simulatedSession(lab), namespace, signal, onReport: () => undefined });
+  const browse = async (): Promise<Visitor> => {
+    for (const name of ['old', 'other'])
+      await pods.create({ metadata: { namespace, name, labels: { app: 'web' } }, spec: { containers: [container] } });
+    const spec = { selector: { app: 'web' }, ports: [{ port: 80 }] };
+    await lab.client.resource(resourceRefs.Service).create({ metadata: { namespace, name: 'web' }, spec });
+    await run.settle('web');
+    const visitor = new Visitor(run, await run.startVisitor());
+    await visitor.browseDuring(['http://web/'], () =>
+      pods.delete({ namespace, name: 'old' }).then(() => clock.sleep(10_000)),
+    );
+    return visitor;
+  };
+  const { replies } = await lab.passUntil(browse()).finally(() => lab.stop());
+  expect(replies.length).toBeGreaterThan(20);
+  return replies.some(({ problem }) => problem !== undefined);
+}
+
+it('a trial does not count what a late Service loses after a preStop hook, but what it loses without one', async () =>
+  expect([await isLossCounted(3), await isLossCounted(0)]).toEqual([false, true]));
 
 it('a trial does not blame a server’s log for a request that fails only through the Ingress', () => {
   const log = {
