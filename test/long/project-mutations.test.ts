@@ -58,7 +58,7 @@ it.concurrent.for([7, 2, 8, 5, 4, 6, 3, 1])(
           solution,
           mutants,
           free,
-          attempt: (objects) => lab.attempt(step, objects, given),
+          attempt: (objects, mutant) => lab.attempt(step, objects, given, mutant !== undefined),
         });
         console.log(`${lesson.id}/${step.id}: ${mutants.length} of ${valid.length} valid mutants`);
         expect.soft(report, step.id).toMatchObject({ wrongPasses: [], wrongRefusals: [], unexplained: [] });

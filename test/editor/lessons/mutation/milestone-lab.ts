@@ -1,12 +1,13 @@
 import { until } from '../../../../scripts/lesson/until.ts';
+import { inEnglish, say } from '../../../../src/base/index.ts';
 import type { LabSession } from '../../../../src/editor/extension/cluster/connection/session.ts';
 import { createLessonReach } from '../../../../src/editor/extension/course/scene/lesson-reach.ts';
 import { type SendOptions, sendManifest } from '../../../../src/tools/project/apply/send/send-manifest.ts';
 import type { createScene } from '../../../../src/editor/extension/course/project/project-scene.ts';
-import { isServing } from '../../../../src/tools/project/trial/disruptions/index.ts';
+import { isRolledOut, isServing } from '../../../../src/tools/project/trial/disruptions/index.ts';
 import { TrialRun } from '../../../../src/editor/extension/course/project/trial-run.ts';
 import { type Lesson, type LessonStep, noProgress, startLessonSession } from '../../../../src/editor/lessons/index.ts';
-import { type KubernetesObject, resourceRefs } from '../../../../src/kubernetes/api/index.ts';
+import { type KubernetesObject, resourceRefs, selectorOf } from '../../../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../../../src/kubernetes/client/index.ts';
 import { expectNoWarning } from '../../../support/ask-why.ts';
 import { observeBehaviour } from './behaviour.ts';
@@ -15,7 +16,7 @@ import { type Outcome, unexplainedChecks } from './sweep.ts';
 type Objects = readonly KubernetesObject[];
 type Scene = ReturnType<typeof createScene>;
 
-/** Pods that are not ready after so many seconds are observed as they are. */
+/** A mutant's pods that are not ready after so many seconds are observed as they are. */
 const settleSecondsMax = 45;
 
 /** Tries manifests in the steps of one milestone, in real time. */
@@ -51,7 +52,7 @@ export class MilestoneLab {
   }
 
   /** Applies the objects and runs the step's trial. Then goes back to `given`. A passed step must leave no problem. */
-  async attempt(step: LessonStep, objects: Objects, given: Objects): Promise<Outcome> {
+  async attempt(step: LessonStep, objects: Objects, given: Objects, isMutant: boolean): Promise<Outcome> {
     const { client, clock } = this.cluster;
     const lesson = { ...this.lesson, steps: [step] };
     const scene = this.openScene();
@@ -63,6 +64,7 @@ export class MilestoneLab {
         () => session.state.results.size > 0,
       );
       await this.apply(objects);
+      if (!isMutant) await this.waitForRollouts();
       await this.settle();
       const { signal } = new AbortController();
       // Without a probe, the API is ready before it listens. One that never does is observed as it is.
@@ -74,7 +76,9 @@ export class MilestoneLab {
       await session.evaluated();
       const passed = session.state.progress.doneSteps.includes(step.id);
       if (passed) await expectNoWarning(this.cluster, lesson.namespace);
-      return { passed, behaviour, unexplained: unexplainedChecks(step, session.state.results) };
+      const reports = [...(scene.project?.state.reports.values() ?? [])];
+      const trialReport = reports.flatMap(({ sentences }) => sentences.map((each) => say(each, inEnglish))).join(' ');
+      return { passed, behaviour, unexplained: unexplainedChecks(step, session.state.results), trialReport };
     } finally {
       session.dispose();
       await scene.dispose();
@@ -96,7 +100,24 @@ export class MilestoneLab {
         500,
       );
     }
+    await this.waitForRollouts();
     await this.settle();
+  }
+
+  /** Sound manifests roll out, however long that takes. Until a rollout begins, the old pods look calm. */
+  private async waitForRollouts(): Promise<void> {
+    const { client } = this.cluster;
+    const { namespace } = this.lesson;
+    const areRolledOut = async (): Promise<boolean> => {
+      const deployments = await client.resource(resourceRefs.Deployment).list({ namespace });
+      const pods = await client.resource(resourceRefs.Pod).list({ namespace });
+      return deployments.items.every((deployment) => {
+        const selector = selectorOf(deployment.spec.selector);
+        const own = pods.items.filter(({ metadata }) => selector.matches(metadata.labels ?? {}));
+        return isRolledOut('Deployment', deployment, own);
+      });
+    };
+    await until(() => 'a Deployment does not roll out', areRolledOut, 500);
   }
 
   private async settle(): Promise<void> {

@@ -11,6 +11,8 @@ export interface Outcome {
   readonly behaviour: string;
   /** See `unexplainedChecks`. */
   readonly unexplained: readonly string[];
+  /** What a milestone's trial has said. It is shown if the solution does not pass. */
+  readonly trialReport?: string;
 }
 
 /** A step, task or milestone to sweep. */
