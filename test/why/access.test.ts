@@ -154,26 +154,26 @@ it('pairs what a container has wanted with what it was given', async () => {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod silent-default',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod silent-other-key',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     { id: 'variable-missed', health: 'none', object: 'Pod silent-variable', field: 'spec.containers.1.env.0.name' },
     {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod other-name',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod other-key',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     {
       id: 'mount-elsewhere',
@@ -262,7 +262,7 @@ it('pairs what a container has wanted with what it was given', async () => {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod other-file-written',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     {
       id: 'file-not-shared',
@@ -275,7 +275,7 @@ it('pairs what a container has wanted with what it was given', async () => {
       id: 'mount-elsewhere',
       health: 'none',
       object: 'Pod no-writer',
-      field: 'spec.containers.0.volumeMounts.1.mountPath',
+      field: 'spec.containers.0.volumeMounts.0.mountPath',
     },
     {
       id: 'write-read-only',
