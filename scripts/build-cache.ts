@@ -8,8 +8,12 @@ export interface StepFiles {
   readonly outputs: readonly string[];
 }
 
-/** Runs a step, unless all its files are as its last run has left them. */
-export type CachedStep = (name: string, run: () => Promise<StepFiles>) => Promise<StepFiles>;
+export interface CachedStep {
+  /** Runs a step, unless all its files are as its last run has left them. */
+  (name: string, run: () => Promise<StepFiles>): Promise<StepFiles>;
+  /** True if the step would not run. */
+  isCurrent(name: string): boolean;
+}
 
 interface FileState {
   readonly file: string;
@@ -24,10 +28,15 @@ export function openBuildCache(checkout: string, sharedInputs: readonly string[]
     files.flatMap((file) => stateOf(path.resolve(checkout, file)));
   const stampOf = ({ inputs, outputs }: StepFiles): string =>
     hash('sha256', JSON.stringify(statesOf([...sharedInputs, ...inputs, ...outputs])));
-  return async (name, run) => {
-    const record = path.join(folder, `${hash('sha256', name).slice(0, 16)}.json`);
-    const saved = readRecord(record);
-    if (saved !== undefined && saved.stamp === stampOf(saved)) return saved;
+  const recordOf = (name: string): string => path.join(folder, `${hash('sha256', name).slice(0, 16)}.json`);
+  const readCurrent = (name: string): StepFiles | undefined => {
+    const saved = readRecord(recordOf(name));
+    return saved !== undefined && saved.stamp === stampOf(saved) ? saved : undefined;
+  };
+  const step = async (name: string, run: () => Promise<StepFiles>): Promise<StepFiles> => {
+    const saved = readCurrent(name);
+    if (saved !== undefined) return saved;
+    const record = recordOf(name);
     mkdirSync(folder, { recursive: true });
     writeFileSync(record, '');
     const startMs = statSync(record).ctimeMs; // by the disk's clock
@@ -37,6 +46,7 @@ export function openBuildCache(checkout: string, sharedInputs: readonly string[]
     if (isWhole && !wasEdited) writeFileSync(record, JSON.stringify({ ...files, stamp: stampOf(files) }));
     return files;
   };
+  return Object.assign(step, { isCurrent: (name: string) => readCurrent(name) !== undefined });
 }
 
 /** Deletes all that is in a folder and is not one of these absolute paths, nor below one. */

@@ -240,9 +240,14 @@ async function buildBundles(chosen = bundles): Promise<StepFiles[]> {
     return { inputs: ['scripts', 'src/kubernetes/api/schema/facts.json'], outputs: ['src/kubernetes/api/generated'] };
   });
   const built: StepFiles[] = [];
-  for (const options of chosen) built.push(await step(JSON.stringify(options.entryPoints), () => buildBundle(options)));
+  for (const options of chosen) built.push(await step(stepNameOf(options), () => buildBundle(options)));
   return built;
 }
+
+const stepNameOf = ({ entryPoints }: BuildOptions): string => JSON.stringify(entryPoints);
+
+/** True if dist has this bundle, built from the sources as they are now. */
+export const isBundleCurrent = (options: BuildOptions): boolean => step.isCurrent(stepNameOf(options));
 
 /** Runs esbuild. Resolves with the files that it has read and written. */
 export async function buildBundle(options: BuildOptions): Promise<StepFiles> {

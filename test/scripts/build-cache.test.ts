@@ -32,7 +32,10 @@ it.each([
   ['a deleted output', () => rmSync(path.join(folder, 'out'))],
 ])('repeats a step only after %s', async (_, change) => {
   expect([await builds(), await builds()]).toEqual([true, false]);
+  const isCurrent = () => openBuildCache(folder, ['config']).isCurrent('step');
+  expect(isCurrent()).toBe(true);
   change();
+  expect(isCurrent()).toBe(false);
   expect([await builds(), await builds()]).toEqual([true, false]);
 });
 

@@ -1,7 +1,7 @@
 import { type BuildOptions, build, type OutputFile } from 'esbuild';
 import { copyFile, mkdir, readdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { bundles } from '../../scripts/build.ts';
+import { bundles, isBundleCurrent } from '../../scripts/build.ts';
 import { root } from '../../scripts/root.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
@@ -47,12 +47,12 @@ export async function buildProgram(): Promise<Program> {
 /** Test files that share a process bundle each program only once. */
 const built = new Map<BuildOptions, readonly OutputFile[]>();
 
-/** Bundles the programs of these names into a folder. npm test has just built them, and says where they are. */
+/** Puts the programs of these names into a folder. They are copied if npm test names its build, or if dist is current. */
 export async function buildParts(names: readonly string[], folder: string): Promise<void> {
   const parts = bundles.filter(({ entryPoints }) => names.some((name) => name in (entryPoints as object)));
   await mkdir(folder, { recursive: true });
-  const dist = process.env['DRYDOCK_TEST_DIST'];
   for (const options of parts) {
+    const dist = process.env['DRYDOCK_TEST_DIST'] ?? (isBundleCurrent(options) ? path.join(root, 'dist') : undefined);
     if (dist !== undefined) {
       for (const name of Object.keys(options.entryPoints as object)) {
         const { dir, base } = path.parse(path.join(dist, name));
