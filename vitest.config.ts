@@ -1,6 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { findTestFiles, hasTag, suiteOf, tags } from './scripts/test-kinds.ts';
-import { common, projectsOf } from './scripts/test-projects.ts';
+import { common, projectsOf, update } from './scripts/test-projects.ts';
 
 /** npm test runs vitest twice at the same time, and names the half and the suites. Without them, all files run. */
 const half = process.env['DRYDOCK_TEST_HALF'] as 'foreground' | 'background' | undefined;
@@ -22,7 +22,7 @@ const foreground = projectsOf(half === 'foreground' ? files.filter((file) => !ha
 export default defineConfig({
   test: {
     tags: [...tags],
-    update: process.env['UPDATE'] === '1' ? 'all' : 'none', // otherwise a missing or an obsolete snapshot fails
+    update,
     globalSetup: ['test/generate-first.ts'],
     projects: (half === 'background' ? [background] : foreground).map((test) => ({ test })),
   },

@@ -11,6 +11,9 @@ const setupFiles = [
   'test/support/setup.ts',
 ];
 
+/** Which snapshots vitest rewrites. Without UPDATE=1, a missing or an obsolete one fails. */
+export const update: 'all' | 'none' = process.env['UPDATE'] === '1' ? 'all' : 'none';
+
 /** The settings of all projects. */
 export const common = {
   pool: 'forks', // with threads, each program that a test starts would first copy the memory map of all workers

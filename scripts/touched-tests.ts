@@ -92,6 +92,7 @@ function readersOf(file: string, texts: TestIndex['texts']): string[] {
   const declared = tests.filter((test) => starts.some((start) => test.startsWith(`test/${start}`)));
   if (/^(package\.|media\/l10n)/.test(file))
     return [...declared, ...tests.filter((test) => texts.get(test)?.includes(path.posix.basename(file)))];
+  if (file.endsWith('.snap')) return tests.filter((test) => file.replace('__snapshots__/', '') === `${test}.snap`);
   const isTestData = file.startsWith('test/') && !/\.(ts|md)$/.test(file);
   return isTestData ? nearestTests(file, tests) : declared;
 }

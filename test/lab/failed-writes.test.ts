@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText } from '../../src/base/index.ts';

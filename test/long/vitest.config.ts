@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
 import { findTestFiles, isInLongSuite, tags } from '../../scripts/test-kinds.ts';
-import { projectsOf } from '../../scripts/test-projects.ts';
+import { projectsOf, update } from '../../scripts/test-projects.ts';
 
 const files = findTestFiles().filter(isInLongSuite);
 const isOwn = (file: string): boolean => file.startsWith('test/long/');
@@ -23,5 +23,10 @@ const projects = [
 
 export default defineConfig({
   root,
-  test: { tags: [...tags], globalSetup: ['test/generate-first.ts'], projects: projects.map((test) => ({ test })) },
+  test: {
+    tags: [...tags],
+    update,
+    globalSetup: ['test/generate-first.ts'],
+    projects: projects.map((test) => ({ test })),
+  },
 });

@@ -1,4 +1,3 @@
-// @module-tag rest
 /** Opens labs and backups with the marks of untrusted folders. test/long/released-marks.test.ts records them. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

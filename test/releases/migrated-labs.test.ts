@@ -1,4 +1,3 @@
-// @module-tag rest
 /**
  * Opens labs that a release has migrated from an earlier format. They have that release's format, so what the
  * migrations have stored must work without them. test/long/released-data.test.ts records the labs.

@@ -1,4 +1,3 @@
-// @module-tag rest
 /** test/long/released-data.test.ts records these files. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';

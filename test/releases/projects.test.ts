@@ -1,4 +1,3 @@
-// @module-tag rest
 /**
  * Goes on with the projects that a release has applied and run. It uses only the command line, so it holds however the
  * lab stores these records today. test/long/released-data.test.ts records them.

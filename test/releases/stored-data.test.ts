@@ -1,4 +1,3 @@
-// @module-tag rest
 /** Opens what the releases have stored. test/long/released-data.test.ts records it. */
 import { cpSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

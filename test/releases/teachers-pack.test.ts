@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 /** test/long/released-data.test.ts records these archives. */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -41,6 +41,7 @@ it.each([
   ['src/nodes/http.ts', 'scripts tidy lazy probe'],
   ['src/nodes/index.ts', 'scripts tidy'],
   ['test/nodes/testdata/a.txt', 'scripts'],
+  ['test/tools/__snapshots__/probe.test.ts.snap', 'probe'],
   ['test/nodes/play.ts', 'scripts'],
   ['test/docs/links.test.ts', 'links'],
   ['src/nodes/README.md', 'links'],

@@ -1,4 +1,3 @@
-// @module-tag rest
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { defaultCorefile } from '../../src/formats/index.ts';
 import { causesOnPathsOf, isProblem, type Reason } from '../../src/why/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 // When two things compete, Why? names both and the one that has won.
 import { afterAll, beforeAll, expect, it } from 'vitest';

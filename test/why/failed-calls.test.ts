@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';

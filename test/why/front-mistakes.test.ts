@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 // Mistakes in Ingresses, proxies, Services and policies, with which every pod is ready.
 import { afterAll, beforeAll, expect, it } from 'vitest';

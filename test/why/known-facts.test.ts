@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 // Why? says what the lab knows, and does not count what a user has only tried out.
 import { afterAll, beforeAll, expect, it } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import type { Reason } from '../../src/why/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { afterAll, afterEach, expect, it } from 'vitest';
 import type { Message } from '../../src/base/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 // Under a crash, Why? shows the last file operation that was refused, and the setting behind that.
 import { afterAll, beforeAll, expect, it } from 'vitest';

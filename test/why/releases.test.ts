@@ -1,4 +1,3 @@
-// @module-tag rest
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { isProblem, type Reason } from '../../src/why/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { expect, it } from 'vitest';
 import { openMemoryStore } from '../../src/control-plane/etcd/index.ts';

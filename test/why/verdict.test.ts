@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { parse } from 'yaml';
 import { afterEach, beforeEach, expect, it } from 'vitest';

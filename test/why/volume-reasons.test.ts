@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Clinic, openClinic, tell } from './clinic.ts';

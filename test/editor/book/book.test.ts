@@ -1,4 +1,3 @@
-// @module-tag rest
 import { describe, expect, it } from 'vitest';
 import { readLessons } from '../../../scripts/lesson/course.ts';
 import { formatHandbook, readBook } from '../../../scripts/lesson/handbook.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';

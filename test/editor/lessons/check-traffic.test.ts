@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { type Lab, withLab } from '../../../scripts/lesson/lab.ts';

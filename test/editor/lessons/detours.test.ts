@@ -1,6 +1,5 @@
 // @module-tag fixed-ports
 // @module-tag also-long
-// @module-tag rest
 // @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { parse, stringify } from 'yaml';

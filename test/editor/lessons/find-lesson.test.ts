@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag rest
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag also-long
 // @module-tag virtual-time
 import { describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { until } from '../../../scripts/lesson/until.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag also-long
 import { expect, it, vi } from 'vitest';
 import type { ClusterHost } from '../../../src/lab/cluster/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag cpu-bound
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -1,5 +1,4 @@
 // @module-tag also-long
-// @module-tag rest
 // @module-tag cpu-bound
 import { describe, expect, it } from 'vitest';
 import { Raft } from '../../../../src/control-plane/etcd/raft/core/index.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag virtual-time
 import path from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,5 +1,4 @@
 // @module-tag fixed-ports
-// @module-tag rest
 // @module-tag also-long
 // @module-tag virtual-time
 import { it, vi } from 'vitest';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag isolated
 import { playLessons } from './play-lessons.ts';
 

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag virtual-time
 import { expect, it, vi } from 'vitest';
 import { readLessons } from '../../../../scripts/lesson/course.ts';

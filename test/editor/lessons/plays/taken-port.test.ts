@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag virtual-time
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

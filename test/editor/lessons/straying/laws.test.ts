@@ -1,5 +1,4 @@
 // @module-tag fixed-ports
-// @module-tag rest
 // @module-tag also-long
 // @module-tag virtual-time
 // The three laws for a learner who strays: see ../README.md. LESSONS=pods,rbac selects lessons.

@@ -1,5 +1,4 @@
 // @module-tag also-long
-// @module-tag rest
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';

@@ -1,5 +1,4 @@
 // @module-tag mocks-vscode
-// @module-tag rest
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { symlinkSync } from 'node:fs';

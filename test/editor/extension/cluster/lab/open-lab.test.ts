@@ -1,4 +1,3 @@
-// @module-tag rest
 import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';

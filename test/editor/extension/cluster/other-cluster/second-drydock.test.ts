@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';

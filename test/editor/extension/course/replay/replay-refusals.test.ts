@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import { once } from 'node:events';
 import net from 'node:net';

@@ -1,4 +1,3 @@
-// @module-tag rest
 import { describe, expect, it } from 'vitest';
 import { message } from '../../../../../src/base/index.ts';
 import { readLessons } from '../../../../../scripts/lesson/course.ts';

@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createDeferred, Emitter } from '../../../../../src/base/index.ts';

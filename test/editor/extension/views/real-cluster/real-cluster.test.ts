@@ -1,4 +1,3 @@
-// @module-tag rest
 // @module-tag mocks-vscode
 import { describe, expect, it, vi } from 'vitest';
 import { Emitter } from '../../../../../src/base/index.ts';

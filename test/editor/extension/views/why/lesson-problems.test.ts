@@ -1,5 +1,4 @@
 // @module-tag mocks-vscode
-// @module-tag rest
 import { expect, it, vi } from 'vitest';
 import { readLessons } from '../../../../../scripts/lesson/course.ts';
 import { Emitter, inEnglish, message, say } from '../../../../../src/base/index.ts';
