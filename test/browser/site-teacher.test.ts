@@ -2,51 +2,56 @@
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Browser, Frame, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { root } from '../../scripts/root.ts';
 import { formatLessonsFile, lessonsFileName } from '../../src/editor/lessons/index.ts';
 import { formatExamCode } from '../../src/editor/practice/index.ts';
 import { replaceAll } from '../support/site/edit-files.ts';
 import { koreanTitleOf } from '../support/site/korean-titles.ts';
 import { startOddHost } from '../support/site/odd-host.ts';
-import { enterClassCode, exportAs, readClassGrid, showClass } from '../support/site/site-class.ts';
+import { exportAs } from '../support/site/site-class.ts';
 import { download } from '../support/site/site-files.ts';
 import {
-  createVisitor,
+  countAlerts,
   focusFirstGroup,
+  koreanLaptop,
+  openSite,
   runInTerminal,
-  type Site,
   startSite,
   untilEditor,
   untilOffline,
   untilShown,
+  untilWelcome,
 } from '../support/site/site-tab.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { goOn } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
+import { reviewClass } from './site/class-steps.ts';
+import { beginLesson, command, koreanText, openMap, readTemplate, title } from './site/teacher-window.ts';
 
-const title = '1주차 실습';
-const readTemplate = (name: string) => readFileSync(path.join(root, 'media', 'my-lesson', name), 'utf8');
-const koreanText = readTemplate('ko.md').replace('내 레슨', title);
-
-it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }) => {
+it('a teacher writes a lesson, gives it to a class, and sees who is stuck', async ({
+  browser,
+  scratch,
+  steps: { step },
+}) => {
   const site = await startSite(scratch);
-  const teacher = await visit(browser, site, site.url);
+  const { page: teacher, problems } = await openSite(browser, site, koreanLaptop);
   const { picture, toast } = partsOf(teacher);
   const links = { lesson: '', task: '' };
+  const taskCode = () => new URL(links.task).searchParams.get('code') ?? assert.fail(links.task);
   const exports: string[] = [];
-  const handIn = async (student: Page, name: string) => {
-    await focusFirstGroup(student);
-    exports.push(await exportAs(student, name, scratch, 'ko'));
-    await student.context().close();
+  const handIn = async (pupil: Page, name: string) => {
+    await focusFirstGroup(pupil);
+    const file = await exportAs(pupil, name, scratch, 'ko');
+    exports.push(file);
+    await pupil.context().close();
+    return JSON.parse(readFileSync(file, 'utf8'));
   };
 
   await step('the teacher writes a lesson', async () => {
-    await webviewWith(teacher, '.summary');
-    await focusFirstGroup(teacher);
+    await untilWelcome(teacher);
     await teacher.keyboard.press('F1');
     await teacher.keyboard.type('Drydock: Write a New Lesson');
     await teacher.locator('.quick-input-list-entry', { hasText: koreanTitleOf('command.newLesson') }).click();
@@ -102,54 +107,47 @@ it('a teacher needs only the site', async ({ browser, scratch, steps: { step } }
     await teacher.keyboard.press('Enter');
     links.task = await copiedBy(teacher, () => map.locator('.assignment').getByText(t('Copy the link')).click());
   });
-  await step('Mina finishes the lesson’s task, and solves the exercise', async () => {
-    const mina = await visit(browser, site, links.lesson);
-    const lesson = await beginLesson(mina);
-    await runInTerminal(mina, 'kubectl scale deployment/web --replicas=3', 'scaled');
-    await goOn(lesson);
-
-    await mina.goto(links.task);
-    const task = await webviewWith(mina, 'main:has-text("look-")');
-    await untilShown(mina, '$');
+  await step('one pupil solves the exercise, and finishes the lesson’s task', async () => {
+    const { page } = await openSite(browser, site, koreanLaptop, links.task);
+    const task = await webviewWith(page, 'main:has-text("look-")');
+    await untilShown(page, '$');
     const [user, resource, , name] = await task.locator('main code').allInnerTexts();
-    await runInTerminal(mina, `kubectl create clusterrole ${name} --verb=list --resource=${resource}`, 'created');
+    await runInTerminal(page, `kubectl create clusterrole ${name} --verb=list --resource=${resource}`, 'created');
     await runInTerminal(
-      mina,
+      page,
       `kubectl create clusterrolebinding ${name} --clusterrole=${name} --user=${user}`,
       'binding.',
     );
     await task.getByText('사용자는 오브젝트가 아닙니다').waitFor();
-    await handIn(mina, 'Mina');
+
+    await page.goto(links.lesson);
+    const lesson = await beginLesson(page);
+    await runInTerminal(page, 'kubectl scale deployment/web --replicas=3', 'scaled');
+    await goOn(lesson);
+    await handIn(page, '강민아');
   });
-  await step('Jun gets stuck in the lesson', async () => {
-    const jun = await visit(browser, site, links.lesson);
-    await beginLesson(jun);
-    await runInTerminal(jun, 'kubectl scale deployment/web --replicas=2', 'scaled');
-    await partsOf(jun).picture('site-teacher-student');
-    await handIn(jun, 'Jun');
+  await step('another gets stuck in the lesson, and only opens the exercise by its code', async () => {
+    const { page, problems: ofPupil } = await openSite(browser, site, koreanLaptop, links.lesson);
+    await beginLesson(page);
+    await runInTerminal(page, 'kubectl scale deployment/web --replicas=2', 'scaled');
+    await partsOf(page).picture('site-teacher-student');
+    await runCommand(page, koreanTitleOf('command.openExercise'));
+    await page.locator('.quick-input-title', { hasText: t('Code of a puzzle, a task or an exam') }).waitFor();
+    await page.keyboard.type(`${taskCode()}\n`);
+    await webviewWith(page, 'main:has-text("look-")');
+    await untilShown(page, '$');
+    assert.deepEqual(ofPupil, []);
+    assert.equal((await handIn(page, '김민지')).practice.openedByCode[0].code, taskCode());
   });
-  await step('Sora only opens the exercise', async () => {
-    const sora = await visit(browser, site, links.task);
-    await webviewWith(sora, 'main:has-text("look-")');
-    await untilShown(sora, '$');
-    await handIn(sora, 'Sora');
-  });
-  await step('the teacher sees who is stuck where, and who has solved the exercise', async () => {
-    await focusFirstGroup(teacher);
-    const map = await showClass(teacher, exports, 'ko');
-    await enterClassCode(map, links.task);
-    const rows = await readClassGrid(map);
-    await picture('site-teacher-class');
+
+  const problemCount = problems.length; // VS Code logs each error that it shows, such as the lesson's mistakes
+  await reviewClass(teacher, step, scratch, { taskLink: links.task, code: taskCode(), exports });
+  await step('meanwhile no request has left the site or failed, and nothing has thrown', async () =>
     assert.deepEqual(
-      rows.map(({ name, result, stop }) => [name, result === t('solved'), stop.endsWith('파드 3개가 준비되었습니다')]),
-      [
-        ['Jun', false, true],
-        ['Mina', true, false],
-        ['Sora', false, false],
-      ],
-    );
-    assert.deepEqual(Object.keys(rows[0]?.lessons ?? {}), [title]);
-  });
+      problems.slice(problemCount).filter((text) => !text.includes('301')),
+      [],
+    ),
+  );
 });
 
 it('the lessons beside the site come and go, and the course stays', async ({ browser, scratch, steps: { step } }) => {
@@ -160,7 +158,7 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
   const files = Object.entries({ ...texts, 'start/web.yaml': readTemplate('start/web.yaml') });
   const published = files.map(([name, text]) => ({ folder: 'helm', path: name, content: Buffer.from(text) }));
   const whole = formatLessonsFile(published);
-  const page = await visit(browser, host, host.url);
+  const { page } = await openSite(browser, host, koreanLaptop);
   const { toast, picture } = partsOf(page);
   const go = async (query = '') => {
     await page.goto(host.url + query);
@@ -171,11 +169,10 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
     await map.locator('.lesson').first().waitFor();
     return map.locator('li .lesson', { hasText: title }).count();
   };
-  const countAlerts = () => page.locator('.notification-toast:has(.codicon-warning, .codicon-error)').count();
 
   await step('a missing file is silent on a host that answers 200', async () => {
     await untilOffline(page);
-    assert.deepEqual([await countRows(), await countAlerts()], [0, 0]);
+    assert.deepEqual([await countRows(), await countAlerts(page)], [0, 0]);
   });
   await step('the next start has the file, as Notepad saves it, and a bare name stays the course’s', async () => {
     writeFileSync(file, `\ufeff${whole.replaceAll('\n', '\r\n')}`);
@@ -185,8 +182,8 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
     await beginLesson(page);
   });
   await step('another browser goes on with a published lesson, and saving asks before it replaces that', async () => {
-    const other = await visit(browser, host, host.url);
-    await webviewWith(other, '.summary');
+    const { page: other } = await openSite(browser, host, koreanLaptop);
+    await untilWelcome(other);
     await command(other, 'newLesson');
     await other.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
     await other.keyboard.type('helm\n');
@@ -203,8 +200,8 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
   await step('saving keeps a lesson that was published after the tab was loaded', async () => {
     const later = { folder: 'week-2', path: 'lesson.yaml', content: Buffer.from('id: week-2') };
     const withLater = formatLessonsFile([...published, later]);
-    const author = await visit(browser, host, host.url);
-    await webviewWith(author, '.summary');
+    const { page: author } = await openSite(browser, host, koreanLaptop);
+    await untilWelcome(author);
     await command(author, 'newLesson'); // the palette offers saving only to someone who has a lesson
     await author.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
     await author.keyboard.type('helm\n');
@@ -247,40 +244,6 @@ it('the lessons beside the site come and go, and the course stays', async ({ bro
     await picture('site-teacher-exam');
   });
 });
-
-async function visit(browser: Browser, site: Site, url: string): Promise<Page> {
-  const { context } = await createVisitor(browser, site, {
-    locale: 'ko-KR',
-    viewport: { width: 1366, height: 650 },
-    permissions: ['clipboard-read', 'clipboard-write'],
-    reducedMotion: 'reduce',
-  });
-  const page = await context.newPage();
-  page.on('dialog', (dialog) => void dialog.accept());
-  await page.goto(url);
-  await untilEditor(page);
-  return page;
-}
-
-async function command(page: Page, name: 'newLesson' | 'saveLessons'): Promise<void> {
-  await focusFirstGroup(page);
-  await runCommand(page, koreanTitleOf(`command.${name}`));
-}
-
-async function openMap(page: Page): Promise<Frame> {
-  await runCommand(page, koreanTitleOf('command.openCourse'));
-  return webviewWith(page, '[role=searchbox]');
-}
-
-/** Answers the first step of the lesson that a link has opened. */
-async function beginLesson(page: Page): Promise<Frame> {
-  const lesson = await webviewWith(page, `.facts:has-text("${title}")`);
-  await lesson.locator('.option').first().click();
-  await goOn(lesson);
-  await untilShown(page, '$');
-  await lesson.locator('.checks').waitFor();
-  return lesson;
-}
 
 async function copiedBy(page: Page, act: () => Promise<void>): Promise<string> {
   await page.evaluate("navigator.clipboard.writeText('')");

@@ -1,7 +1,7 @@
 import path from 'node:path';
-import type { Browser, BrowserContext, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import type { Browser, BrowserContext, BrowserContextOptions, Frame, Locator, Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { systemKeys } from '../../../scripts/browser.ts';
+import { systemKeys, webviewWith } from '../../../scripts/browser.ts';
 import { buildSite } from '../../../scripts/site/build-site.ts';
 import { serveSite } from '../../../scripts/site/serve.ts';
 import { waitFactor } from '../../../scripts/wait-limits.ts';
@@ -24,6 +24,14 @@ export interface Visitor {
   readonly files: Set<string>;
 }
 
+/** A Korean visitor with what a browser leaves of a laptop's screen. What moves would cost much CPU time. */
+export const koreanLaptop: BrowserContextOptions = {
+  locale: 'ko-KR',
+  viewport: { width: 1366, height: 650 },
+  permissions: ['clipboard-read', 'clipboard-write'],
+  reducedMotion: 'reduce',
+};
+
 /** VS Code logs the first at each reload. Chromium logs the second, because each panel also asks before it. */
 const reloadNotes = /Long running operations during shutdown|multiple 'beforeunload' confirmation panels/;
 
@@ -40,7 +48,26 @@ export async function startSite(scratch: string): Promise<Site> {
 
 /** Opens a new profile with the screen of a laptop. */
 export async function createVisitor(browser: Browser, site: Site, options: BrowserContextOptions): Promise<Visitor> {
-  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options });
+  return watchVisitor(await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options }), site);
+}
+
+/** Opens the site in the first tab of a new profile, and waits for the editor. The tab agrees to each reload. */
+export async function openSite(
+  browser: Browser,
+  site: Site,
+  options: BrowserContextOptions,
+  url = site.url,
+): Promise<Visitor & { readonly page: Page }> {
+  const visitor = await createVisitor(browser, site, options);
+  const page = await visitor.context.newPage();
+  page.on('dialog', (dialog) => void dialog.accept());
+  await page.goto(url);
+  await untilEditor(page);
+  return { ...visitor, page };
+}
+
+/** Notes what a profile does from now on. */
+function watchVisitor(context: BrowserContext, site: Site): Visitor {
   context.setDefaultTimeout(waitMsMax * waitFactor());
   const problems: string[] = [];
   const files = new Set<string>();
@@ -66,6 +93,17 @@ export async function createVisitor(browser: Browser, site: Site, options: Brows
 /** Waits until the page has uncovered the editor. A busy machine starts slowly. */
 export const untilEditor = (page: Page): Promise<void> =>
   page.locator('html[data-notice=none]').waitFor({ timeout: 3 * waitMsMax * waitFactor() });
+
+/**
+ * Waits until the first screen has taken the focus for the last time. A page takes it when it gets its texts and when
+ * VS Code shows its frame, also from an open palette. Resolves with the welcome page.
+ */
+export async function untilWelcome(page: Page): Promise<Frame> {
+  const welcome = await webviewWith(page, 'button.start:not(:empty)');
+  for (const frame of [welcome, await webviewWith(page, '.summary')])
+    await frame.parentFrame()?.locator('#active-frame').waitFor();
+  return welcome;
+}
 
 /** Waits until the status bar says that the cache is complete, in either language. */
 export const untilOffline = (page: Page): Promise<void> =>
@@ -105,6 +143,10 @@ export async function typeInTerminal(page: Page, line: string): Promise<void> {
   else await page.keyboard.insertText(line);
   await page.keyboard.press('Enter');
 }
+
+/** Counts the warnings and errors that VS Code shows. */
+export const countAlerts = (page: Page): Promise<number> =>
+  page.locator('.notification-toast:has(.codicon-warning, .codicon-error)').count();
 
 /** Adds a line to the file in sight, without saving it. */
 export async function appendLine(page: Page, line: string): Promise<void> {
