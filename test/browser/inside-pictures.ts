@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { type GraphPage, type GraphPageOptions, openGraphPage } from './graph-page.ts';
+import { type GraphPage, type GraphPageOptions, openGraphPage, releasePage } from './graph-page.ts';
 import type { GraphScene } from './graph-scenes.ts';
 import { insideScenes } from './inside-scenes.ts';
 import { screens } from '../support/window/walk.ts';
@@ -25,7 +25,7 @@ export async function showInside(panel: GraphPage, scene: GraphScene): Promise<v
 }
 
 /** Draws each step of each scene in each look. Rejects if anything is cut off, overlaps or needs scrolling. */
-export async function takeInsidePictures(browser: Browser, names = Object.keys(insideScenes)): Promise<void> {
+export async function takeInsidePictures(browser: Browser, names: readonly string[]): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const problems: string[] = [];
   for (const name of names) {
@@ -48,7 +48,7 @@ export async function takeInsidePictures(browser: Browser, names = Object.keys(i
       }
     }
     assert.deepEqual(panel.problems, [], name);
-    await page.context().close();
+    await releasePage(page);
   }
   assert.deepEqual(problems, []);
 }

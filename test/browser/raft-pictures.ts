@@ -4,7 +4,7 @@ import type { Browser } from 'playwright-core';
 import type { EntryItem, MessageItem } from '../../src/editor/graph/index.ts';
 import { memberRef } from '../../src/why/index.ts';
 import { type MemberChange, membersWith } from '../editor/graph/members.ts';
-import { openGraphPage } from './graph-page.ts';
+import { openGraphPage, releasePage } from './graph-page.ts';
 import { screens } from '../support/window/walk.ts';
 
 const leader: MemberChange = { role: 'Leader', votedFor: 'etcd-1' };
@@ -67,6 +67,6 @@ export async function takeRaftPictures(browser: Browser): Promise<void> {
       { type: 'watchRaft', isOpen: false },
     ]);
     assert.deepEqual(problems, []);
-    await page.context().close();
+    await releasePage(page);
   }
 }

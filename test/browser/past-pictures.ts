@@ -1,13 +1,12 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { root } from '../../scripts/root.ts';
 import type { GraphHostMessage } from '../../src/editor/protocol/index.ts';
-import { openGraphPage } from './graph-page.ts';
+import { sampleOf } from '../long/sample.ts';
+import { openGraphPage, releasePage, themeNames } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
-import { it } from '../support/window/fixture.ts';
 import { settle } from './objects-page.ts';
 import { moments, recordStory } from './past-scenes.ts';
 
@@ -17,20 +16,16 @@ import { moments, recordStory } from './past-scenes.ts';
  */
 const folder = path.join(root, 'test', 'browser', 'screens', 'past');
 
-it('the graph’s past is drawn', async ({ walk }) => {
-  const { browser, step } = walk;
-  await step('the time line and “Follow a request” work in all themes and sizes', () => takePictures(browser));
-});
-
-async function takePictures(browser: Browser): Promise<void> {
+/** Draws each size in a sample of the themes. */
+export async function takePastPictures(browser: Browser): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const korean = JSON.parse(readFileSync(path.join(root, 'media', 'l10n', 'bundle.l10n.ko.json'), 'utf8')) as Record<
     string,
     string
   >;
   const story = await recordStory();
-  for (const width of [520, 1040])
-    for (const theme of ['dark', 'light', 'high-contrast'] as const) {
+  for (const theme of sampleOf('themes of the past', themeNames, 1))
+    for (const width of [520, 1040]) {
       const language = theme === 'light' ? 'ko' : 'en';
       const panel = await openGraphPage(browser, { width, height: 760, theme, language });
       const { page } = panel;
@@ -77,6 +72,6 @@ async function takePictures(browser: Browser): Promise<void> {
       await page.keyboard.press('ArrowUp');
       assert.equal(await chosen.getAttribute('data-id'), 'pods');
       assert.deepEqual(panel.problems, []);
-      await page.context().close();
+      await releasePage(page);
     }
 }

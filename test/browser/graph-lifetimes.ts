@@ -1,11 +1,10 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import type { Browser } from 'playwright-core';
 import type { GraphHostMessage, GraphPoint, GraphView } from '../../src/editor/protocol/index.ts';
 import { type AnyItem, node, pod } from '../editor/graph/items.ts';
 import { rolloutItems } from '../editor/graph/objects/scenes.ts';
-import { it } from '../support/window/fixture.ts';
-import { type GraphPage, openGraphPage } from './graph-page.ts';
+import type { Step } from '../support/window/walk.ts';
+import { type GraphPage, openGraphPage, releasePage } from './graph-page.ts';
 import { settle, showItems } from './objects-page.ts';
 
 /** Something that must leave no trace. Both pages get `before` and `after`, and only one of them gets `use`. */
@@ -16,13 +15,13 @@ interface Trial {
   readonly after: readonly GraphHostMessage[];
 }
 
-it('a used graph looks and acts like an unused one in the next lab, lesson, step or language', async ({ walk }) => {
-  const { browser, step } = walk;
+/** A used graph must look and act like an unused one in the next lab, lesson, step or language. */
+export async function checkLifetimes(browser: Browser, step: Step): Promise<void> {
   for (const trial of trials)
     await step(trial.name, async () => {
       assert.deepEqual(await outcomeOf(browser, trial, true), await outcomeOf(browser, trial, false));
     });
-});
+}
 
 async function outcomeOf(browser: Browser, { before, use, after }: Trial, isUsed: boolean): Promise<unknown> {
   const panel = await openGraphPage(browser, { width: 820, height: 600 });
@@ -47,7 +46,7 @@ async function outcomeOf(browser: Browser, { before, use, after }: Trial, isUsed
     cpu: sent.findLast(({ type }) => type === 'watchUsage'),
   };
   assert.deepEqual(panel.problems, []);
-  await page.context().close();
+  await releasePage(page);
   return outcome;
 }
 

@@ -1,4 +1,3 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -10,8 +9,8 @@ import { withParticles } from '../../src/base/index.ts';
 import { toGraphPacket } from '../../src/editor/extension/views/why/graph-packet.ts';
 import { type GraphItem, toGraphItem } from '../../src/editor/graph/index.ts';
 import { startPacketScene } from '../editor/traces/packet-scene.ts';
-import { openGraphPage } from './graph-page.ts';
-import { it } from '../support/window/fixture.ts';
+import { sampleOf } from '../long/sample.ts';
+import { openGraphPage, releasePage, themeNames } from './graph-page.ts';
 
 /*
  * Takes pictures of NetworkPolicies and of “Follow a packet” in all themes, and uses the keys.
@@ -19,12 +18,8 @@ import { it } from '../support/window/fixture.ts';
  */
 const folder = path.join(root, 'test', 'browser', 'screens', 'packet');
 
-it('a packet’s path is drawn', async ({ walk }) => {
-  const { browser, step } = walk;
-  await step('NetworkPolicies and “Follow a packet” work in all themes and sizes', () => takePictures(browser));
-});
-
-async function takePictures(browser: Browser): Promise<void> {
+/** Draws each size in a sample of the themes. */
+export async function takePacketPictures(browser: Browser): Promise<void> {
   const scene = await startPacketScene();
   await scene.client.resource(resourceRefs.TrafficFlow).list();
   for (const [name, node] of Object.entries({ customer: 'node-1', stranger: 'node-3' })) {
@@ -56,12 +51,14 @@ async function takePictures(browser: Browser): Promise<void> {
     string,
     string
   >;
-  for (const [width, height] of [
+  // The first is beside a lesson, above a terminal.
+  const sizes = [
     [540, 475],
     [520, 760],
     [1040, 760],
-  ] as const) // the first: beside a lesson, above a terminal
-    for (const theme of ['dark', 'light', 'high-contrast'] as const) {
+  ] as const;
+  for (const theme of sampleOf('themes of a packet', themeNames, 1))
+    for (const [width, height] of sizes) {
       const language = theme === 'light' ? 'ko' : 'en';
       const t = (text: string, ...values: readonly unknown[]) =>
         ((language === 'ko' && korean[text]) || text).replace(/\{(\d)\}/g, (_, at: string) =>
@@ -102,6 +99,6 @@ async function takePictures(browser: Browser): Promise<void> {
         await page.locator('.packet-line').waitFor({ state: 'hidden' });
       }
       assert.deepEqual(panel.problems, []);
-      await page.context().close();
+      await releasePage(page);
     }
 }

@@ -1,4 +1,3 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -19,14 +18,14 @@ import { shopItems } from '../editor/graph/objects/scenes.ts';
 import { mapOf, readSources } from '../editor/lessons/course-sources.ts';
 import { findViolations } from './axe.ts';
 import { showDocker } from './docker-tab.ts';
-import { type GraphPage, openGraphPage, openPage, setTheme } from './graph-page.ts';
+import { type GraphPage, openGraphPage, openPage, releasePage, setTheme } from './graph-page.ts';
 import { graphScenes } from './graph-scenes.ts';
 import { showInside } from './inside-pictures.ts';
 import { insideScenes } from './inside-scenes.ts';
 import { viewsOfLessons } from './lesson-fit.ts';
 import { showItems } from './objects-page.ts';
 import { moments, recordStory } from './past-scenes.ts';
-import { it } from '../support/window/fixture.ts';
+import type { Step } from '../support/window/walk.ts';
 
 /** Notes axe-core's findings on a page as it is now. `state` names it in the report. */
 type Audit = (page: Page, state: string) => Promise<void>;
@@ -35,8 +34,7 @@ const size = { width: 1040, height: 700 };
 const init = { type: 'init', language: 'en', strings: {}, cluster: 'running' } as const;
 
 /** Runs axe-core on each page, without VS Code. */
-it('axe-core finds no violation on any page', async ({ walk }) => {
-  const { browser, step } = walk;
+export async function checkAccessibility(browser: Browser, step: Step): Promise<void> {
   const tours = { 'the graph': tourGraph, 'the course': tourCourse, 'the other pages': tourOtherPages };
   for (const [name, tour] of Object.entries(tours))
     await step(`axe-core finds nothing in ${name}`, async () => {
@@ -51,7 +49,7 @@ it('axe-core finds no violation on any page', async ({ walk }) => {
       });
       assert.deepEqual(findings, []);
     });
-});
+}
 
 async function tourGraph(browser: Browser, audit: Audit): Promise<void> {
   const panel = await openGraphPage(browser, size);
@@ -82,7 +80,7 @@ async function tourGraph(browser: Browser, audit: Audit): Promise<void> {
     await page.locator('.cover button').waitFor();
     await audit(page, isWholeLab ? 'a cover of the whole lab' : 'a cover');
   }
-  await page.context().close();
+  await releasePage(page);
 }
 
 async function tourApps({ page, post, show }: GraphPage, audit: Audit): Promise<void> {
@@ -202,5 +200,5 @@ async function visit<Message>(
   await page.evaluate("dispatchEvent(new Event('load'))");
   await use(page, (data) => page.evaluate(`dispatchEvent(new MessageEvent('message', ${JSON.stringify({ data })}))`));
   assert.deepEqual(errors, []);
-  await page.context().close();
+  await releasePage(page);
 }
