@@ -19,6 +19,12 @@ import { screens } from '../support/window/walk.ts';
 /** For a screenshot, Playwright adds the style `body {}` to each frame. The panels' policies refuse it. */
 const screenshotStyleHash = hash('sha256', 'body {}', 'base64');
 
+/**
+ * VS Code cancels a delayed call by rejecting its promise, such as the focus of a panel that is closed. It marks the
+ * event `unhandledrejection` as handled, but Firefox's driver reports it all the same.
+ */
+const cancellation = /^uncaught: Canceled: Canceled\b/;
+
 const inFirefox = it.extend<{ browser: Browser }>({
   async browser({ scratch, skip }, use) {
     const program = findFirefox() ?? skip('there is no Firefox: name one in FIREFOX');
@@ -72,7 +78,8 @@ inFirefox('a learner takes the first minute and a lesson in Firefox', async ({ b
   });
   await step('no request has left the site or failed, and nothing has thrown', async () => {
     assert.ok(files.has('index.html'), 'the driver reports requests');
-    assert.deepEqual(withoutLogFileRace(problems.filter((text) => !text.includes(screenshotStyleHash))), []);
+    const unknown = problems.filter((text) => !text.includes(screenshotStyleHash) && !cancellation.test(text));
+    assert.deepEqual(withoutLogFileRace(unknown), []);
   });
 });
 
