@@ -8,17 +8,16 @@ import {
   createVisitor,
   focusFirstGroup,
   runInTerminal,
-  saveFile,
   siteTerminalOf,
   startSite,
   typeInTerminal,
   untilEditor,
-  untilShown,
 } from '../support/site/site-tab.ts';
 import { copyReport, revealInReport } from '../support/window/copy-report.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean as t } from '../support/window/korean.ts';
 import { partsOf } from '../support/window/walk.ts';
+import { saveBesideLoops } from './site/loop-steps.ts';
 
 it('a Korean learner begins on the site, and finds the work again after a reload', async ({
   browser,
@@ -37,7 +36,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
   });
   await step('the editor checks kustomizations and charts against the files around them', () => checkToolFiles(page));
   await step('VS Code’s titles and dialogs are Korean too', () => readLabels(page));
-  await step('an endless loop in the shell or in a pod stops neither a save nor Ctrl-C', () => saveBesideLoops(page));
+  await saveBesideLoops(page, step);
   await step('exit closes the terminal', async () => {
     await typeInTerminal(page, 'exit');
     await siteTerminalOf(page).waitFor({ state: 'detached' });
@@ -70,7 +69,7 @@ it('a Korean learner begins on the site, and finds the work again after a reload
     await webviewWith(page, '.pod:has-text("kubia"):has-text("Running")');
     await picture('site-reloaded');
     await page.locator('.tab', { hasText: 'kubia-rc.yaml' }).locator('.label-name').click();
-    await page.locator('.view-line', { hasText: 'beside-2' }).waitFor();
+    await page.locator('.view-line', { hasText: '# beside' }).first().waitFor();
   });
   await step('no request has left the site or failed, and nothing has thrown', async () =>
     assert.deepEqual(problems, []),
@@ -118,26 +117,4 @@ async function readLabels(page: Page): Promise<void> {
   assert.deepEqual((await textsOf('.monaco-dialog-box .monaco-button')).sort(), ['저장', '저장하지 않기', '취소']);
   await page.getByRole('button', { name: '저장하지 않기' }).click();
   await page.locator('.tab.dirty').waitFor({ state: 'detached' });
-}
-
-async function saveBesideLoops(page: Page): Promise<void> {
-  const loop = 'echo lo""oping; while true; do :; done';
-  const inPod = `kubectl run loop -it --rm --restart=Never --image=busybox -- sh -c 'read go; ${loop}'`;
-  await focusFirstGroup(page);
-  await openFile(page, 'kubia-rc.yaml');
-  for (const [index, command] of [loop, inPod].entries()) {
-    await typeInTerminal(page, `clear; ${command}`);
-    if (command === inPod) {
-      await untilShown(page, 'command prompt');
-      await page.keyboard.press('Enter');
-    }
-    await untilShown(page, 'looping');
-    await appendLine(page, `# beside-${index + 1}`);
-    await saveFile(page);
-
-    await siteTerminalOf(page).click();
-    await page.keyboard.press('Control+C');
-    await untilShown(page, /looping.*work \$/);
-    await runInTerminal(page, 'clear; tail -1 kubia-rc.yaml', `beside-${index + 1}`);
-  }
 }
