@@ -144,6 +144,14 @@ export async function typeInTerminal(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+/** Writes files with ASCII texts below that terminal's folder. */
+export async function writeFiles(page: Page, files: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, text] of Object.entries(files)) {
+    const write = `mkdir -p ${path.posix.dirname(name)}; echo ${btoa(text)} | base64 -d > ${name}`;
+    await runInTerminal(page, `${write}; clear; echo wrote ${name} $((1))`, `wrote ${name} 1`);
+  }
+}
+
 /** Counts the warnings and errors that VS Code shows. */
 export const countAlerts = (page: Page): Promise<number> =>
   page.locator('.notification-toast:has(.codicon-warning, .codicon-error)').count();

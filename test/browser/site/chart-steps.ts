@@ -1,18 +1,11 @@
-// @module-tag browser-only
-import assert from 'node:assert/strict';
-import { openFile, runCommand } from '../../scripts/browser.ts';
-import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
-import { createVisitor, focusFirstGroup, runInTerminal, startSite } from '../support/site/site-tab.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf } from '../support/window/walk.ts';
+import type { Page } from 'playwright-core';
+import { openFile, runCommand } from '../../../scripts/browser.ts';
+import { appendLine, focusFirstGroup, runInTerminal } from '../../support/site/site-tab.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
 
-it('a value is checked while it is typed, and a live field leads back to it', async ({ browser, scratch, steps }) => {
-  const { step } = steps;
-  const site = await startSite(scratch);
-  const viewport = { width: 1366, height: 650 };
-  const { context, problems } = await createVisitor(browser, site, { locale: 'ko-KR', viewport });
-  const page = await context.newPage();
+/** A developer installs a new chart, and edits its values, in Korean. The terminal is open. */
+export async function editChart(page: Page, step: Step): Promise<void> {
   const { keyboard } = page;
   const { picture, row } = partsOf(page);
   const squiggle = page.locator('.squiggly-error').first();
@@ -26,15 +19,30 @@ it('a value is checked while it is typed, and a live field leads back to it', as
     for (const key of ['ControlOrMeta+K', 'ControlOrMeta+I']) await keyboard.press(key);
     await page.locator('.monaco-hover:visible', { hasText: text }).waitFor();
   };
+  const dialog = page.locator('.monaco-dialog-box');
+  const untilTold = (hasText: string) => page.locator('.statusbar-item', { hasText }).waitFor();
+  const applyAll = () => page.locator('.statusbar-item', { hasText: t('Apply all') }).click();
 
-  await step('a new chart is installed', async () => {
-    await startFirstApp(page, site);
-    await listFirstPods(page);
-    await runInTerminal(page, 'clear; helm create shop; helm install shop ./shop >/dev/null; echo ma""de', 'made');
+  await step('helm installs a chart with a supplied value', async () => {
+    const install = 'helm create shop && helm install shop ./shop --set greeting=hello > /dev/null && helm list';
+    await runInTerminal(page, install, 'deployed');
   });
-  await step('a wrong value is underlined in values.yaml, and has a fix', async () => {
+  await step('Apply names the value that hides an unsaved edit, and upgrades', async () => {
     await focusFirstGroup(page);
     await openFile(page, 'values.yaml');
+    await appendLine(page, 'greeting: hi');
+    await applyAll();
+    await dialog.getByText(t('An edit of values.yaml has no effect on {0}.', 'shop')).waitFor();
+    await picture('site-release');
+    await dialog.locator('.monaco-button', { hasText: t('Use values.yaml') }).click();
+    await untilTold(t('Release {0} upgraded to revision {1}', 'shop', 2));
+  });
+  await step('a second Apply makes no revision', async () => {
+    await applyAll();
+    await untilTold(t('Release {0} is unchanged, at revision {1}', 'shop', 2));
+  });
+  await step('a wrong value is underlined in values.yaml, and has a fix', async () => {
+    await page.locator('.editor-instance .monaco-editor:visible').first().click();
     await select('IfNotPresent');
     await keyboard.insertText('IfNotPresnt');
     await keyboard.press('ArrowDown');
@@ -61,7 +69,4 @@ it('a value is checked while it is typed, and a live field leads back to it', as
     await keyboard.press('F12');
     await page.locator('.editor-group-container.active .tab.active', { hasText: 'values.yaml' }).waitFor();
   });
-  await step('no request has left the site or failed, and nothing has thrown', async () =>
-    assert.deepEqual(problems, []),
-  );
-});
+}
