@@ -1,5 +1,7 @@
 // @module-tag browser-only
 import assert from 'node:assert/strict';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { beginFirstLesson, listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
 import { createVisitor, noticeOf, startSite, untilEditor } from '../support/site/site-tab.ts';
 import { it } from '../support/window/fixture.ts';
@@ -37,5 +39,11 @@ it('the site refuses only a browser that can’t take lessons', async ({ browser
     await page.getByRole('button', { name: t('Export my stored work') }).click();
     await page.getByText(t('This browser has no stored work.')).last().waitFor();
     assert.deepEqual(problems, []);
+  });
+  await step('index.html as a file says that it needs a server', async () => {
+    const page = await browser.newPage({ locale: 'en-US' });
+    await page.goto(pathToFileURL(path.join(site.folder, 'index.html')).href);
+    await page.getByText('needs an address that begins with https://').waitFor();
+    await page.close();
   });
 });

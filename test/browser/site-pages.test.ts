@@ -2,18 +2,20 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page, Route } from 'playwright-core';
-import { webviewWith } from '../../scripts/browser.ts';
+import { runCommand } from '../../scripts/browser.ts';
 import { createDeferred } from '../../src/base/index.ts';
 import {
-  createVisitor,
   focusFirstGroup,
   noticeOf,
+  openSite,
+  openTerminal,
   runInTerminal,
   siteTerminalOf,
   startSite,
   typeInTerminal,
   untilEditor,
   untilShown,
+  untilWelcome,
 } from '../support/site/site-tab.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import { it } from '../support/window/fixture.ts';
@@ -21,16 +23,27 @@ import { partsOf } from '../support/window/walk.ts';
 
 const formApp = readFileSync(new URL('testdata/form-app.yaml', import.meta.url), 'base64');
 
-it("the lab's pages open in other tabs of the browser", async ({ browser, scratch, steps: { step } }) => {
+it("the lab's pages open in other tabs, and the lab's tab outlasts rough use", async ({
+  browser,
+  scratch,
+  steps: { step },
+}) => {
   const site = await startSite(scratch);
-  const { context, problems } = await createVisitor(browser, site, { locale: 'en-US' });
-  const lab = await context.newPage();
+  const wrongLink = `${site.url}?lesson=%5Bx%5D(command:x)`;
+  const { context, problems, page: lab } = await openSite(browser, site, { locale: 'en-US' }, wrongLink);
+  const welcome = await untilWelcome(lab);
   let app = lab;
 
+  await step('a malformed lesson is reported, with a button to the course map', async () => {
+    await partsOf(lab).toast('The link names no lesson').getByRole('button', { name: 'Course Map' }).waitFor();
+    await lab.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+    await runCommand(lab, 'Notifications: Clear All Notifications');
+  });
+  await step('the page gets few messages while a command writes a large file', async () => {
+    await openTerminal(lab);
+    await writeLargeFile(lab);
+  });
   await step("a button opens a Service's page", async () => {
-    await lab.goto(site.url);
-    await untilEditor(lab);
-    const welcome = await webviewWith(lab, 'button.start');
     await welcome.locator('button.start').first().click();
     const first = await openTab(lab, () => welcome.getByRole('button', { name: 'Open my app' }).click());
     await first
@@ -41,10 +54,7 @@ it("the lab's pages open in other tabs of the browser", async ({ browser, scratc
     await first.close();
   });
   await step("a link in the terminal opens an Ingress, and the page's absolute paths reach it", async () => {
-    await focusFirstGroup(lab);
-    await lab.keyboard.press('Control+Backquote');
-    await untilShown(lab, 'work $');
-    await runInTerminal(lab, `echo ${formApp} | base64 -d | kubectl apply -f -`, /ingress\S+ created/);
+    await runInTerminal(lab, `clear; echo ${formApp} | base64 -d | kubectl apply -f -`, /ingress\S+ created/);
     const wait = 'until curl -sf web.localhost/host; do sleep 1; done';
     await runInTerminal(lab, `${wait}; clear; echo http://web.localhost:$((80))/`, /web\.localhost:80.*work \$/);
     app = await openTab(lab, () => clickLink(lab, /web\.localhost:\d+/, 'Follow link'));
@@ -108,8 +118,29 @@ it("the lab's pages open in other tabs of the browser", async ({ browser, scratc
     await app.reload();
     await app.getByRole('heading', { name: 'Nothing answers at' }).waitFor();
   });
-  await step("a page says that the lab's tab is closed", async () => {
+  await step('a slow pattern ends, and a lookahead is refused', () => searchWithPatterns(lab));
+
+  const second = await context.newPage();
+  await step('a tab whose thread hangs says that another one has taken over', async () => {
+    const workers = lab.workers();
+    assert.ok(workers.length > 0);
+    // This waits without using a core, unlike a loop.
+    await context.route('**/never', () => {});
+    const hang = `{ const request = new XMLHttpRequest(); request.open('GET', '${site.url}never', false); request.send(); }`;
+    for (const worker of workers) worker.evaluate(hang).catch(() => undefined);
+    await second.goto(`${site.url}?lesson=first-app&step=no-such-step`);
+    await second.getByRole('button', { name: 'Continue here' }).click();
+    await noticeOf(lab, 'Your saved work is there').waitFor({ timeout: 60_000 });
     await lab.close();
+  });
+  await step('the page covers the editor until the lesson is open, and an unknown step is reported', async () => {
+    await noticeOf(second, 'Opening the lesson').waitFor();
+    await untilEditor(second);
+    assert.ok((await second.locator('.tab', { hasText: 'Pods: your first app' }).count()) > 0);
+    await second.locator('.notification-toast', { hasText: 'no such step' }).waitFor();
+  });
+  await step("a page says that the lab's tab is closed", async () => {
+    await second.close();
     await app.reload();
     await app.getByRole('heading', { name: 'Drydock is not open' }).waitFor();
   });
@@ -140,3 +171,27 @@ async function sign(app: Page, text: string): Promise<void> {
 }
 
 const untilTitle = (app: Page, title: RegExp) => app.waitForFunction(`${title}.test(document.title)`);
+
+async function writeLargeFile(lab: Page): Promise<void> {
+  await lab.evaluate(`{
+    const { get } = Object.getOwnPropertyDescriptor(MessageEvent.prototype, 'data');
+    window.seen = new Set();
+    Object.defineProperty(MessageEvent.prototype, 'data', { get() { seen.add(this); return get.call(this); } });
+  }`);
+  await runInTerminal(lab, 'clear; head -c 50000000 /dev/zero > big.bin; rm big.bin; echo wri""tten', /written.*\$/);
+  const count = Number(await lab.evaluate('seen.size'));
+  console.log(`    ${count} messages`);
+  assert.ok(count < 1000, `${count} messages`);
+}
+
+async function searchWithPatterns(lab: Page): Promise<void> {
+  await runInTerminal(lab, `echo '${'a'.repeat(40)}!' > slow.txt; echo aa >> slow.txt; git`, 'such as git');
+  await focusFirstGroup(lab);
+  await lab.keyboard.press('ControlOrMeta+Shift+F');
+  await lab.locator('.search-view .codicon-regex').first().click();
+  const field = lab.locator('.search-view textarea').first();
+  await field.fill('^(a+)+$');
+  await lab.locator('.search-view .messages', { hasText: '1 result in 1 file' }).waitFor();
+  await field.fill('a(?=b)');
+  await lab.getByText('which has no lookahead').first().waitFor();
+}
