@@ -97,7 +97,11 @@ function walkPart(file: string): Part {
     needs: 'ports',
     async run() {
       await prepareEditor();
-      const env = { ...process.env, ...(hasTag(file, 'also-long') && { LONG: '1' }) };
+      const env = {
+        DRYDOCK_TEST_DIST: path.join(root, 'dist'),
+        ...process.env,
+        ...(hasTag(file, 'also-long') && { LONG: '1' }),
+      };
       return runVitest(file, ['--config', walksConfig, file, ...flags], { env, signal });
     },
   };
