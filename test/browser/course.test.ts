@@ -1,25 +1,52 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
 import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
+import { it } from '../support/window/fixture.ts';
 import { lessonLabOf, storedLessonLabs } from '../support/window/lesson-labs.ts';
+import { clearWindow } from '../support/window/start-over.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Step } from '../support/window/walk.ts';
+import { openWindow, type UserWindow } from '../support/window/user-window.ts';
+import { partsOf } from '../support/window/walk.ts';
+import { readAsBook } from './course/book.ts';
+import { chooseWays } from './course/ways.ts';
 
-/** The course map, the glossary, the learner's record and a teacher's lesson, in a window with the sample workspace. */
-it('the course map, the glossary and a teacher’s lesson work', async ({ walk: options }) => {
-  const workspace = path.join(options.scratch, 'class');
-  cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
-  const code = await startVsCode(options, 'course');
-  await walk(await code.open(workspace), workspace, code.lab, options.step);
+it('a learner finds their way through the course, and a teacher adds to it', async ({ walk }) => {
+  const folder = path.join(walk.scratch, 'work');
+  cpSync(path.join(root, 'media', 'sample-workspace'), folder, { recursive: true });
+  cpSync(path.join(root, 'media', 'my-lesson'), path.join(folder, '.drydock', 'lessons', 'my-lesson'), {
+    recursive: true,
+  });
+  const window = await openWindow(walk, { settings: { 'drydock.autoStart': 'never' } });
+  await readExtensionPage(window);
+  await readAsBook(window);
+
+  await clearWindow(window);
+  await runCommand(window.page, 'Drydock: Start Cluster');
+  await window.page.locator('.statusbar-item', { hasText: 'My lab · 3 nodes' }).waitFor();
+  await useCourseMap(window);
+
+  await clearWindow(window);
+  await chooseWays(window);
 });
 
-async function walk(page: Page, workspace: string, lab: string, step: Step): Promise<void> {
+/** The page that VS Code shows for a VSIX that was packed without a repository. */
+function readExtensionPage({ page, step }: UserWindow): Promise<void> {
+  return step('the extension’s page has no broken picture and no dead link', async () => {
+    await page.locator('.activitybar [aria-label^="Extensions"]').first().click();
+    await page.locator('.extension-list-item .name', { hasText: 'Drydock' }).first().click();
+    const readme = await webviewWith(page, 'h2:has-text("The first minute")');
+    await partsOf(page).picture('91-extension-page');
+    assert.equal(await readme.locator('img:not([src^=https]), a:not([href^=http], [href^="#"])').count(), 0);
+    await page.locator('.activitybar [aria-label^="Explorer"]').first().click();
+  });
+}
+
+/** The map, the glossary, the learner's record and a teacher's new lesson. */
+async function useCourseMap({ page, step, lab, workspace }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const openMap = async (tab: string) => {
     await runCommand(page, 'Drydock: Open Course Map');
@@ -35,7 +62,6 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
   };
 
   await step('the course map shows the way, and finds lessons by a term in either language', async () => {
-    await closeWelcome(page);
     const map = await openMap('Recommended order');
     await map.locator('[aria-current=step]', { hasText: 'Containers: why we use them' }).waitFor();
     await map.getByText(/0 of \d+ lessons and 0 of \d+ broken clusters done./).waitFor();
@@ -115,7 +141,7 @@ async function walk(page: Page, workspace: string, lab: string, step: Step): Pro
   await step('a teacher’s lesson opens, follows its files, and has its mistakes marked', async () => {
     await runCommand(page, 'Drydock: Write a New Lesson');
     await page.locator('.quick-input-title', { hasText: 'Name of the new lesson' }).waitFor();
-    await page.keyboard.press('Enter');
+    await page.locator('.quick-input-widget input[type=text]').press('Enter');
     const lesson = await webviewWith(page, 'h1:has-text("From one to three")');
     const texts = path.join(workspace, '.drydock', 'lessons', 'my-lesson', 'en.md');
     writeFileSync(texts, readFileSync(texts, 'utf8').replace('From one to three', 'Three of a kind'));

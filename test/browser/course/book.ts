@@ -1,45 +1,20 @@
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
-import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { root } from '../../scripts/root.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+import type { Browser, Page } from 'playwright-core';
+import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-const themes = { ko: 'Default Light Modern', en: 'Default Dark Modern' };
-
-/** A reader in each language uses the course as a book, and never starts the cluster. */
-it('the course can be read as a book', async ({ walk }) => {
-  for (const [language, theme] of Object.entries(themes)) {
-    const folder = path.join(walk.scratch, `book-${language}`);
-    cpSync(path.join(root, 'media', 'my-lesson'), path.join(folder, '.drydock', 'lessons', 'my-lesson'), {
-      recursive: true,
-    });
-    const settings = { 'drydock.language': language, 'drydock.autoStart': 'never', 'workbench.colorTheme': theme };
-    const code = await startVsCode(walk, `read-${language}`, { settings });
-    try {
-      const page = await code.open(folder);
-      await page.setViewportSize({ width: 1366, height: 768 });
-      await closeWelcome(page);
-      await readSteps(page, walk, language);
-      await walk.step(`the handbook is one file that loads nothing (${language})`, () =>
-        saveHandbook(page, walk, path.join(folder, `handbook-${language}.html`)),
-      );
-    } finally {
-      await code.stop();
-    }
-  }
-});
-
-async function readSteps(page: Page, { step }: Walk, language: string): Promise<void> {
-  const picture = (name: string) => partsOf(page).picture(`68-read-${name}-${language}`);
+/** A reader uses the course as a book, with a teacher's lesson that is deleted at the end. No lab may have started. */
+export async function readAsBook({ page, step, browser, workspace }: UserWindow): Promise<void> {
+  const picture = (name: string) => partsOf(page).picture(`68-read-${name}`);
   const openMap = async () => {
     await runCommand(page, 'Drydock: Open Course Map');
     return webviewWith(page, '[role=searchbox]');
   };
-  await step(`the course map marks the core path, and opens a teacher’s lesson to read (${language})`, async () => {
+  await step('the course map marks the core path, and opens a teacher’s lesson to read', async () => {
     const map = await openMap();
     await map.locator('.lesson .core').first().waitFor();
     await picture('map');
@@ -49,7 +24,7 @@ async function readSteps(page: Page, { step }: Walk, language: string): Promise<
     await book.locator('.neighbours button').first().press('Enter');
     await book.locator('[id="join-node/"] h1:focus').waitFor();
   });
-  await step(`the search leads to a passage, and the keyboard goes on from there (${language})`, async () => {
+  await step('the search leads to a passage, and the keyboard goes on from there', async () => {
     const map = await openMap();
     await map.getByRole('searchbox').fill('pod');
     await map.locator('.passage mark').first().waitFor();
@@ -65,17 +40,21 @@ async function readSteps(page: Page, { step }: Walk, language: string): Promise<
     await book.locator('.contents [href="#pods/shared-files"]').click();
     await picture('work');
   });
-  await step(`a reload keeps the page, and reading has started nothing (${language})`, async () => {
+  await step('the handbook is one file that loads nothing', () =>
+    saveHandbook(page, browser, path.join(workspace, 'handbook.html')),
+  );
+  rmSync(path.join(workspace, '.drydock'), { recursive: true });
+  await step('a reload keeps the page, and reading has started nothing', async () => {
     await reloadWindow(page);
     await webviewWith(page, 'section[id^="pods/"][data-target]');
     const map = await openMap();
     await map.locator('.lesson').first().waitFor();
     assert.equal(await map.locator('.way :is(.begun, .done)').count(), 0);
-    assert.match(await page.locator('.statusbar-item[id$="drydock.status"]').innerText(), /stopped|중지/);
+    assert.match(await page.locator('.statusbar-item[id$="drydock.status"]').innerText(), /stopped/);
   });
 }
 
-async function saveHandbook(page: Page, { browser }: Walk, file: string): Promise<void> {
+async function saveHandbook(page: Page, browser: Browser, file: string): Promise<void> {
   await runCommand(page, 'Drydock: Save the Course as a Handbook');
   await page.locator('.quick-input-list .monaco-list-row', { hasText: '..' }).first().waitFor();
   await page.locator('.quick-input-widget input[type=text]').fill(file);

@@ -1,28 +1,24 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { goOn, openLesson } from '../support/window/take-lesson.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { goOn, openLesson } from '../../support/window/take-lesson.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-/** A learner who reads Korean chooses between Node.js and Python, on a laptop. */
-it('a learner chooses between Node.js and Python', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const code = await startVsCode(walk, 'ways', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(path.join(scratch, 'work'));
-  await page.setViewportSize({ width: 1366, height: 768 });
+/** A learner chooses between Node.js and Python. */
+export async function chooseWays({ page, step }: UserWindow): Promise<void> {
+  const titleOf = async (id: string): Promise<string> => (await readLessonAt(id, 'en')).title;
   const { picture } = partsOf(page);
   const chosen = (name: string) => webviewWith(page, `.variant-choice [aria-pressed=true]:has-text("${name}")`);
   await step('a click chooses the other way of a lesson', async () => {
-    await closeWelcome(page);
-    await openLesson(page, '웹 서비스: 프런트엔드와 백엔드');
+    await openLesson(page, await titleOf('web-service'));
     await webviewWith(page, '.summary'); // the graph opens beside it
     await (await chosen('Node.js')).getByRole('button', { name: 'Python' }).click();
-    await (await chosen('Python')).locator('h1', { hasText: '파드 2개로 방문 횟수 세기' }).waitFor();
+    await (await chosen('Python')).locator('h1', { hasText: 'Counting visits in two pods' }).waitFor();
     await picture('66-way-python');
   });
   await step('the keyboard chooses it too, and the choice stands only at the first step', async () => {
-    await openLesson(page, '이미지: 첫 빌드');
+    await openLesson(page, await titleOf('docker-build'));
     await webviewWith(page, '.summary');
     await (await chosen('Node.js')).locator('h1').click();
     await page.keyboard.press('Shift+Tab');
@@ -37,8 +33,9 @@ it('a learner chooses between Node.js and Python', async ({ walk }) => {
   await step('the course map lists the way that the learner has begun', async () => {
     await runCommand(page, 'Drydock: Open Course Map');
     const map = await webviewWith(page, '[role=searchbox]');
-    await map.locator('.lesson strong', { hasText: '이미지: 첫 빌드 (Python)' }).waitFor();
-    assert.equal(await map.locator('.lesson strong', { hasText: '이미지: 첫 빌드' }).count(), 1);
+    await map.locator('nav button').first().click();
+    await map.locator('.lesson strong', { hasText: await titleOf('docker-build-python') }).waitFor();
+    assert.equal(await map.locator('.lesson strong', { hasText: await titleOf('docker-build') }).count(), 1);
     await picture('66-way-map');
   });
-});
+}
