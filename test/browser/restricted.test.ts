@@ -92,7 +92,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     await page.locator('.squiggly-error').first().waitFor();
     await openFile(page, 'own.yaml');
     await runCommand(page, 'Drydock: Preview This File as a Picture');
-    await webviewWith(page, 'body:has-text("own")');
+    await webviewWith(page, '.ob-box:has-text("own")');
     await runCommand(page, 'View: Close All Editors');
   });
   await step(
