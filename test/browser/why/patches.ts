@@ -1,9 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { it } from '../support/window/fixture.ts';
-import { applyInExplorer, partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { applyInExplorer, partsOf } from '../../support/window/walk.ts';
 
 const deployment = (container: string): string => `apiVersion: apps/v1
 kind: Deployment
@@ -16,7 +14,7 @@ spec:
       containers: [{ name: ${container}, image: nginx }]
 `;
 
-const files = {
+export const patchFiles = {
   'kiosk.yaml': deployment('web'),
   'newer.yaml': deployment('server'),
   'kustomization.yaml': `resources: [kiosk.yaml]
@@ -27,18 +25,11 @@ patches:
 `,
 };
 
-it('Why? tells what the patches of a kustomization did', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'patches');
-  mkdirSync(workspace);
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(walk, 'why-inputs', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 650 });
+/** Why? tells what the patches of a kustomization did. */
+export async function explainPatches({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
 
   await step('the card of a port clash names the patch that has added a container', async () => {
-    await closeWelcome(page);
     await applyInExplorer(page, 'kustomization.yaml');
     await runCommand(page, 'Drydock: Open Graph');
     const graph = await webviewWith(page, '.problems');
@@ -57,4 +48,4 @@ it('Why? tells what the patches of a kustomization did', async ({ walk }) => {
     await strip.getByText(t('This is written at {0}', 'kustomization.yaml:5')).scrollIntoViewIfNeeded();
     await picture('why-missed-patch');
   });
-});
+}

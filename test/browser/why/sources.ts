@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import { vi } from 'vitest';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import { type UserWindow, writeFiles } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 const deployment = (name: string, image: string): string => `apiVersion: apps/v1
 kind: Deployment
@@ -25,7 +23,7 @@ spec:
           image: ${image}
 `;
 
-const files = {
+export const sourceFiles = {
   'k8s/base/kustomization.yaml': 'resources: [cache.yaml]\n',
   'k8s/base/cache.yaml': deployment('cache', 'redis:7'),
   'k8s/base/service.yaml':
@@ -38,19 +36,8 @@ const files = {
 };
 
 /** Mistakes in an overlay, a base and a chart, which the terminal has applied. */
-it('Why? names and fixes the origin of a field', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'sources');
-  const write = (name: string, text: string): void => {
-    mkdirSync(path.dirname(path.join(workspace, name)), { recursive: true });
-    writeFileSync(path.join(workspace, name), text);
-  };
-  const read = (name: string): string => readFileSync(path.join(workspace, name), 'utf8');
-  for (const [name, text] of Object.entries(files)) write(name, text);
-  const code = await startVsCode(walk, 'why-sources', { settings: { 'drydock.language': 'ko', 'drydock.nodes': 1 } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await closeWelcome(page);
+export async function fixSources({ page, step, workspace, read }: UserWindow): Promise<void> {
+  const write = (name: string, text: string): void => writeFiles(workspace, { [name]: text });
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
   const run = async (line: string, awaited: string | RegExp): Promise<void> => {
@@ -78,7 +65,7 @@ it('Why? names and fixes the origin of a field', async ({ walk }) => {
     await fix('k8s/dev/kustomization.yaml:4', 'redis:7-alpine', 'why-overlay');
     await healed();
     assert.match(read('k8s/dev/kustomization.yaml'), /newTag: 7-alpine\n/);
-    assert.equal(read('k8s/base/cache.yaml'), files['k8s/base/cache.yaml']);
+    assert.equal(read('k8s/base/cache.yaml'), sourceFiles['k8s/base/cache.yaml']);
     await run('kubectl get deploy cache -o wide', /\/2 .*redis:7-alpine/);
   });
   await step('a fix of the base first names the other overlay', async () => {
@@ -101,7 +88,10 @@ it('Why? names and fixes the origin of a field', async ({ walk }) => {
   await step('it asks before an upgrade sends other edits', async () => {
     write('front/values.yaml', 'repository: ngnix\ntag: stable\n');
     await run('helm upgrade front front', 'upgraded');
-    write('front/templates/front.yaml', files['front/templates/front.yaml'].replace('replicas: 1', 'replicas: 0'));
+    write(
+      'front/templates/front.yaml',
+      sourceFiles['front/templates/front.yaml'].replace('replicas: 1', 'replicas: 0'),
+    );
     await fix('front/values.yaml:1', 'nginx:1.27', 'why-chart');
     await dialog.waitFor();
     await picture('why-chart-question');
@@ -110,4 +100,4 @@ it('Why? names and fixes the origin of a field', async ({ walk }) => {
     await vi.waitUntil(() => read('front/values.yaml').includes('nginx'), { timeout: 30_000 });
     await run('cat front/values.yaml; helm get manifest front', /repository: nginx.*replicas: 1.*ngnix/s);
   });
-});
+}

@@ -1,29 +1,20 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { starterManifests } from '../../src/tools/project/run/sources/starter-manifests.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { starterManifests } from '../../../src/tools/project/run/sources/starter-manifests.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-const files = {
+export const imageFiles = {
   'api/Dockerfile': 'FROM nginx\n',
   'billing/Dockerfile': 'FROM nginx\n',
   'k8s/api.yaml': starterManifests('api', 'shop-api:dev', 80),
 };
 
-it('the card of a missing image leads to its Dockerfile, and goes once the image is loaded', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'shop');
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.dirname(path.join(workspace, name)), { recursive: true });
-    writeFileSync(path.join(workspace, name), text);
-  }
-  const code = await startVsCode(walk, 'missing-image', { settings: { 'drydock.language': 'ko', 'drydock.nodes': 1 } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await closeWelcome(page);
+/** The card of a missing image leads to its Dockerfile, and goes once the image is loaded. */
+export async function buildMissingImage({ page, step, workspace }: UserWindow): Promise<void> {
   const terminal = terminalOf(page);
   const run = async (line: string, awaited: string | RegExp): Promise<void> => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
@@ -63,4 +54,4 @@ it('the card of a missing image leads to its Dockerfile, and goes once the image
     await graph.locator('.problems').waitFor({ state: 'hidden' });
     await partsOf(page).picture('missing-image-run');
   });
-});
+}

@@ -1,16 +1,14 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { copyReport, revealInReport } from '../support/window/copy-report.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { goOn, openLesson } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { applyInExplorer, partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { copyReport, revealInReport } from '../../support/window/copy-report.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { goOn, openLesson } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { applyInExplorer, partsOf } from '../../support/window/walk.ts';
 
-const files = {
+export const mistakenFiles = {
   'web.yaml': `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web }
@@ -40,20 +38,12 @@ spec:
 `,
 };
 
-/** A Korean learner's slips on a laptop's screen: the help is in Korean, and at the field. */
-it('a learner’s mistakes get hints', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'slips');
-  mkdirSync(workspace);
-  for (const [name, content] of Object.entries(files)) writeFileSync(path.join(workspace, name), content);
-  const code = await startVsCode(walk, 'hints', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
+/** A learner's mistakes get help in Korean and at the field, and then the learner asks a person. */
+export async function getHints({ page, step }: UserWindow): Promise<void> {
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const untilAtLine = (line: number) => page.locator('.statusbar-item', { hasText: `Ln ${line},` }).waitFor();
   await step('a refused Apply says its cause, and leads to the field and its Quick Fix', async () => {
-    await closeWelcome(page);
     await applyInExplorer(page, 'ingress.yaml');
     await toast('number: 8080').waitFor();
     await toast('number: 8080').hover();
@@ -162,4 +152,4 @@ it('a learner’s mistakes get hints', async ({ walk }) => {
     await terminal.enter('drydock why --report');
     await terminal.shows(title);
   });
-});
+}

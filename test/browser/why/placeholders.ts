@@ -1,9 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { it } from '../support/window/fixture.ts';
-import { applyInExplorer, partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { applyInExplorer, partsOf } from '../../support/window/walk.ts';
 
 const deployment = (name: string, image: string, variable: string): string => `apiVersion: apps/v1
 kind: Deployment
@@ -18,7 +16,7 @@ spec:
           image: ${image}
           env: [{ name: ${variable}, value: db }]
 `;
-const files = {
+export const placeholderFiles = {
   Dockerfile: 'FROM eclipse-temurin:21\n',
   'db.yaml': `${deployment('db', 'mysql:8.0', 'MYSQL_ROOT_PASSWORD')}---
 apiVersion: v1
@@ -30,25 +28,17 @@ spec: { selector: { app: db }, ports: [{ port: 3306 }] }
 };
 
 /** A project with programs that the lab can't run. */
-it('programs that the lab can’t run get placeholders', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'own-project');
-  mkdirSync(workspace);
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(walk, 'placeholder', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
+export async function meetPlaceholders({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const open = (name: string): Promise<void> => page.locator('.explorer-item', { hasText: name }).dblclick();
   await step('a FROM line says what the lab cannot run', async () => {
-    await closeWelcome(page);
     await open('Dockerfile');
     await page.locator('.squiggly-info').waitFor();
   });
   await step('a placeholder is marked above its manifest and in the graph', async () => {
     await open('db.yaml');
     await applyInExplorer(page, 'db.yaml');
-    await page.locator('.codelens-decoration', { hasText: t('placeholder') }).waitFor({ timeout: 120_000 });
+    await page.locator('.codelens-decoration', { hasText: t('placeholder') }).waitFor();
     await runCommand(page, 'Drydock: Open Graph');
     await webviewWith(page, '.pod.placeholder');
     await picture('placeholder-note');
@@ -66,4 +56,4 @@ it('programs that the lab can’t run get placeholders', async ({ walk }) => {
       .waitFor();
     await picture('placeholder-objects');
   });
-});
+}

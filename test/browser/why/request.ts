@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { applyInExplorer, partsOf, type Step } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { applyInExplorer, partsOf, type Step } from '../../support/window/walk.ts';
 
 /** It passes /shop on to an app that serves only /. */
 export const prefixIngress: string = `apiVersion: networking.k8s.io/v1
@@ -52,7 +52,7 @@ export async function requestSteps(page: Page, step: Step): Promise<void> {
   await step('a failed curl in a pod keeps its exit code, and gets a link to its path', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     const line = (hasText: string) => page.locator('.xterm-rows > div', { hasText });
-    await line('closed-files $').waitFor();
+    await line('shop $').waitFor();
     await page.locator('.xterm-screen').click();
     await page.keyboard.type('kubectl exec shop -- curl -s aloen; echo code=$?\n');
     await line('code=6').waitFor();
