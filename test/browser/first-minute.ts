@@ -3,9 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { closeTab, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { freePort } from '../../scripts/code-server.ts';
 import { cleanUp, goOn as leaveStep, pressNext } from '../support/window/take-lesson.ts';
 import { typeText } from '../support/window/typist.ts';
-import { partsOf, startVsCode, type Walk, waitMsMax, withChat } from '../support/window/walk.ts';
+import { partsOf, startVsCode, waitMsMax, type Walk, withChat } from '../support/window/walk.ts';
 
 /**
  * The first minute of somebody who has nothing but VS Code: the welcome page, its one button, and then the whole first
@@ -157,7 +158,7 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await picture('43-lesson');
   await goOn('kubectl port-forward');
   await run('kubectl port-forward');
-  await said(page, 'Forwarding from 127.0.0.1:8888');
+  await said(page, 'Forwarding from 127.0.0.1:');
   await run('curl');
   const terminals = page.locator('.terminal-wrapper.active:visible');
   await terminals.nth(1).getByText('Handling connection').first().waitFor(); // beside the terminal of curl
@@ -182,9 +183,10 @@ async function doLesson(page: Page, picture: (name: string) => Promise<unknown>)
   await page.keyboard.type('kubectl run typo --image=ngnix; kubectl set image pod/typo typo=nginx\n');
   await lesson.locator('.checks .passed', { hasText: 'is ready' }).waitFor();
   await picture('43-task');
-  await page.keyboard.type('kubectl port-forward pod/typo 8900:80\n');
-  await said(page, 'Forwarding from 127.0.0.1:8900');
-  assert.match(await (await fetch('http://127.0.0.1:8900')).text(), /nginx/);
+  const port = await freePort();
+  await page.keyboard.type(`kubectl port-forward pod/typo ${port}:80\n`);
+  await said(page, `Forwarding from 127.0.0.1:${port}`);
+  assert.match(await (await fetch(`http://127.0.0.1:${port}`)).text(), /nginx/);
   await goOn('Look back');
   await lesson.locator('[data-focus=sentence]').fill('Its address works only inside.');
   await lesson.locator('button', { hasText: 'Compare with an answer' }).click();
