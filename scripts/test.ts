@@ -25,8 +25,7 @@ interface EditorTest {
 
 /*
  * test [--all | --rest]: runs the core suite; with --all, the rest too; with --rest, only the rest.
- * The tests that wait in real time run one after another. What only computes runs beside them at a low priority, and
- * so uses the cores while they wait.
+ * What only computes runs at a low priority, and so uses the cores while other tests wait.
  * The last line is the sum of all parts: `N passed, N failed, N skipped`.
  */
 const { all, rest } = parseArgs({ options: { all: { type: 'boolean' }, rest: { type: 'boolean' } } }).values;
@@ -42,19 +41,19 @@ await part('schema', generateSchema); // the types and the tests need it
 const background = checkInBackground();
 const { runnable, blocked } = await planEditorTests();
 for (const { skips, failures } of blocked) console.log(...skips, ...failures);
-const withNeed = (wanted: EditorNeed): EditorTest[] => runnable.filter(({ need }) => need === wanted);
+const isOfHost = ({ need }: EditorTest): boolean => need === 'extension host';
 const download = runnable.some(({ need }) => need !== 'browser') && downloadVsCode().catch(console.error);
 console.log('Building and packaging the extension …');
 await part('build and package', async () => {
   await packageVsix();
   process.env['DRYDOCK_TEST_DIST'] = path.join(root, 'dist'); // tests copy these bundles, and build none
 });
-// The panels and the site open no fixed port, so they may run beside the lessons. The site is built from the download.
-const panels = Promise.resolve(download).then(() => testEditor(withNeed('browser')));
+// These walks open no fixed port, so they may run beside the lessons. The site is built from the download.
+const walks = Promise.resolve(download).then(() => testEditor(runnable.filter((test) => !isOfHost(test))));
 await vitest('foreground');
 await download;
-// The tests in VS Code often wait. Of the two kinds, only the walks use fixed ports.
-await Promise.all([panels, testEditor(withNeed('window')), testEditor(withNeed('extension host')), background]);
+// The extension host's tests have short time limits.
+await Promise.all([walks, testEditor(runnable.filter(isOfHost)), background]);
 
 await saveCpuTimes();
 const [seconds, cpuSeconds] = [process.uptime(), readCpuMs() / 1000].map(Math.round);

@@ -18,7 +18,7 @@ export function touchedWalks(changed: readonly string[]): string[] {
     dashboard: 'dashboard',
     logs: 'logs',
     preview: 'objects',
-    read: 'read',
+    read: 'course',
     trial: 'trial',
     welcome: 'first',
   };
