@@ -41,7 +41,6 @@ await part('schema', generateSchema); // the types and the tests need it
 const background = checkInBackground();
 const { runnable, blocked } = await planEditorTests();
 for (const { skips, failures } of blocked) console.log(...skips, ...failures);
-const isOfHost = ({ need }: EditorTest): boolean => need === 'extension host';
 const download = runnable.some(({ need }) => need !== 'browser') && downloadVsCode().catch(console.error);
 console.log('Building and packaging the extension …');
 await part('build and package', async () => {
@@ -49,11 +48,13 @@ await part('build and package', async () => {
   process.env['DRYDOCK_TEST_DIST'] = path.join(root, 'dist'); // tests copy these bundles, and build none
 });
 // These walks open no fixed port, so they may run beside the lessons. The site is built from the download.
-const walks = Promise.resolve(download).then(() => testEditor(runnable.filter((test) => !isOfHost(test))));
+const early = runnable.filter(({ need, suite }) => need === 'browser' || suite === 'core');
+const walks = Promise.resolve(download).then(() => testEditor(early));
 await vitest('foreground');
 await download;
-// The extension host's tests have short time limits.
-await Promise.all([walks, testEditor(runnable.filter(isOfHost)), background]);
+// The other tests in VS Code often wait, and have short time limits.
+const late = runnable.filter((test) => !early.includes(test));
+await Promise.all([walks, ...late.map((test) => testEditor([test])), background]);
 
 await saveCpuTimes();
 const [seconds, cpuSeconds] = [process.uptime(), readCpuMs() / 1000].map(Math.round);

@@ -53,7 +53,7 @@ const inspector = new StepInspector(language);
 /**
  * Every lesson, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
  * through the window and never cleans up, and each step must pass on the lesson's page. The user's lab runs beside them.
- * Each step is measured as it opens and when it is done. docs/testing.md lists the variables, such as LESSONS=core.
+ * Each step is measured as it opens and when it is done. test/editor/lessons/README.md lists the variables.
  */
 it('a learner takes the whole course', async ({ walk }) => {
   const bin = path.join(walk.scratch, 'only-git');
