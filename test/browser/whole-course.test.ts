@@ -29,6 +29,7 @@ import {
 import { resourceRefs } from '../../src/kubernetes/api/index.ts';
 import { unlessGone } from '../../src/kubernetes/client/index.ts';
 import { lockHolder } from '../../src/platform/real/index.ts';
+import { sampleOf } from '../long/sample.ts';
 import { inKorean } from '../support/window/korean.ts';
 import { connectToLab, lessonLabOf, runningLessonLabs, storedLessonLabs } from '../support/window/lesson-labs.ts';
 import { trialsInPanel } from '../support/window/panel-trials.ts';
@@ -41,6 +42,7 @@ import { it } from '../support/window/fixture.ts';
 import { partsOf, startVsCode, type VsCode, type Walk } from '../support/window/walk.ts';
 import { editOnDisk, WindowTerminal } from '../support/window/window-terminal.ts';
 
+const lessonsMax = 3;
 const takesWrongTurns = process.env['WRONG_TURNS'] !== '0';
 const typesFiles = process.env['TYPING'] !== '0';
 const hasUsersLab = process.env['USERS_LAB'] !== '0';
@@ -51,7 +53,7 @@ const translate = (text: string): string => (language === 'ko' ? inKorean(text) 
 const inspector = new StepInspector(language);
 
 /**
- * Every lesson, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
+ * A sample of the lessons, in the lab's terminal of a window that has only git on its PATH. The scripted learner acts
  * through the window and never cleans up, and each step must pass on the lesson's page. The user's lab runs beside them.
  * Each step is measured as it opens and when it is done. test/editor/lessons/README.md lists the variables.
  */
@@ -64,7 +66,8 @@ it('a learner takes the whole course', async ({ walk }) => {
     settings: { 'drydock.language': language, 'drydock.nodes': 1, 'terminal.integrated.scrollback': 10_000 },
     environment: { PATH: bin, VSCODE_CLI: '1' }, // with this, VS Code does not ask a login shell for its PATH
   });
-  await takeLessons(walk, code, chosen ?? (await readLessons(language)).map(({ id }) => id));
+  const all = (await readLessons(language)).map(({ id }) => id);
+  await takeLessons(walk, code, chosen ?? sampleOf('lessons', all, lessonsMax));
 });
 
 async function takeLessons(walk: Walk, code: VsCode, ids: readonly string[]): Promise<void> {
