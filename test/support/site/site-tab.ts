@@ -67,7 +67,7 @@ export async function openSite(
 }
 
 /** Notes what a profile does from now on. */
-function watchVisitor(context: BrowserContext, site: Site): Visitor {
+export function watchVisitor(context: BrowserContext, site: Site): Visitor {
   context.setDefaultTimeout(waitMsMax * waitFactor());
   const problems: string[] = [];
   const files = new Set<string>();

@@ -1,45 +1,29 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
-import { formatProgressFile, type Lesson, noProgress } from '../../src/editor/lessons/index.ts';
-import { makeExercise, parseCode } from '../../src/editor/practice/index.ts';
-import { CourseVisit } from '../support/site/course-visit.ts';
-import { koreanTitleOf } from '../support/site/korean-titles.ts';
-import {
-  createVisitor,
-  focusFirstGroup,
-  startSite,
-  typeInTerminal,
-  untilEditor,
-  untilShown,
-} from '../support/site/site-tab.ts';
-import { upload } from '../support/site/site-files.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { pressNext } from '../support/window/take-lesson.ts';
-import { partsOf } from '../support/window/walk.ts';
-import { press, startShortExam } from './practice-page.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessons, readPracticeCatalog } from '../../../scripts/lesson/course.ts';
+import { formatProgressFile, type Lesson, noProgress } from '../../../src/editor/lessons/index.ts';
+import { makeExercise, parseCode } from '../../../src/editor/practice/index.ts';
+import { CourseVisit } from '../../support/site/course-visit.ts';
+import { koreanTitleOf } from '../../support/site/korean-titles.ts';
+import { focusFirstGroup, typeInTerminal, untilShown } from '../../support/site/site-tab.ts';
+import { upload } from '../../support/site/site-files.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { pressNext } from '../../support/window/take-lesson.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
+import { press, startShortExam } from '../practice-page.ts';
 
 const [lessons, catalog] = await Promise.all([readLessons('ko', () => false), readPracticeCatalog()]);
 const lessonOf = (id: string): Lesson => lessons.find((lesson) => lesson.id === id) ?? assert.fail(id);
 const nextLabel = (id: string): string => inKorean('Next lesson · {0}', lessonOf(id).title);
 const dayMs = 86_400_000;
 
-/** In Korean, in what a browser leaves of a laptop's screen. */
-it('a lesson leads into practice, and back into the course', async ({ browser, scratch, steps: { step } }) => {
-  const site = await startSite(scratch);
-  const permissions = ['clipboard-read', 'clipboard-write'];
-  const viewport = { width: 1366, height: 650 };
-  const { context, problems } = await createVisitor(browser, site, { locale: 'ko-KR', viewport, permissions });
-  const page = await context.newPage();
+/** A lesson leads into practice, and back into the course. The page is that of a first visit, in Korean. */
+export async function goOnIntoPractice(page: Page, step: Step, scratch: string): Promise<void> {
   const { picture } = partsOf(page);
   const dialog = page.locator('.monaco-dialog-box');
-  await page.goto(site.url);
-  await untilEditor(page);
 
   await step('the first screen links to the map', async () => {
     const welcome = await webviewWith(page, '.link.map:not(:empty)');
@@ -129,10 +113,7 @@ it('a lesson leads into practice, and back into the course', async ({ browser, s
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'English' }).click();
     await webviewWith(page, '[data-focus=next]:text-is("Skip")');
   });
-  await step('no request has left the site or failed, and nothing has thrown', async () =>
-    assert.deepEqual(problems, []),
-  );
-});
+}
 
 async function run(page: Page, command: Parameters<typeof koreanTitleOf>[0]): Promise<void> {
   await focusFirstGroup(page);
