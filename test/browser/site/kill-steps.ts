@@ -1,12 +1,11 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { storageName } from '../../src/editor/web/page/page-commands.ts';
-import { startOwnChromium } from '../support/site/own-chromium.ts';
-import { appendLine, runInTerminal, saveFile, startSite } from '../support/site/site-tab.ts';
-import { outputOf, visitWithTerminal } from '../support/site/site-terminal.ts';
-import { it } from '../support/window/fixture.ts';
+import { storageName } from '../../../src/editor/web/page/page-commands.ts';
+import { startOwnChromium } from '../../support/site/own-chromium.ts';
+import { appendLine, runInTerminal, saveFile, type Site } from '../../support/site/site-tab.ts';
+import { outputOf, visitWithTerminal } from '../../support/site/site-terminal.ts';
+import type { TraceRecorder } from '../../support/window/trace-recorder.ts';
+import type { Step } from '../../support/window/walk.ts';
 
 /** One way in which a learner writes. */
 interface Kind {
@@ -71,12 +70,11 @@ const kinds: readonly Kind[] = [
   },
 ];
 
-const title = '30 of 30 acknowledged writes of kubectl, the shell and the editor survive a killed browser';
-it.skipIf(process.platform === 'win32')(title, async ({ scratch, recorder, steps: { step } }) => {
-  const site = await startSite(scratch);
+/** 30 of 30 acknowledged writes of kubectl, the shell and the editor must survive a killed browser. */
+export async function killAfterWrites(site: Site, profile: string, step: Step, recorder: TraceRecorder): Promise<void> {
   const written: number[] = [];
   for (const last of [...kinds, undefined]) {
-    const chromium = await startOwnChromium(path.join(scratch, 'profile'));
+    const chromium = await startOwnChromium(profile);
     const { page } = await chromium.attach();
     recorder.watch(page.context());
     await step(`the site starts with ${written.length} writes of each kind`, async () => {
@@ -86,7 +84,7 @@ it.skipIf(process.platform === 'win32')(title, async ({ scratch, recorder, steps
         assert.deepEqual({ name, found }, { name, found: written.join(' ') });
       }
     });
-    if (last === undefined) break;
+    if (last === undefined) return chromium.kill();
 
     await step(`the browser is killed right after a write of ${last.name}`, async () => {
       const numbers = Array.from({ length: writesPerKill }, (_, index) => written.length + index + 1);
@@ -98,9 +96,8 @@ it.skipIf(process.platform === 'win32')(title, async ({ scratch, recorder, steps
       await chromium.kill();
       written.push(...numbers);
     });
-    await chromium.kill(); // also after a failure, because the next browser needs the profile
   }
-});
+}
 
 let commandCount = 0;
 
