@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { root } from '../../scripts/root.ts';
-import { inKorean as t } from '../support/window/korean.ts';
 import { it } from '../support/window/fixture.ts';
+import { inKorean as t } from '../support/window/korean.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { applyInExplorer, partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { openWindow, smallLaptop } from '../support/window/user-window.ts';
+import { applyInExplorer, partsOf, waitMsMax } from '../support/window/walk.ts';
+import { runWorkflow, runWorkflows, workflowFiles } from './restricted/workflows.ts';
 
 /** An app whose program stands in the manifest. */
 const own = `apiVersion: apps/v1
@@ -36,31 +38,29 @@ spec:
 
 /** A folder that came from somewhere: the user, who reads Korean, does not trust it at first, and later does. */
 it('nothing of a folder is written to the lab before it is trusted', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'from-elsewhere');
-  cpSync(path.join(root, 'media', 'my-lesson'), path.join(workspace, '.drydock', 'lessons', 'my-lesson'), {
+  cpSync(path.join(root, 'media', 'my-lesson'), path.join(walk.scratch, 'work', '.drydock', 'lessons', 'my-lesson'), {
     recursive: true,
   });
-  mkdirSync(path.join(workspace, '.vscode'));
-  const files = {
-    'own.yaml': own,
-    'typo.yaml': typo,
-    'wrong.yaml': typo.replace('containers', 'contianers').replaceAll('typo', 'wrong'),
-    '.vscode/settings.json': '{ "drydock.nodes": 5 }',
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(walk, 'restricted', {
+  const window = await openWindow(walk, {
+    files: {
+      ...workflowFiles,
+      'own.yaml': own,
+      'typo.yaml': typo,
+      'wrong.yaml': typo.replace('containers', 'contianers').replaceAll('typo', 'wrong'),
+      '.vscode/settings.json': '{ "drydock.nodes": 5 }',
+    },
+    language: 'ko',
+    size: smallLaptop,
     settings: {
-      'drydock.language': 'ko',
       'drydock.terminal': 'system',
       'terminal.integrated.allowInUntrustedWorkspace': true,
       'security.workspace.trust.enabled': true,
       'security.workspace.trust.startupPrompt': 'always',
     },
     asksForTrust: true,
+    keepsWelcome: true,
   });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 650 });
+  const { page, step, workspace } = window;
   const { picture, lens, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const refusal = toast(t('In Restricted Mode, Drydock applies and runs nothing from this folder.'));
@@ -113,6 +113,13 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
       await runCommand(page, 'Notifications: Clear All Notifications');
     },
   );
+  await step('so does a workflow, and the button leads to VS Code’s page about trust', async () => {
+    await isRefused(() => runWorkflow(page, 'release.yml'));
+    await refusal.locator('.monaco-button', { hasText: t('Trust this folder') }).click();
+    await page.locator('.workspace-trust-editor').waitFor();
+    await page.getByRole('button', { name: /^Close Modal Editor/ }).click();
+    await page.locator('.workspace-trust-editor').waitFor({ state: 'hidden' });
+  });
   await step('the terminal is the lab’s, without the folder and the computer’s programs', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
@@ -130,7 +137,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     const graph = await webviewWith(page, '.problems');
     await graph.locator('.problems').click();
     await isRefused(() => graph.locator('.action', { hasText: 'nginx' }).first().click());
-    assert.equal(readFileSync(path.join(workspace, 'typo.yaml'), 'utf8'), typo);
+    assert.equal(window.read('typo.yaml'), typo);
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
   await step('an exercise and an exam ask before they begin', async () => {
@@ -174,4 +181,7 @@ it('nothing of a folder is written to the lab before it is trusted', async ({ wa
     await lens(t('Apply')).click();
     await page.locator('.codelens-decoration', { hasText: t('{0}/{1} ready', 1, 1) }).waitFor();
   });
+
+  await page.setViewportSize({ width: 1440, height: 900 }); // the run's steps need the room
+  await runWorkflows(window);
 });
