@@ -3,36 +3,25 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import { parse } from 'yaml';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { root } from '../../scripts/root.ts';
-import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
-import { createHome } from '../editor/extension/cluster/other-cluster/home.ts';
-import { addRestrictedUser } from '../editor/extension/cluster/other-cluster/restricted-user.ts';
-import { runHere } from '../support/run-here.ts';
-import { spawnLab } from '../support/spawned-lab.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf, setTheme, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { root } from '../../../scripts/root.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
+import { createHome } from '../../editor/extension/cluster/other-cluster/home.ts';
+import { addRestrictedUser } from '../../editor/extension/cluster/other-cluster/restricted-user.ts';
+import { spawnLab } from '../../support/spawned-lab.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../../support/window/walk.ts';
+import { runTool } from './run-tool.ts';
 
 const serve = (version: string) =>
   String.raw`trap "exit 0" TERM; echo "listening ${version}"; printf 'GET /주문 \033[32m200\033[0m <b>ok</b>\n'; while true; do sleep 1; done`;
 
-/** A learner who reads Korean, on a small screen, follows an app through all that can happen to it. */
-it('one tab has the logs of a workload', async ({ walk }) => {
-  const { step, scratch } = walk;
-  const code = await startVsCode(walk, 'logs', {
-    settings: { 'drydock.language': 'ko' },
-    environment: { KUBECONFIG: '' },
-  });
-  const page = await code.open(path.join(scratch, 'workspace'));
-  await page.setViewportSize({ width: 1366, height: 650 });
+/** Follows the logs of an app through all that can happen to it. */
+export async function followLogs(window: UserWindow): Promise<void> {
+  const { page, step, scratch } = window;
   const { picture } = partsOf(page);
-  const kubectl = async (...args: readonly string[]): Promise<string> => {
-    const env = { KUBECONFIG: path.join(code.lab, 'kubeconfig') };
-    const { exitCode, output } = await runHere(['kubectl', ...args], { cwd: scratch, env });
-    assert.equal(exitCode, 0, output);
-    return output;
-  };
+  const kubectl = (...args: readonly string[]): Promise<string> => runTool(window, ['kubectl', ...args]);
   const deploy = (name: string, script: string) =>
     kubectl('create', 'deployment', name, '--image=busybox', '--replicas=2', '--', 'sh', '-c', script);
   const change = (script: string) => {
@@ -53,7 +42,6 @@ it('one tab has the logs of a workload', async ({ walk }) => {
   const tabs = page.locator('.tab', { hasText: t('Logs: {0}', '') });
 
   await step('it merges the pods, and follows a rollout and a crash', async () => {
-    await page.locator('.statusbar-item', { hasText: t('{0} nodes', 3) }).waitFor({ timeout: 2 * waitMsMax });
     await deploy('api', serve('one'));
     await openLogs('api');
     logs = await webviewWith(page, '.log .rows');
@@ -78,7 +66,9 @@ it('one tab has the logs of a workload', async ({ walk }) => {
   });
 
   await step('the logs of a pod open in its workload’s tab', async () => {
-    const [pod = ''] = (await kubectl('get', 'pods', '-o', 'jsonpath={.items[*].metadata.name}')).split(' ');
+    const [pod = ''] = (
+      await kubectl('get', 'pods', '-l', 'app=api', '-o', 'jsonpath={.items[*].metadata.name}')
+    ).split(' ');
     await openLogs(pod);
     await logs.getByRole('button', { name: t('Show all') }).waitFor();
     assert.deepEqual(await logs.locator('.source').allTextContents(), [`${pod} `]);
@@ -95,11 +85,6 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     await rows(t('The cluster answers again.')).waitFor();
     await rows('listening three').nth(3).waitFor();
     assert.equal(await rows('listening three').count(), 4);
-    for (const [index, theme] of ['Light Modern', 'Dark High Contrast'].entries()) {
-      await setTheme(page, theme);
-      await logs.locator(index === 0 ? 'body.vscode-light' : 'body.vscode-high-contrast').waitFor();
-      await picture(`logs-${3 + index}-theme`);
-    }
   });
 
   await step('new lines do not move what the user has scrolled to', async () => {
@@ -167,4 +152,4 @@ it('one tab has the logs of a workload', async ({ walk }) => {
     await tabs.filter({ hasText: 'shop' }).waitFor({ state: 'detached' });
     assert.equal(await tabs.count(), 1);
   });
-});
+}

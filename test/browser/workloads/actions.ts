@@ -1,31 +1,15 @@
-import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
-import path from 'node:path';
 import { expect } from 'vitest';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { root } from '../../scripts/root.ts';
-import { runHere } from '../support/run-here.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
+import { runTool } from './run-tool.ts';
 
-/** A user who reads Korean on a small screen restarts and rolls back an app, runs a Job again, and looks after a release. */
-it('a user acts on workloads and on a release', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const folder = path.join(scratch, 'app');
-  cpSync(path.join(root, 'test', 'editor', 'language', 'chart'), path.join(folder, 'chart'), { recursive: true });
-  const code = await startVsCode(walk, 'actions', {
-    settings: { 'drydock.language': 'ko', 'window.dialogStyle': 'custom' },
-  });
-  const page = await code.open(folder);
-  await page.setViewportSize({ width: 1366, height: 650 });
+/** Restarts and rolls back an app, runs a Job again, and looks after a release of the folder `chart`. */
+export async function actOnWorkloads(window: UserWindow): Promise<void> {
+  const { page, step } = window;
   const { picture, row } = partsOf(page);
-  const run = async (line: string): Promise<string> => {
-    const env = { KUBECONFIG: path.join(code.lab, 'kubeconfig') };
-    const { exitCode, output } = await runHere(line.split(' '), { cwd: folder, env });
-    assert.equal(exitCode, 0, output);
-    return output;
-  };
+  const run = (line: string): Promise<string> => runTool(window, line.split(' '));
   const until = (line: string) => expect.poll(() => run(line), { timeout: 30_000 });
   const choice = (text: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
   const button = (text: string) => page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean(text) });
@@ -38,9 +22,6 @@ it('a user acts on workloads and on a release', async ({ walk }) => {
     (await webviewWith(page, '.summary')).locator('[role=rowheader]', { hasText: name }).first();
 
   await step('the card of a Deployment restarts it', async () => {
-    await closeWelcome(page);
-    await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
-    await row('node-3').waitFor();
     await run('kubectl create deployment api --image=nginx:1.26');
     await run('kubectl set image deployment/api nginx=nginx:1.27');
     await run('kubectl rollout status deployment/api');
@@ -76,7 +57,6 @@ it('a user acts on workloads and on a release', async ({ walk }) => {
     await run('kubectl create job once --image=busybox -- true');
     await run('kubectl wait job/once --for=condition=Complete');
     const uid = await run('kubectl get job/once -o jsonpath={.metadata.uid}');
-    await row(inKorean('Nodes')).click();
     await row('Jobs').click();
     await row('once').click({ button: 'right' });
     await takeFromMenu('Run Again');
@@ -108,4 +88,6 @@ it('a user acts on workloads and on a release', async ({ walk }) => {
     await button('Roll back').click();
     await row(`deployed · ${inKorean('revision {0}', 3)} · `).waitFor();
   });
-});
+  await run('helm uninstall shop');
+  await run('kubectl delete job once');
+}
