@@ -1,15 +1,11 @@
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../../support/window/walk.ts';
 
-/** Opens the empty machines, runs init, reloads, starts over and goes back, in Korean on a laptop's screen. */
-it('a learner sets up empty machines', async ({ walk }) => {
-  const code = await startVsCode(walk, 'machines', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(path.join(walk.scratch, 'machines-work'));
-  await page.setViewportSize({ width: 1366, height: 768 });
+/** Opens the empty machines, runs init, reloads, starts over and goes back. */
+export async function setUpMachines({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
   const status = (text: string) => page.locator('.statusbar-item', { hasText: inKorean(text) });
@@ -20,8 +16,7 @@ it('a learner sets up empty machines', async ({ walk }) => {
     await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: inKorean(text) }).waitFor();
     await page.keyboard.press('Enter');
   };
-  await walk.step('the machines have no cluster, and Inside draws them', async () => {
-    await closeWelcome(page);
+  await step('the machines have no cluster, and Inside draws them', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
     await terminal.enter('kubectl run web --image=nginx; kubectl create configmap mine');
@@ -36,7 +31,7 @@ it('a learner sets up empty machines', async ({ walk }) => {
     await terminal.shows('kubeadm init');
     await picture('machines-empty');
   });
-  await walk.step('init makes the control plane appear, and a reload keeps it', async () => {
+  await step('init makes the control plane appear, and a reload keeps it', async () => {
     await terminal.enter('ssh node-1');
     await terminal.shows('root@node-1:~#');
     await terminal.enter(
@@ -45,11 +40,10 @@ it('a learner sets up empty machines', async ({ walk }) => {
     await terminal.shows('--discovery-token-ca-cert-hash');
     await webviewWith(page, '.node.troubled');
     await picture('machines-init');
-    await runCommand(page, 'Developer: Reload Window');
-    await page.waitForEvent('load');
+    await reloadWindow(page);
     await untilStatus('1 node');
   });
-  await walk.step('starting over empties them, and the own lab is as it was', async () => {
+  await step('starting over empties them, and the own lab is as it was', async () => {
     await choose('Start Over with Empty Machines');
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: inKorean('Start over') }).click();
     await untilStatus('no cluster yet');
@@ -61,4 +55,4 @@ it('a learner sets up empty machines', async ({ walk }) => {
     await terminal.shows('configmap/mine');
     await picture('machines-back');
   });
-});
+}

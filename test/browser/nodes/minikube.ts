@@ -1,32 +1,25 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 /** With its path, so that a real minikube on this computer never gets these commands. */
 const minikube = '/usr/bin/minikube';
 
-/** The commands of minikube that need VS Code, in Korean. */
-it('minikube’s commands open their views', async ({ walk }) => {
-  const code = await startVsCode(walk, 'minikube', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(path.join(walk.scratch, 'hello'));
-  await page.setViewportSize({ width: 1366, height: 768 });
+/** The commands of minikube that need VS Code. The last one leaves a new lab. */
+export async function useMinikube({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
-  await walk.step('minikube dashboard opens the graph', async () => {
-    await page.locator('.statusbar-item', { hasText: '노드 3' }).waitFor({ timeout: 2 * waitMsMax });
-    // The welcome page opens the graph too.
-    await closeWelcome(page);
+  await step('minikube dashboard opens the graph', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
     await terminal.enter(`kubectl run web --image=nginx; ${minikube} dashboard`);
     await webviewWith(page, '.pod.ready');
     await picture('minikube-dashboard');
   });
-  await walk.step('a Docker container that has exited says why in the graph', async () => {
+  await step('a Docker container that has exited says why in the graph', async () => {
     await terminal.enter('docker run -d --name db postgres:16; docker run -d --name site -p 80 nginx');
     const graph = await webviewWith(page, '.uses-docker');
     await graph.locator('.tools .problems').click();
@@ -46,18 +39,18 @@ it('minikube’s commands open their views', async ({ walk }) => {
     await terminal.enter('docker rm -f db site');
     await graph.locator('.why-strip').waitFor({ state: 'hidden' });
   });
-  await walk.step('minikube service opens the browser', async () => {
+  await step('minikube service opens the browser', async () => {
     const opened = page.context().waitForEvent('page');
     await terminal.enter(`kubectl expose pod web --type=NodePort --port=80; ${minikube} service web`);
     const site = await opened;
     assert.equal(await site.locator('h1').innerText(), 'Welcome to nginx!');
     await site.close();
   });
-  await walk.step('minikube stop and start keep the objects', async () => {
+  await step('minikube stop and start keep the objects', async () => {
     await terminal.enter(`${minikube} stop; ${minikube} status; ${minikube} start && kubectl get pod -o name`);
     await terminal.shows(/host: Stopped.*pod\/web/s);
   });
-  await walk.step('minikube delete resets the lab only if the user agrees', async () => {
+  await step('minikube delete resets the lab only if the user agrees', async () => {
     for (const [button, count] of [
       ['Cancel', 1],
       ['초기화', 0],
@@ -68,4 +61,4 @@ it('minikube’s commands open their views', async ({ walk }) => {
     }
     await picture('minikube-delete');
   });
-});
+}

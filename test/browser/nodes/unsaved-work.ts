@@ -1,14 +1,13 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, reloadWindow, runCommand } from '../../scripts/browser.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { reloadWindow, runCommand } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 /** Work on a node that is not on the disk yet, when the window or the lab ends. */
-it('work on a node survives the end of a window or a lab', async ({ walk: options }) => {
-  const code = await startVsCode(options, 'unsaved-work');
-  const page = await code.open(path.join(options.scratch, 'unsaved'));
+export async function keepWorkOnNode({ page, step, lab }: UserWindow): Promise<void> {
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const editorWith = (text: string) => page.locator('.editor-instance .view-lines', { hasText: text });
@@ -19,7 +18,7 @@ it('work on a node survives the end of a window or a lab', async ({ walk: option
     await terminal.shows(/root@node-2:~#$/);
     await terminal.enter(line);
   };
-  const volumes = path.join(code.lab, 'volumes');
+  const volumes = path.join(lab, 'volumes');
   const writeOnBrokenDisk = async (): Promise<void> => {
     rmSync(volumes, { recursive: true });
     writeFileSync(volumes, '');
@@ -27,8 +26,7 @@ it('work on a node survives the end of a window or a lab', async ({ walk: option
     await terminal.shows('sync: error');
   };
 
-  await options.step('the unsaved text of nano is back after a reload, and saving says what to do', async () => {
-    await closeWelcome(page);
+  await step('the unsaved text of nano is back after a reload, and saving says what to do', async () => {
     await runOnNode('echo first >note.txt; nano note.txt');
     await editorWith('first').click();
     await page.keyboard.insertText('숙제');
@@ -37,11 +35,13 @@ it('work on a node survives the end of a window or a lab', async ({ walk: option
     await reloadWindow(page);
     await editorWith('숙제').click();
     await page.keyboard.press('ControlOrMeta+S');
-    await toast('Copy your changes').waitFor();
+    await toast(
+      t('The command that opened this file has ended. Copy your changes, and open the file again.'),
+    ).waitFor();
     await page.locator('.tab.dirty').waitFor();
     await picture('unsaved-work-restored');
   });
-  await options.step('it survives another reload, and reaches the node through a new nano', async () => {
+  await step('it survives another reload, and reaches the node through a new nano', async () => {
     await reloadWindow(page);
     await editorWith('숙제').click();
     await page.keyboard.press('ControlOrMeta+A');
@@ -55,18 +55,18 @@ it('work on a node survives the end of a window or a lab', async ({ walk: option
     await page.locator('.tab.active:not(.dirty) .tab-actions a').click();
     await terminal.shows('first\n숙제');
   });
-  await options.step('a stop that fails while the window closes is reported at the next start', async () => {
+  await step('a stop that fails while the window closes is reported at the next start', async () => {
     await writeOnBrokenDisk();
     await reloadWindow(page);
-    await toast('when it last stopped').waitFor();
+    await toast('지난번에 클러스터를 중지할 때').waitFor();
     rmSync(volumes);
   });
-  await options.step('Stop Cluster says what it could not save', async () => {
+  await step('Stop Cluster says what it could not save', async () => {
     await runOnNode('touch old; sync; echo synced $?');
     await terminal.shows('synced 0');
     await writeOnBrokenDisk();
     await runCommand(page, 'Drydock: Stop Cluster');
-    await toast(/could not save everything: .*node node-2/).waitFor();
+    await toast(/저장하지 못했습니다: .*node-2/).waitFor();
     await picture('unsaved-work-stop');
   });
-});
+}

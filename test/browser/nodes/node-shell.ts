@@ -1,28 +1,18 @@
-import path from 'node:path';
 import type { Locator } from 'playwright-core';
-import { closeWelcome, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { runCommand, systemKeys, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { chooseInMenu, partsOf } from '../../support/window/walk.ts';
 
-/** Opens a node's shell from the tree, the graph and the lab's terminal, in Korean on a laptop's screen. */
-it('a node’s shell opens', async ({ walk: options }) => {
-  const code = await startVsCode(options, 'node-shell', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(path.join(options.scratch, 'nodes'));
-  await page.setViewportSize({ width: 1366, height: 768 });
+/** Opens a node's shell from the tree, the graph and the lab's terminal. It ends in a lesson. */
+export async function openNodeShells({ page, step }: UserWindow): Promise<void> {
   const { row, picture } = partsOf(page);
   const terminal = terminalOf(page);
-  const chooseShell = async (target: Locator) => {
-    await target.click({ button: 'right' });
-    await page.locator('.monaco-menu .action-item', { hasText: 'Shell' }).hover();
-    await page.keyboard.press('Enter');
-  };
+  const chooseShell = (target: Locator) => chooseInMenu(page, target, 'Shell');
   const headOf = async (node: string) => (await webviewWith(page, '.head')).locator('.head', { hasText: node });
-  await options.step('the tree opens a shell on a node, which survives its kubelet', async () => {
-    await closeWelcome(page);
+  await step('the tree opens a shell on a node, which survives its kubelet', async () => {
     await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
-    await row('node-3').waitFor({ timeout: 3 * waitMsMax });
     await chooseShell(row('node-3'));
     await terminal.shows('root@node-3:~#');
     await terminal.enter('systemctl stop kubelet; systemctl status kubelet -n 1');
@@ -40,11 +30,11 @@ it('a node’s shell opens', async ({ walk: options }) => {
     await page.locator('.tab', { hasText: 'note.yaml' }).locator('.tab-actions a').click();
     await terminal.shows(new RegExp(`saved: .*${typed}`));
   };
-  await options.step('code opens the node’s file in a tab, and saving writes it to the node', async () => {
+  await step('code opens the node’s file in a tab, and saving writes it to the node', async () => {
     await terminal.enter('echo "name: 웹 서버" > note.yaml');
     await editInTab('code', 'name', 'port: 80');
   });
-  await options.step('the graph opens it from a node’s menu and from its box', async () => {
+  await step('the graph opens it from a node’s menu and from its box', async () => {
     await runCommand(page, 'Drydock: Open Graph');
     const head = await headOf('node-2');
     await picture('node-shell-stopped');
@@ -55,7 +45,7 @@ it('a node’s shell opens', async ({ walk: options }) => {
     await terminal.shows('root@node-1:~#');
     await picture('node-shell-graph');
   });
-  await options.step('ssh logs in while the kubelet is stopped, and Ctrl-C ends only the remote command', async () => {
+  await step('ssh logs in while the kubelet is stopped, and Ctrl-C ends only the remote command', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
     await terminal.enter('ssh node-3');
@@ -68,7 +58,7 @@ it('a node’s shell opens', async ({ walk: options }) => {
     await terminal.prompt();
     await picture('node-shell-ssh');
   });
-  await options.step('nano does the same through ssh, and vi edits in the terminal', async () => {
+  await step('nano does the same through ssh, and vi edits in the terminal', async () => {
     await terminal.enter('ssh node-3');
     await terminal.shows(/root@node-3:~#$/);
     await editInTab('nano', 'port', '81');
@@ -82,7 +72,7 @@ it('a node’s shell opens', async ({ walk: options }) => {
     await terminal.shows('port: 9081');
     await terminal.prompt();
   });
-  await options.step('beside a lesson, a new shell has the keyboard focus', async () => {
+  await step('beside a lesson, a new shell has the keyboard focus', async () => {
     await runCommand(page, 'Drydock: Open Lesson');
     await page.getByPlaceholder(inKorean('Lesson'), { exact: true }).fill('node down');
     await page.keyboard.press('Enter');
@@ -92,4 +82,4 @@ it('a node’s shell opens', async ({ walk: options }) => {
     await chooseShell(await headOf('node-2'));
     await page.locator('.editor-instance .xterm:focus-within', { hasText: 'root@node-2:~#' }).waitFor();
   });
-});
+}

@@ -1,20 +1,16 @@
-import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-it('the graph and the terminal say why a pod or a container waits to be killed', async ({ walk }) => {
-  const settings = { 'drydock.language': 'ko', 'drydock.strictInit': undefined };
-  const page = await (await startVsCode(walk, 'pid-1', { settings })).open(path.join(walk.scratch, 'work'));
-  await page.setViewportSize({ width: 1366, height: 650 });
+/** The graph and the terminal say why a pod or a container waits to be killed. */
+export async function waitForKill({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
   const short = t('ignores stop signal');
 
-  await walk.step('a deleted pod without a handler', async () => {
-    await closeWelcome(page);
+  await step('a deleted pod without a handler says why it stays', async () => {
     await runCommand(page, 'Drydock: Open Drydock Terminal');
     await terminal.prompt();
     await terminal.enter('kubectl run nap --image=busybox -- sleep 1d; kubectl wait --for=condition=Ready pod/nap');
@@ -31,7 +27,7 @@ it('the graph and the terminal say why a pod or a container waits to be killed',
     await graph.locator('svg text:visible', { hasText: short }).first().waitFor();
     await picture('pid-1-objects');
   });
-  await walk.step('a container of Docker that is stopped', async () => {
+  await step('so does a container of Docker that is stopped', async () => {
     await page.locator('.terminal-wrapper.active').click();
     await terminal.enter('clear; docker run -d --name box busybox sleep 1d; docker stop -t 600 box');
     await terminal.shows('hint: box');
@@ -45,4 +41,4 @@ it('the graph and the terminal say why a pod or a container waits to be killed',
       .waitFor();
     await picture('pid-1-docker');
   });
-});
+}
