@@ -82,7 +82,7 @@ vscode.commands.registerCommand('type', (key) => {
 });`,
 };
 
-/** Adds it to the extensions of a walk's scratch folder. An open window needs a reload. */
+/** Makes it the only extension beside Drydock in a walk's scratch folder. An open window needs a reload. */
 export function installStandIn(scratch: string, { code, jsonFiles, ...fields }: StandIn): void {
   const [id, version] = [`${fields.publisher}.${fields.name}`, '0.0.1'];
   const folder = path.join(scratch, 'extensions', `${id}-${version}`);
@@ -97,5 +97,9 @@ export function installStandIn(scratch: string, { code, jsonFiles, ...fields }: 
   const list = path.join(scratch, 'extensions', 'extensions.json');
   const location = { $mid: 1, scheme: 'file', path: folder };
   const entry = { identifier: { id }, version, location, relativeLocation: path.basename(folder) };
-  writeFileSync(list, JSON.stringify([...(JSON.parse(readFileSync(list, 'utf8')) as unknown[]), entry]));
+  const installed = JSON.parse(readFileSync(list, 'utf8')) as readonly (typeof entry)[];
+  writeFileSync(
+    list,
+    JSON.stringify([...installed.filter(({ identifier }) => identifier.id === 'drydock.drydock'), entry]),
+  );
 }

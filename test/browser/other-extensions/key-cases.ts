@@ -1,14 +1,13 @@
 import assert from 'node:assert/strict';
-import { systemKeys } from '../../scripts/browser.ts';
-import type { Window } from './typing-window.ts';
-import { typeText } from '../support/window/typist.ts';
-import { partsOf, type Walk } from '../support/window/walk.ts';
+import { systemKeys } from '../../../scripts/browser.ts';
+import { typeText } from '../../support/window/typist.ts';
+import { partsOf, type Walk } from '../../support/window/walk.ts';
+import type { Window } from '../typing-window.ts';
 
 /** Keys are typed, but `<Key>` is pressed. `…word` waits for a suggestion, `@3` for a column, `=` for the extension host. */
 type Case = readonly [name: string, before: string, keys: readonly string[], after: string];
 
 const head = 'apiVersion: v1\nkind: Service\n';
-export const settings = { 'editor.formatOnSave': true, 'drydock.autoStart': 'never' };
 const ports = `spec:\n  ports:\n    - port: 1\n      protocol: \n---\n${head}spec:\n  ports:\n  - port: 1\n    protocol: `;
 const twoCursors = ['<Home>', '<ControlOrMeta+Shift+L>', '<End>'];
 
@@ -42,6 +41,13 @@ export const withHelpers: readonly Case[] = [
   ['Enter takes a snippet’s choice', '', ['<F7>', '…prod', '\n'], 'stage: dev'],
   ['Enter takes a choice after its first letter', '', ['<F7>', '…prod', 'p', '…prod', '\n'], 'stage: prod'],
   ['an inline suggestion follows Enter', 'status:', ['\n', '…ghost', '<Tab>'], 'status:\n  ghost'],
+];
+
+/** An extension that handles typed keys gets Enter too. */
+export const withModes: readonly Case[] = [
+  ['Enter types nothing in its normal mode', 'spec:', ['~\n~ a', '@8'], 'spec: a\n'],
+  ['Enter indents in its insert mode', '', ['spec:\n', '=', '@3', '#', '@4'], 'spec:\n  #\n'],
+  ['Drydock formats on save if no other does', 'a:   1\nspec', [':', '@6'], 'a: 1\nspec:\n'],
 ];
 
 export async function checkCases({ step }: Walk, window: Window, cases: readonly Case[]): Promise<void> {
