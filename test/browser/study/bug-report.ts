@@ -1,17 +1,15 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import { runCommand } from '../../scripts/browser.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { expect } from 'vitest';
+import { runCommand } from '../../../scripts/browser.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../../support/window/walk.ts';
 
-/** A learner who reads Korean gets the text for a bug report, beside a running lab. */
-it('a learner gets the text for a bug report', async ({ walk: options }) => {
-  const code = await startVsCode(options, 'doctor', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(path.join(options.scratch, 'empty'));
+/** A learner gets the text for a bug report, beside a running lab. */
+export async function reportBug({ page, step, scratch }: UserWindow): Promise<void> {
   const { picture, toast } = partsOf(page);
-  await options.step('Check This Computer shows its report, and copies it', async () => {
+  await step('Check This Computer shows its report, and copies it', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await page.locator('.statusbar-item', { hasText: /노드 3/ }).waitFor({ timeout: 2 * waitMsMax });
+    await page.locator('.statusbar-item', { hasText: /노드 3/ }).waitFor();
     await runCommand(page, 'Drydock: Check This Computer');
     const report = page.locator('.monaco-editor[data-uri*="drydock-doctor"]');
     await report.locator('.view-line').first().waitFor();
@@ -21,17 +19,15 @@ it('a learner gets the text for a bug report', async ({ walk: options }) => {
     assert.ok((await widthOf('.view-lines')) <= (await widthOf('.overflow-guard')), 'long lines are wrapped');
     await picture('90-check-computer');
     await toast('버그 리포트').locator('.monaco-button', { hasText: '복사' }).click();
-    let copied = '';
-    for (let tries = 0; tries < 50 && copied === ''; tries++) {
-      await page.waitForTimeout(200);
-      copied = await page.evaluate<string>('navigator.clipboard.readText()');
-    }
+    const readClipboard = () => page.evaluate<string>('navigator.clipboard.readText()');
+    await expect.poll(readClipboard, { timeout: waitMsMax }).not.toBe('');
+    const copied = await readClipboard();
     assert.match(copied, /^.+ [\d.]+, (web|desktop), 신뢰하는 폴더\nDrydock [\s\S]*\[정상\] 터미널/);
-    assert.ok(!copied.includes(options.scratch), copied);
+    assert.ok(!copied.includes(scratch), copied);
   });
-  await options.step('Show Log has the start of the cluster', async () => {
+  await step('Show Log has the start of the cluster', async () => {
     await runCommand(page, 'Drydock: Show Log');
     await page.locator('.view-line', { hasText: /the\scluster\sanswers/ }).waitFor();
     await picture('91-show-log');
   });
-});
+}

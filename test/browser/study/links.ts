@@ -1,27 +1,20 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { pressNext } from '../support/window/take-lesson.ts';
-import { it } from '../support/window/fixture.ts';
-import { applyInExplorer, partsOf, startVsCode, type Step } from '../support/window/walk.ts';
+import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { pressNext } from '../../support/window/take-lesson.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { applyInExplorer, partsOf, type Step } from '../../support/window/walk.ts';
 
 const podOf = (name: string, image: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n    - name: web\n      image: ${image}\n`;
 
-/** A Korean learner gets to lessons from the graph, a hover, the search and a study document. */
-it('links lead to lessons', async ({ walk }) => {
-  const folder = path.join(walk.scratch, 'links-folder');
-  mkdirSync(folder);
-  writeFileSync(path.join(folder, 'pods.yaml'), `${podOf('web', 'nginx')}---\n${podOf('typo', 'ngnix')}`);
-  const code = await startVsCode(walk, 'links', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(folder);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
-  await objectSteps(page, walk.step);
-  await mapSteps(page, walk.step);
-});
+export const linkedFiles = { 'pods.yaml': `${podOf('web', 'nginx')}---\n${podOf('typo', 'ngnix')}` };
+
+/** A learner gets to lessons from the graph, a hover, the search and a study document. */
+export async function followLinks({ page, step }: UserWindow): Promise<void> {
+  await objectSteps(page, step);
+  await mapSteps(page, step);
+}
 
 const passageIn = (page: Page, lessonId: string): Promise<Frame> =>
   webviewWith(page, `section[id^="${lessonId}/"] h2:focus`);
