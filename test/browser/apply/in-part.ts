@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { openFile, runCommand, systemKeys } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 const app = `apiVersion: apps/v1
 kind: Deployment
@@ -25,17 +25,10 @@ metadata: { name: shop }
 spec: { selector: { app: front }, ports: [{ port: 80 }] }
 `;
 
-/** F2 changes a selector, which the API server refuses. In Korean, on a small screen. */
-it('Apply all asks before it applies a part of a file', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'partial-apply-files');
-  mkdirSync(workspace);
-  writeFileSync(path.join(workspace, 'shop.yaml'), app);
-  const code = await startVsCode(walk, 'partial-apply', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await webviewWith(page, 'button.start', 3 * waitMsMax);
-  await closeWelcome(page);
+export const refusedFiles = { 'shop.yaml': app };
+
+/** F2 changes a selector, which the API server refuses. Apply all asks before it applies a part of the file. */
+export async function applyInPart({ page, step, workspace }: UserWindow): Promise<void> {
   const { keyboard } = page;
   const { picture, lens, toast } = partsOf(page);
   const terminal = terminalOf(page);
@@ -173,4 +166,4 @@ it('Apply all asks before it applies a part of a file', async ({ walk }) => {
     await keyboard.type('#');
     await problemCount.waitFor({ state: 'detached' });
   });
-});
+}

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf, type Step } from '../support/window/walk.ts';
+import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
 
 /** The files that the steps open. */
 export const linkFiles: Readonly<Record<string, string>> = {
