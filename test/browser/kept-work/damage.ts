@@ -1,25 +1,19 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, reloadWindow, webviewWith } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { it } from '../support/window/fixture.ts';
-import { agree, openLesson, pressNext } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { reloadWindow, webviewWith } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { agree, openLesson, pressNext } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-it('the panel names what was deleted or ruined, and its buttons bring it back', async ({ walk }) => {
-  const workspace = path.join(walk.scratch, 'damage');
-  mkdirSync(workspace);
-  const code = await startVsCode(walk, 'd', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
+/** The panel names what was deleted or ruined, and its buttons bring it back. */
+export async function repairDamage({ page, step, lab }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
   let panel = await openLesson(page, (await readLessonAt('manifest', 'ko')).title);
-  const read = (folder = '') =>
-    readFileSync(path.join(code.lab, '../lessons/manifest', folder, 'files/web.yaml'), 'utf8');
+  const read = (folder = '') => readFileSync(path.join(lab, '../lessons/manifest', folder, 'files/web.yaml'), 'utf8');
   const says = (hasText: string) => panel.locator('.damage', { hasText }).waitFor();
   const run = async (line: string) => {
     await terminal.prompt();
@@ -32,7 +26,7 @@ it('the panel names what was deleted or ruined, and its buttons bring it back', 
     await panel.locator('.checklist .missing').first().waitFor();
   };
 
-  await walk.step('Restore this file keeps the work of earlier steps, and backs up unsaved text', async () => {
+  await step('Restore this file keeps the work of earlier steps, and backs up unsaved text', async () => {
     await replayBy('.bar button >> nth=2');
     await run(
       `sed -i '1s,$,apps/v1,;2s/$/Deployment/;4s/$/bakery/;6s/$/2/' files/web.yaml; kubectl apply -f files/web.yaml`,
@@ -57,14 +51,14 @@ it('the panel names what was deleted or ruined, and its buttons bring it back', 
     assert.equal(read('drydock-backup/1'), 'oops\n');
     assert.match(read('drydock-backup/2'), /# unsaved/);
   });
-  await walk.step('Retry this step brings a namespace back, with the learner’s name', async () => {
+  await step('Retry this step brings a namespace back, with the learner’s name', async () => {
     await run('kubectl delete namespace manifest');
     await says('네임스페이스 manifest가 삭제되었습니다.');
     await replayBy('[data-focus=damage-retry]');
     assert.match(read(), /name: bakery/);
     assert.equal(await panel.locator('.damage').count(), 0);
   });
-  await walk.step('a deleted Service replaces the advice about its port, also after a reload', async () => {
+  await step('a deleted Service replaces the advice about its port, also after a reload', async () => {
     panel = await openLesson(page, (await readLessonAt('ingress', 'ko')).title);
     await replayBy('.bar button >> nth=5');
     await run('kubectl delete service api');
@@ -77,4 +71,4 @@ it('the panel names what was deleted or ruined, and its buttons bring it back', 
     await says('서비스 api가 삭제되었습니다.');
     await picture('damage-reloaded');
   });
-});
+}
