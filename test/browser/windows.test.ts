@@ -1,73 +1,28 @@
-import assert from 'node:assert/strict';
-import { existsSync, readFileSync } from 'node:fs';
-import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, runCommand } from '../../scripts/browser.ts';
-import { openLesson } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
+import { runCommand, webviewWith } from '../../scripts/browser.ts';
 import { it } from '../support/window/fixture.ts';
-import { screens, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
+import { clearWindow } from '../support/window/start-over.ts';
+import { laptop, openWindow } from '../support/window/user-window.ts';
+import { overlapInLessons } from './windows/lesson-races.ts';
+import { reloadViews } from './windows/reload.ts';
+import { shareLab } from './windows/two-windows.ts';
 
-/** Longer than a window takes to see that the cluster of another one is gone. */
-const quietMs = 3000;
+it('a user works in two windows, and reloads them', async ({ walk }) => {
+  const window = await openWindow(walk);
+  await shareLab(window);
+  await reloadViews(window);
 
-/** Two windows with a folder each share one lab. */
-it('two windows share one lab', async ({ walk: options }) => {
-  const code = await startVsCode(options, 'windows');
-  await walk(code, await code.open(path.join(options.scratch, 'one')), options);
+  await clearWindow(window);
+  await startCourseOver(window.page);
+  await window.page.setViewportSize(laptop);
+  await overlapInLessons(window);
 });
 
-async function walk(code: VsCode, first: Page, { scratch, step }: Walk): Promise<void> {
-  await closeWelcome(first);
-  const second = await code.open(path.join(scratch, 'second'));
-  await step('a stop in one window holds in the other, until somebody starts the cluster', async () => {
-    await shows(second, 'Drydock').or(shows(second, '3 nodes')).first().waitFor();
-    await runCommand(second, 'Drydock: Start Cluster');
-    await shows(second, '3 nodes').waitFor();
-    for (const [one, other] of [
-      [second, first],
-      [first, second],
-    ] as const) {
-      await runCommand(one, 'Drydock: Stop Cluster');
-      for (const page of [one, other]) await shows(page, 'Drydock: stopped').waitFor();
-      await one.waitForTimeout(quietMs);
-      for (const page of [one, other]) assert.equal(await shows(page, 'Drydock: stopped').count(), 1);
-      assert.equal(await other.locator('.notification-toast', { hasText: 'unexpectedly' }).count(), 0);
-      await runCommand(other, 'Drydock: Start Cluster');
-      for (const page of [one, other]) await shows(page, '3 nodes').waitFor();
-    }
-    await first.screenshot({ path: path.join(screens, '47-two-windows.png') });
-  });
-  await step('two windows with the same lesson share its lab, and each goes back to the user’s', async () => {
-    const title = 'ReplicationControllers: healing and scaling';
-    await (await openLesson(first, title)).locator('.option').first().click();
-    await terminalOf(first).shows(/heal-and-scale \$$/);
-    await shows(first, 'Lesson lab · 3 nodes · 1 pod').waitFor();
-    await terminalOf(first).enter('kubectl run shared --image=nginx');
-    await shows(first, 'Lesson lab · 3 nodes · 2 pods').waitFor();
-    await shows(second, 'My lab · 3 nodes · 0 pods').waitFor();
-    await openLesson(second, title);
-    await terminalOf(second).shows(/heal-and-scale \$$/);
-    for (const page of [first, second]) {
-      await shows(page, 'Lesson lab · 3 nodes · 2 pods').waitFor();
-      await page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
-      await shows(page, 'My lab · 3 nodes · 0 pods').waitFor();
-    }
-  });
-  await step('when the window that runs the cluster is gone, the other goes on with it', async () => {
-    const lock = path.join(code.lab, 'lock');
-    const host = () => (existsSync(lock) ? readFileSync(lock, 'utf8') : '');
-    const before = host();
-    process.kill(parentOf(before), 'SIGKILL'); // the second window started it last
-    for (let waitedMs = 0; host() === '' || host() === before; waitedMs += 100) {
-      assert.ok(waitedMs < waitMsMax, 'the other window has not taken the cluster over');
-      await first.waitForTimeout(100);
-    }
-    await shows(first, '3 nodes').waitFor();
-    assert.equal(await first.locator('.notification-toast', { hasText: 'stopped unexpectedly' }).count(), 0);
-  });
+async function startCourseOver(page: Page): Promise<void> {
+  await runCommand(page, 'Drydock: Open Course Map');
+  const map = await webviewWith(page, '[role=searchbox]');
+  await map.locator('nav button', { hasText: 'What I have done' }).click();
+  await map.getByText('Start the course over…').click();
+  await page.locator('.monaco-dialog-box .monaco-button', { hasText: 'Start over' }).click();
+  await map.getByText('What you do in a lesson is listed here').waitFor();
 }
-
-/** The extension host that started a process. */
-const parentOf = (pid: string) => Number(/^PPid:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
-const shows = (page: Page, text: string) => page.locator('.statusbar-item', { hasText: text });

@@ -1,32 +1,24 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import type { Page } from 'playwright-core';
-import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { drydockKey, untilStored } from '../support/window/stored-state.ts';
-import { openLesson } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { drydockKey, untilStored } from '../../support/window/stored-state.ts';
+import { openLesson } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 /** What was open comes back after a reload of the window. The tree is hidden, since it would start the cluster. */
-it('a window comes back after a reload', async ({ walk: options }) => {
-  const code = await startVsCode(options, 'reload');
-  await walk(await code.open(path.join(options.scratch, 'reloaded')), code.lab, options);
-});
-
-async function walk(page: Page, lab: string, { step }: Walk): Promise<void> {
+export async function reloadViews({ page, step, lab }: UserWindow): Promise<void> {
   const { picture, row } = partsOf(page);
   const comesBack = async (open: () => Promise<unknown>, isShown: () => Promise<unknown>) => {
     await runCommand(page, 'View: Close All Editors');
     await open();
     await isShown();
     await page.locator('.activitybar [aria-label^="Search"]').first().click();
-    await Promise.all([page.waitForEvent('domcontentloaded'), runCommand(page, 'Developer: Reload Window')]);
+    await reloadWindow(page);
     await isShown();
   };
   const showTree = () => page.locator('.activitybar [aria-label^="Drydock"]').first().click();
   await step('the YAML of a live object waits for the cluster after a reload', async () => {
-    await closeWelcome(page);
     await comesBack(
       async () => {
         await showTree();

@@ -1,26 +1,21 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { isLocked } from '../../src/editor/extension/cluster/lab/lab-folder.ts';
-import { lockHolder } from '../../src/platform/real/index.ts';
-import { it } from '../support/window/fixture.ts';
-import { agree, openLesson, pressNext } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { lessonLabOf } from '../support/window/lesson-labs.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { isLocked } from '../../../src/editor/extension/cluster/lab/lab-folder.ts';
+import { lockHolder } from '../../../src/platform/real/index.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { lessonLabOf } from '../../support/window/lesson-labs.ts';
+import { agree, openLesson, pressNext } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
-  const work = path.join(walk.scratch, 'work');
-  mkdirSync(work);
-  const code = await startVsCode(walk, 'w', { settings: { 'drydock.autoStart': 'never' } });
-  const page = await code.open(work);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
+/** A lesson has one owner, whatever overlaps. No lesson may be begun. It ends in Korean, with a stopped lab. */
+export async function overlapInLessons({ page, step, code, scratch, workspace }: UserWindow): Promise<void> {
   const labOf = (id: string) => lessonLabOf(code.lab, id);
   const open = async (id: string, window: Page = page) => openLesson(window, (await readLessonAt(id, 'en')).title);
   const atStep = (panel: Frame, number: number) =>
@@ -30,7 +25,7 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
       .and(panel.locator('[aria-current]'))
       .waitFor();
 
-  await walk.step('a double click on Next skips no reading', async () => {
+  await step('a double click on Next skips no reading', async () => {
     const panel = await open('labels');
     await panel.locator('.option').first().click();
     const next = panel.locator('[data-focus=next]:not([aria-disabled])');
@@ -48,7 +43,7 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
     await panel.locator('[data-focus=back]').click(); // its answer comes after those of all earlier clicks
     await atStep(panel, 2);
   });
-  await walk.step('a second window follows a replay, and never says that the work is gone', async () => {
+  await step('a second window follows a replay, and never says that the work is gone', async () => {
     const panel = await open('manifest');
     const startAt = async (number: number) => {
       await panel
@@ -60,8 +55,8 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
       await panel.locator('.replayed').waitFor();
     };
     await startAt(5);
-    const second = await code.open(path.join(walk.scratch, 'second'));
-    await second.locator('.statusbar-item', { hasText: 'Drydock' }).waitFor();
+    const second = await code.open(path.join(scratch, 'third'));
+    await second.locator('.statusbar-item', { hasText: /Drydock|3 nodes/ }).waitFor();
     const other = await open('manifest', second);
     await atStep(other, 5);
     await terminalOf(second).shows(/manifest \$$/);
@@ -73,10 +68,10 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
     assert.doesNotMatch(await other.evaluate<string>('[...texts].join()'), /no longer has what you made/);
     await second.close();
   });
-  await walk.step('the next lesson’s lab starts during the recap, and is deleted if it is not used', async () => {
+  await step('the next lesson’s lab starts during the recap, and is deleted if it is not used', async () => {
     const { id, steps } = await readLessonAt('first-app', 'en');
     const lessons = { [id]: { doneSteps: steps.map((step) => step.id) } };
-    writeFileSync(path.join(work, 'progress.json'), JSON.stringify({ kind: 'DrydockProgress', lessons }));
+    writeFileSync(path.join(workspace, 'progress.json'), JSON.stringify({ kind: 'DrydockProgress', lessons }));
     await runCommand(page, 'Drydock: Open Course Map');
     const map = await webviewWith(page, '[role=searchbox]');
     await map.getByText('What I have done').first().click();
@@ -110,10 +105,10 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
     assert.equal(await lockHolder(ahead), pid);
     await partsOf(page).picture('races-next-lesson');
   });
-  await walk.step('a change of language gives new texts, and starts no stopped lab', async () => {
+  await step('a change of language gives new texts, and starts no stopped lab', async () => {
     await runCommand(page, 'Drydock: Stop Cluster');
     await page.locator('.statusbar-item', { hasText: 'stopped' }).waitFor();
-    const file = path.join(walk.scratch, 'w', 'User', 'settings.json');
+    const file = path.join(scratch, 'profile', 'User', 'settings.json');
     await runCommand(page, 'Preferences: Open User Settings (JSON)');
     await page.locator('.monaco-editor.focused[data-uri$="settings.json"]').waitFor();
     await page.keyboard.press('ControlOrMeta+A');
@@ -129,4 +124,4 @@ it('a lesson has one owner, whatever overlaps', async ({ walk }) => {
     await partsOf(page).picture('races-stopped');
     assert.equal(await isLocked(labOf('heal-and-scale')), false);
   });
-});
+}
