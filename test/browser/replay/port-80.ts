@@ -1,38 +1,24 @@
-// @module-tag fixed-ports
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
 import { get } from 'node:http';
-import path from 'node:path';
-import type { Page } from 'playwright-core';
-import { closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { inquiryMs } from '../../scripts/lesson/learner.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { checkComputerPort, lockHolder, readOpenPorts } from '../../src/platform/real/index.ts';
-import { connectToLab, lessonLabOf } from '../support/window/lesson-labs.ts';
-import { goOn, openLesson, pressNext } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Walk } from '../support/window/walk.ts';
+import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { inquiryMs } from '../../../scripts/lesson/learner.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { checkComputerPort, lockHolder, readOpenPorts } from '../../../src/platform/real/index.ts';
+import { connectToLab, lessonLabOf } from '../../support/window/lesson-labs.ts';
+import { goOn, openLesson, pressNext } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 const startOwnApp =
   'kubectl create deployment mine --image=nginx && kubectl expose deployment mine --port=80 && kubectl create ingress mine --rule="/*=mine:80"';
 
 /** An app of the user and the lesson on Ingresses both want port 80. Each of them is first once. */
-it('the user’s app and a lesson share port 80', async ({ walk, skip }) => {
+export async function sharePort80({ page, step, skipStep, lab: usersLab }: UserWindow): Promise<void> {
   const problem = await checkComputerPort(80);
-  skip(problem !== undefined, `this walk needs port 80 (${problem?.cause})`);
-  const workspace = path.join(walk.scratch, 'work');
-  mkdirSync(workspace, { recursive: true });
-  const code = await startVsCode(walk, 'o', { settings: { 'drydock.language': 'ko', 'drydock.nodes': 1 } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
-  await takeTurns(walk, page, code.lab);
-});
-
-async function takeTurns({ step }: Walk, page: Page, usersLab: string): Promise<void> {
+  if (problem !== undefined) return skipStep(`sharing port 80 needs that port (${problem.cause})`);
   const { picture } = partsOf(page);
   const terminal = terminalOf(page);
   const lesson = await readLessonAt('ingress', 'ko');

@@ -1,28 +1,21 @@
-// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import path from 'node:path';
-import { closeWelcome } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { agree, goOn, openLesson } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { agree, goOn, openLesson } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-/** The second lesson in Korean, with a port of the learner's choice, and while another program has the default. */
-it('a lesson works with another port', async ({ walk }) => {
-  const code = await startVsCode(walk, 'h', { settings: { 'drydock.language': 'ko' } });
+/** The lesson docker-build with a port of the learner's choice, and while another program has the default. */
+export async function avoidTakenPort({ page, step }: UserWindow): Promise<void> {
   const requests: string[] = [];
   const other = createServer(({ url = '' }, response) => {
     requests.push(url);
     response.end('Ahoy v2');
   });
   try {
-    const page = await code.open(path.join(walk.scratch, 'host-ports'));
-    await page.setViewportSize({ width: 1366, height: 768 });
-    await closeWelcome(page);
     const { picture } = partsOf(page);
     const terminal = terminalOf(page);
     const { title, steps } = await readLessonAt('docker-build', 'ko');
@@ -38,7 +31,7 @@ it('a lesson works with another port', async ({ walk }) => {
       await panel.locator('.replayed').waitFor();
     };
 
-    await walk.step('a port that is taken during the step is replaced when docker run fails', async () => {
+    await step('a port that is taken during the step is replaced when docker run fails', async () => {
       await panel
         .locator('.bar button')
         .nth(steps.findIndex(({ id }) => id === 'run'))
@@ -51,7 +44,7 @@ it('a lesson works with another port', async ({ walk }) => {
       await shows('-p 4101:8080');
       await picture('host-ports-taken');
     });
-    await walk.step('the checks and the next step follow a port that the learner chooses', async () => {
+    await step('the checks and the next step follow a port that the learner chooses', async () => {
       await run('docker rm kubia-container');
       await run('docker run --name kubia-container -p 8080:8080 -d kubia');
       await shows('curl http://localhost:8080');
@@ -62,7 +55,7 @@ it('a lesson works with another port', async ({ walk }) => {
       await goOn(panel);
       await shows('curl http://localhost:8080');
     });
-    await walk.step('Retry this step works while another program has the default port', async () => {
+    await step('Retry this step works while another program has the default port', async () => {
       await panel.locator('[data-focus=retry]').click();
       await replay();
       await shows('curl http://localhost:4101');
@@ -74,4 +67,4 @@ it('a lesson works with another port', async ({ walk }) => {
   } finally {
     other.close();
   }
-});
+}
