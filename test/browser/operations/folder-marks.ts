@@ -2,22 +2,22 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { recordedFile } from '../releases/releases.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { recordedFile } from '../../releases/releases.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, type VsCode } from '../../support/window/walk.ts';
 
-/** A user who reads Korean opens the lab that 0.8 has stored, to which an untrusted folder has written. */
-it('a lab with objects from an untrusted folder waits until the user trusts them', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const code = await startVsCode(walk, 'marks', { settings: { 'drydock.language': 'ko' } });
-  const storage = path.dirname(code.lab);
+/** Stores the lab of 0.8, to which an untrusted folder has written. */
+export function storeMarkedLab({ lab }: VsCode): void {
+  const storage = path.dirname(lab);
   mkdirSync(storage, { recursive: true });
   const input = readFileSync(recordedFile('3a4ebb62', 'untrusted-marks.tar.gz'));
   execFileSync('tar', ['-x', '-z', '-f', '-'], { cwd: storage, input });
-  const page = await code.open(path.join(scratch, 'work'));
-  await page.setViewportSize({ width: 1366, height: 650 });
+}
+
+/** That lab waits until the user trusts its objects. */
+export async function trustMarkedLab({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const dialog = page.locator('.monaco-dialog-box');
   const answer = (name: string) => dialog.getByRole('button', { name: t(name), exact: true }).click();
@@ -48,4 +48,4 @@ it('a lab with objects from an untrusted folder waits until the user trusts them
     await (await webviewWith(page, '.time-toggle')).getByText('WaitingForTrust').first().waitFor({ state: 'hidden' });
     await picture('marks-trusted');
   });
-});
+}

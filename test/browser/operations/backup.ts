@@ -2,26 +2,17 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { root } from '../../scripts/root.ts';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { pressNext, takeLesson } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
-import { openTimeLine } from './time-line.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { root } from '../../../scripts/root.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { pressNext, takeLesson } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
+import { openTimeLine } from '../time-line.ts';
 
-/** A learner who reads Korean backs up and restores. */
-it('a learner backs up and restores', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'backups');
-  const code = await startVsCode(walk, 'backup', {
-    settings: {
-      'drydock.language': 'ko',
-      'drydock.lessonButtons': 'all',
-    },
-  });
-  const page = await code.open(workspace);
+/** Takes the lesson about backups, and then backs up and restores in each way. */
+export async function backUpAndRestore({ page, step, code, workspace }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   const dialog = page.locator('.monaco-dialog-box');
   const toast = (text: string) => page.locator('.notification-toast', { hasText: text }).first();
@@ -31,7 +22,7 @@ it('a learner backs up and restores', async ({ walk }) => {
     await dialog.locator('.monaco-button', { hasText: '복구' }).click();
     await toast('클러스터를 복구했습니다').waitFor();
   };
-  await webviewWith(page, 'button.start');
+  await runCommand(page, 'Drydock: Open Graph');
   await step('the lesson about backups can be taken', async () => {
     await pressNext(await takeLesson(page, code.lab, 'etcd-backup', 'ko')); // the summary brings the terminal back
   });
@@ -91,4 +82,4 @@ it('a learner backs up and restores', async ({ walk }) => {
     await toast('클러스터를 복구했습니다').locator('.monaco-button', { hasText: '되돌리기' }).click();
     await agree('Secret default/mine', '66-undo-of-the-node');
   });
-});
+}

@@ -1,27 +1,19 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
-import { runCommand, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/editor/extension/cluster/break/break-choices.ts';
-import { connectToLab, lessonLabOf } from '../support/window/lesson-labs.ts';
-import { goOn, openLesson } from '../support/window/take-lesson.ts';
-import { untilSeries } from './until-series.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { setSpeed } from '../../../src/editor/extension/cluster/break/break-choices.ts';
+import { connectToLab, lessonLabOf } from '../../support/window/lesson-labs.ts';
+import { goOn, openLesson } from '../../support/window/take-lesson.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
+import { untilSeries } from '../until-series.ts';
 
-/** A learner who reads Korean takes the lesson on monitoring with the dashboard. */
-it('a learner takes the lesson on monitoring', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const code = await startVsCode(walk, 'monitoring', {
-    settings: {
-      'drydock.language': 'ko',
-      'drydock.lessonButtons': 'all',
-    },
-  });
-  const page = await code.open(path.join(scratch, 'signals'));
+/** Takes the lesson on monitoring with the dashboard. */
+export async function monitorShop({ page, step, code }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
-  const graph = await webviewWith(page, '.summary');
   const lesson = await openLesson(page, '모니터링: Prometheus와 메트릭');
+  const graph = await webviewWith(page, '.summary');
   const cluster = await connectToLab(lessonLabOf(code.lab, 'monitoring'));
   const press = (index: number) => lesson.locator('.command button').nth(index).click();
   const printed = (text: string | RegExp) => page.locator('.xterm-rows', { hasText: text }).first().waitFor();
@@ -88,4 +80,4 @@ it('a learner takes the lesson on monitoring', async ({ walk }) => {
     await picture('85-mended');
   });
   cluster.dispose();
-});
+}
