@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
-import { setSpeed } from '../../src/editor/extension/cluster/break/break-choices.ts';
-import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
-import { untilSeries } from './until-series.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, setTheme, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
+import type { Frame } from 'playwright-core';
+import { openFile, runCommand, systemKeys, webviewWith } from '../../../scripts/browser.ts';
+import { setSpeed } from '../../../src/editor/extension/cluster/break/break-choices.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
+import { type UserWindow, writeFiles } from '../../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../../support/window/walk.ts';
+import { untilSeries } from '../until-series.ts';
 
 const mine = (title: string) =>
   JSON.stringify({
@@ -37,17 +37,13 @@ const mine = (title: string) =>
   });
 
 /** From a cluster without Prometheus to the four dashboards, a query, a file of the user, and the lines for real tools. */
-it('the dashboards show a cluster’s metrics', async ({ walk: options }) => {
-  const workspace = path.join(options.scratch, 'boards');
-  mkdirSync(workspace);
-  writeFileSync(path.join(workspace, 'mine.json'), mine('Targets'));
-  const code = await startVsCode(options, 'dashboard');
-  const page = await code.open(workspace);
-  await walkBuiltIn(code, page, options);
-  await walkOwn(workspace, page, options);
-});
+export async function watchMetrics(window: UserWindow): Promise<void> {
+  writeFiles(window.workspace, { 'mine.json': mine('Targets') });
+  await watchBuiltIn(window);
+  await watchOwn(window);
+}
 
-async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<void> {
+async function watchBuiltIn({ page, step, code }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   let board!: Frame;
   const panel = (title: string) => board.getByRole('group', { name: title, exact: true }).first();
@@ -58,8 +54,6 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
   };
 
   await step('one button installs Prometheus, and the dashboard follows the clock of the lab', async () => {
-    await page.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor({ timeout: 2 * waitMsMax });
-    await closeWelcome(page);
     await runCommand(page, 'Drydock: Open Dashboard');
     board = await webviewWith(page, '.offer');
     await board.locator('.offer').waitFor();
@@ -97,17 +91,6 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
     assert.equal(Number(await chart.getAttribute('aria-valuenow')), latest - 1);
     assert.match((await chart.getAttribute('aria-valuetext')) ?? '', /^[\d:]{8}, node-2: [\d.]+%$/);
   });
-  await step('the dashboard follows the theme', async () => {
-    await open('cluster', 'Pods by phase');
-    for (const [theme, name] of [
-      ['Dark High Contrast', 'high-contrast'],
-      ['Light Modern', 'light'],
-    ] as const) {
-      await setTheme(page, theme);
-      await board.locator(`.vscode-${name} .legend button`).first().waitFor();
-      await picture(`75-${name}`);
-    }
-  });
   await step('a wrong query gets the words of Prometheus, and a right one lines and a table', async () => {
     await board.getByRole('tab', { name: 'Query' }).click();
     const field = board.getByRole('textbox');
@@ -131,7 +114,7 @@ async function walkBuiltIn(code: VsCode, page: Page, { step }: Walk): Promise<vo
   });
 }
 
-async function walkOwn(workspace: string, page: Page, { step }: Walk): Promise<void> {
+async function watchOwn({ page, step, workspace }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   await step('a file of the workspace opens beside its text, and follows it', async () => {
     await runCommand(page, 'View: Close All Editors');

@@ -1,16 +1,14 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { root } from '../../scripts/root.ts';
-import { goOn, openLesson } from '../support/window/take-lesson.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode } from '../support/window/walk.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { root } from '../../../scripts/root.ts';
+import { goOn, openLesson } from '../../support/window/take-lesson.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
 /** A user brings a repository of their own to the cluster with the editor's buttons, and then begins the lesson. */
-it('a user deploys from a repository of their own', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const folder = path.join(scratch, 'my board');
+export async function deployFromGit({ page, step, workspace: folder }: UserWindow): Promise<void> {
   cpSync(path.join(root, 'lessons', 'gitops', 'files'), folder, { recursive: true });
   const change = (file: string, from: string, to: string) =>
     writeFileSync(path.join(folder, file), readFileSync(path.join(folder, file), 'utf8').replace(from, to));
@@ -19,8 +17,6 @@ it('a user deploys from a repository of their own', async ({ walk }) => {
   change('application.yaml', '/path/of/this/folder', folder);
   change('application.yaml', 'namespace: gitops', 'namespace: default');
   for (const line of ['init -qb main', 'add .', 'commit -qm First']) git(line);
-  const code = await startVsCode(walk, 'gitops', { settings: { 'window.dialogStyle': 'custom' } });
-  const page = await code.open(folder);
   const { picture, row } = partsOf(page);
   const answer = (text: string) => page.locator('.monaco-dialog-box .monaco-button', { hasText: text }).click();
   const type = async (line: string, printed: string) => {
@@ -32,7 +28,6 @@ it('a user deploys from a repository of their own', async ({ walk }) => {
     (await webviewWith(page, '.application')).locator(selector, { hasText: text }).first();
   const shows = async (text: string) => (await inGraph('.application', text)).waitFor();
   await step('an Application asks for its repository, and is synced with a button', async () => {
-    await closeWelcome(page);
     await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
     await row('node-3').waitFor();
     await runCommand(page, 'Drydock: Open Graph');
@@ -84,4 +79,4 @@ it('a user deploys from a repository of their own', async ({ walk }) => {
     await lesson.locator('[data-focus=next]:not([aria-disabled])').waitFor();
     await picture('83-gitops-lesson');
   });
-});
+}

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { connectSession } from '../../src/editor/extension/cluster/connection/session.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type VsCode, waitMsMax, type Walk } from '../support/window/walk.ts';
+import type { Frame } from 'playwright-core';
+import { expect } from 'vitest';
+import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, waitMsMax } from '../../support/window/walk.ts';
 
 /** The new version waits for a label on a node. So its rollout can't be over before the leader has died. */
 const manifest = (tag: string, more = '') => `apiVersion: apps/v1
@@ -20,22 +20,14 @@ spec:
     metadata: { labels: { app: web } }
     spec: { containers: [{ name: web, image: "nginx:${tag}" }]${more} }
 `;
-const files = {
+export const rolloutFiles = {
   'old.yaml': manifest('1.25'),
   'new.yaml': manifest('1.27', ', nodeSelector: { gate: open }'),
   'note.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: note }\n',
 };
 
 /** Three control planes by one click. The leader dies during a rollout, and then the quorum is lost and comes back. */
-it('the Raft view follows three control planes', async ({ walk: options }) => {
-  const workspace = path.join(options.scratch, 'planes');
-  mkdirSync(workspace);
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(options, 'raft');
-  await walk(code, await code.open(workspace), options);
-});
-
-async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
+export async function loseLeaders({ page, step, code }: UserWindow): Promise<void> {
   const { picture, lens } = partsOf(page);
   const status = (text: string | RegExp) => page.locator('.statusbar-item', { hasText: text });
   const apply = async (file: string) => {
@@ -52,8 +44,6 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
   };
 
   await step('one click makes three control planes, and the pods run on', async () => {
-    await status('3 nodes').waitFor({ timeout: 2 * waitMsMax }); // VS Code itself has to start first
-    await closeWelcome(page);
     await apply('old.yaml');
     await page.locator('.codelens-decoration', { hasText: '4/4 ready' }).waitFor();
     await runCommand(page, 'Drydock: Show etcd and Raft');
@@ -82,10 +72,7 @@ async function walk(code: VsCode, page: Page, { step }: Walk): Promise<void> {
         (await session.client.resource(resourceRefs.Pod).list({ labelSelector: 'app=web' })).items.map(
           ({ spec }) => spec.containers[0]?.image,
         );
-      for (let waitedMs = 0; (await images()).join() !== Array(4).fill('nginx:1.27').join(); waitedMs += 200) {
-        assert.ok(waitedMs < waitMsMax, 'the rollout has not finished');
-        await page.waitForTimeout(200);
-      }
+      await expect.poll(images, { timeout: waitMsMax, interval: 200 }).toEqual(Array(4).fill('nginx:1.27'));
     } finally {
       session.dispose();
     }
