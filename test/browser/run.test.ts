@@ -1,19 +1,20 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome } from '../../scripts/browser.ts';
 import { it } from '../support/window/fixture.ts';
-import { startVsCode } from '../support/window/walk.ts';
+import { startOver } from '../support/window/start-over.ts';
+import { openWindow, smallLaptop } from '../support/window/user-window.ts';
 import { boardFiles, runSteps } from './run-steps.ts';
+import { tryWeakShop } from './run/trial.ts';
+import { weakShopFiles } from './trial-steps.ts';
 
-it('Run in the Lab takes a project from its files to a running app', async ({ walk }) => {
-  const folder = path.join(walk.scratch, 'board');
-  for (const [name, text] of Object.entries(boardFiles)) {
-    mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    writeFileSync(path.join(folder, name), text);
-  }
-  const settings = { 'drydock.language': 'ko' };
-  const page = await (await startVsCode(walk, 'run', { settings })).open(folder);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await closeWelcome(page);
-  await runSteps(page, walk.step, 'run');
+/** In Korean, on a small screen. */
+it('a developer puts one project on trial, and runs another in the lab', async ({ walk }) => {
+  const window = await openWindow(walk, {
+    folder: 'board',
+    files: weakShopFiles,
+    language: 'ko',
+    size: smallLaptop,
+    settings: { 'drydock.autoStart': 'never' },
+  });
+  await tryWeakShop(window);
+  await startOver(window, boardFiles);
+  await runSteps(window.page, window.step, 'run');
 });
