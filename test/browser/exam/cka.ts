@@ -1,32 +1,25 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { closeWelcome, webviewWith } from '../../scripts/browser.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { formatCode, formatExamCode, recipesOfExam } from '../../src/editor/practice/index.ts';
-import { isAlive, lockHolder } from '../../src/platform/real/index.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { agree, openPractice, press, reload, startShortExam, storedIn } from './practice-page.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Step } from '../support/window/walk.ts';
+import { webviewWith } from '../../../scripts/browser.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { formatCode, formatExamCode, recipesOfExam } from '../../../src/editor/practice/index.ts';
+import { isAlive, lockHolder } from '../../../src/platform/real/index.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
+import { agree, openPractice, press, reload, startShortExam, storedIn } from '../practice-page.ts';
 
 /** Numbers of the catalog. The first needs no lab of its own. */
 const [ordinary, drain, backUp, stoppedKubelet] = [1, 74, 75, 101];
 const manifest = '/etc/kubernetes/manifests/kube-apiserver.yaml';
 
-/** Throw-away labs and the mock CKA: in Korean, on a laptop's screen. */
-it('a learner takes the mock CKA in throw-away labs', async ({ walk }) => {
-  const workspace = path.join(walk.scratch, 'cka-class');
-  mkdirSync(workspace, { recursive: true });
-  const code = await startVsCode(walk, 'cka', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
-  await exam(page, walk.step, path.join(path.dirname(code.lab), 'exercises'));
-  await puzzle(page, walk.step);
-});
+/** The mock CKA and a puzzle on nodes, in throw-away labs. */
+export async function takeCka({ page, step, lab }: UserWindow): Promise<void> {
+  await exam(page, step, path.join(path.dirname(lab), 'exercises'));
+  await puzzle(page, step);
+}
 
 async function openCode(page: Page, code: string): Promise<void> {
   const map = await openPractice(page);

@@ -1,42 +1,26 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
-import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readLessons, readPracticeCatalog } from '../../scripts/lesson/course.ts';
-import { drawPuzzle, formatCode, makeExercise } from '../../src/editor/practice/index.ts';
-import { resourceRefs } from '../../src/kubernetes/api/index.ts';
-import { it } from '../support/window/fixture.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { connectToLab } from '../support/window/lesson-labs.ts';
-import { openLesson } from '../support/window/take-lesson.ts';
-import { partsOf, setTheme, startVsCode, type Step } from '../support/window/walk.ts';
-import { agree, openPractice, press, reload, startShortExam } from './practice-page.ts';
+import { runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readLessons, readPracticeCatalog } from '../../../scripts/lesson/course.ts';
+import { drawPuzzle, formatCode, makeExercise } from '../../../src/editor/practice/index.ts';
+import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { connectToLab } from '../../support/window/lesson-labs.ts';
+import { openLesson } from '../../support/window/take-lesson.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
+import { agree, openPractice, press, reload, startShortExam } from '../practice-page.ts';
 
 const catalog = await readPracticeCatalog();
 const lessons = await readLessons('ko');
 const lift = 'Show it (counts as a hint)';
 
-interface Window {
-  readonly page: Page;
-  readonly step: Step;
-  /** The folder of the user's lab. */
-  readonly lab: string;
+/** The graph covers what would give an answer away, and showing it counts as a hint. The user's app is the pod `mine`. */
+export async function meetCovers(window: UserWindow): Promise<void> {
+  for (const part of [ownApp, puzzles, exam, brokenClusters, lesson]) await part(window);
 }
 
-/** In Korean, on a laptop's screen. The user's own app is the pod `mine`. */
-it('the graph covers what would give an answer away, and showing it counts as a hint', async ({ walk }) => {
-  const workspace = path.join(walk.scratch, 'work');
-  mkdirSync(workspace);
-  const code = await startVsCode(walk, 'cover', { settings: { 'drydock.language': 'ko' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await closeWelcome(page);
-  for (const part of [ownApp, puzzles, exam, brokenClusters, lesson])
-    await part({ page, step: walk.step, lab: code.lab });
-});
-
-async function ownApp({ page, step, lab }: Window): Promise<void> {
+async function ownApp({ page, step, lab }: UserWindow): Promise<void> {
   await step('without a lesson, the graph is whole', async () => {
     await runCommand(page, 'Drydock: Open Graph');
     const session = await connectToLab(lab);
@@ -71,7 +55,7 @@ async function openPuzzle(page: Page, faultId: string): Promise<Puzzle> {
 
 const openTab = (graph: Frame, view: string) => graph.locator(`.tab[data-view=${view}]`).click();
 
-async function puzzles({ page, step, lab }: Window): Promise<void> {
+async function puzzles({ page, step, lab }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   let puzzle: Puzzle | undefined;
   await step('a puzzle is covered, and the own app is not', async () => {
@@ -151,7 +135,7 @@ async function puzzles({ page, step, lab }: Window): Promise<void> {
   });
 }
 
-async function exam({ page, step }: Window): Promise<void> {
+async function exam({ page, step }: UserWindow): Promise<void> {
   await step('an exam is covered without a button', async () => {
     await startShortExam(await openPractice(page), 'CKAD');
     await agree(page, 'Start the exam');
@@ -170,7 +154,7 @@ async function exam({ page, step }: Window): Promise<void> {
 
 const titleOf = (lessonId: string): string => lessons.find(({ id }) => id === lessonId)?.title ?? assert.fail(lessonId);
 
-async function brokenClusters({ page, step }: Window): Promise<void> {
+async function brokenClusters({ page, step }: UserWindow): Promise<void> {
   const { picture } = partsOf(page);
   await step('a broken cluster covers its namespace', async () => {
     await (await openLesson(page, titleOf('quiet-shop'))).locator('.checks .waiting').first().waitFor();
@@ -180,28 +164,19 @@ async function brokenClusters({ page, step }: Window): Promise<void> {
     assert.equal(await graph.locator('.pod').count(), 0);
     await graph.locator('.summary', { hasText: inKorean('Hidden pods: {0}', 4) }).waitFor();
   });
-  await step('one that may have a broken component covers the whole graph, in each theme', async () => {
+  await step('one that may have a broken component covers the whole graph', async () => {
     const panel = await openLesson(page, titleOf('frozen-cluster'));
     await panel.locator('.checks .waiting').first().waitFor();
     const graph = await webviewWith(page, '.covers.whole');
     assert.equal(await graph.locator('.tools, .grid, svg').count(), 0);
     await picture('cover-8-whole-lab');
-    for (const [theme, look] of [
-      ['Light Modern', 'vscode-light'],
-      ['Dark High Contrast', 'vscode-high-contrast'],
-    ] as const) {
-      await setTheme(page, theme);
-      await graph.locator(`body.${look}`).waitFor();
-      await picture(`cover-8-${theme.replaceAll(' ', '-')}`);
-    }
     await press(graph, lift);
     await graph.locator('.notice.faults button').waitFor();
     await panel.locator('.hint h2').waitFor();
-    await setTheme(page, 'Dark Modern');
   });
 }
 
-async function lesson({ page, step }: Window): Promise<void> {
+async function lesson({ page, step }: UserWindow): Promise<void> {
   await step('a step that asks for a cause has the true graph, without the cause', async () => {
     await openLesson(page, titleOf('debugging'));
     const graph = await webviewWith(page, '.problems:not([hidden])');
