@@ -1,17 +1,20 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeTab, closeWelcome, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, runCommand, systemKeys, webviewWith } from '../../scripts/browser.ts';
+import { it } from '../support/window/fixture.ts';
+import { clearWindow } from '../support/window/start-over.ts';
+import { untilBaseline } from '../support/window/stored-state.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { untilBaseline } from '../support/window/stored-state.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Step, waitMsMax } from '../support/window/walk.ts';
+import { laptop, openWindow, writeFiles } from '../support/window/user-window.ts';
+import { partsOf, type Step } from '../support/window/walk.ts';
+import { editedFiles, readUnsavedFiles } from './terminal/unsaved-files.ts';
 
 /** A teacher's lesson as a release could run it: its second and third buttons type into the container's shell. */
 const teacherFiles = {
-  'lesson.yaml': `id: inside
+  '.drydock/lessons/inside/lesson.yaml': `id: inside
 minutes: 5
 namespace: inside
 start: [start/web.yaml]
@@ -27,8 +30,9 @@ steps:
       - sleep 600
       - echo "after-$((6 * 7))"
 `,
-  'ko.md': '# 안에서\n\n요약\n\n## look: 들어가기\n\n본문\n\n- option a: 가\n- option b: 나\n- reply b: 아니요\n',
-  'start/web.yaml':
+  '.drydock/lessons/inside/ko.md':
+    '# 안에서\n\n요약\n\n## look: 들어가기\n\n본문\n\n- option a: 가\n- option b: 나\n- reply b: 아니요\n',
+  '.drydock/lessons/inside/start/web.yaml':
     '{ apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [{ name: web, image: nginx }] } }',
 };
 const heredoc = `kubectl apply -f - <<EOF
@@ -42,28 +46,24 @@ EOF`;
 
 /** The lab's terminal in a window, in Korean, and then the system's shell beside it. */
 it('the lab’s terminal works in a window', async ({ walk }) => {
-  const workspace = path.join(walk.scratch, '수업');
-  for (const [name, text] of Object.entries(teacherFiles)) {
-    const file = path.join(workspace, '.drydock', 'lessons', 'inside', name);
-    mkdirSync(path.dirname(file), { recursive: true });
-    writeFileSync(file, text);
-  }
-  const home = path.join(walk.scratch, 'terminal-home');
-  mkdirSync(home);
+  const home = path.join(walk.scratch, 'home');
   // This learner's own kubectl fails, and never reaches a server.
-  writeFileSync(path.join(home, '.bashrc'), 'kubectl() { echo another kubectl; return 1; }\n');
-  const code = await startVsCode(walk, 'terminal', {
-    settings: { 'drydock.language': 'ko', 'drydock.lessonButtons': 'all' },
+  writeFiles(home, { '.bashrc': 'kubectl() { echo another kubectl; return 1; }\n' });
+  const window = await openWindow(walk, {
+    folder: '수업',
+    files: { ...teacherFiles, ...editedFiles },
+    language: 'ko',
+    size: laptop,
+    settings: { 'drydock.lessonButtons': 'all' },
     environment: { HOME: home, SHELL: '/bin/bash' },
   });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
+  const { page, step, lab, workspace } = window;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await webviewWith(page, 'button.start', 3 * waitMsMax); // VS Code starts slowly on a busy machine
-  await closeWelcome(page);
-  await inWorkspace(page, workspace, walk.step);
-  await inLessons(page, code.lab, walk.step);
-  await onSystemShell(page, walk.step);
+  await readUnsavedFiles(window);
+  await clearWindow(window);
+  await inWorkspace(page, workspace, step);
+  await inLessons(page, lab, step);
+  await onSystemShell(page, step);
 });
 
 async function inWorkspace(page: Page, workspace: string, step: Step): Promise<void> {

@@ -1,28 +1,17 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import path from 'node:path';
-import { closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { inKorean as t } from '../support/window/korean.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, waitMsMax } from '../support/window/walk.ts';
+import { openFile, runCommand } from '../../../scripts/browser.ts';
+import { inKorean as t } from '../../support/window/korean.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { partsOf } from '../../support/window/walk.ts';
 
-const files = {
+export const editedFiles = {
   Dockerfile: 'FROM alpine\nCOPY greeting.txt /\nCMD cat /greeting.txt\n',
   'greeting.txt': '',
   'map.yaml': 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: map',
 };
 
-/** Commands that read unsaved files, without auto save as on the desktop. In Korean. */
-it('commands read unsaved files', async ({ walk }) => {
-  const { scratch, step } = walk;
-  const workspace = path.join(scratch, 'unsaved-files');
-  mkdirSync(workspace);
-  for (const [name, text] of Object.entries(files)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(walk, 'unsaved', { settings: { 'drydock.language': 'ko', 'files.autoSave': 'off' } });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await webviewWith(page, 'button.start', 3 * waitMsMax);
-  await closeWelcome(page);
+/** Commands that read unsaved files ask first. */
+export async function readUnsavedFiles({ page, step }: UserWindow): Promise<void> {
   const { picture, toast } = partsOf(page);
   const terminal = terminalOf(page);
   const dirtyTab = page.locator('.tab.dirty');
@@ -71,4 +60,4 @@ it('commands read unsaved files', async ({ walk }) => {
       .click();
     await dirtyTab.waitFor({ state: 'detached' });
   });
-});
+}
