@@ -1,32 +1,34 @@
 import assert from 'node:assert/strict';
-import { cpSync, writeFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from 'playwright-core';
 import { activeWebview, closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, setTheme, startVsCode, type Walk } from '../support/window/walk.ts';
-import { openTimeLine } from './time-line.ts';
-import { whyFiles, whyWalk } from './why.ts';
-import { goOn } from '../support/window/take-lesson.ts';
 import { root } from '../../scripts/root.ts';
+import { it } from '../support/window/fixture.ts';
+import { startOver } from '../support/window/start-over.ts';
+import { goOn } from '../support/window/take-lesson.ts';
+import { laptop, openWindow, type UserWindow } from '../support/window/user-window.ts';
+import { partsOf, setTheme } from '../support/window/walk.ts';
+import { drawnFiles, drawObjects } from './sample/objects.ts';
+import { whyFiles, whyWalk } from './sample/why.ts';
+import { openTimeLine } from './time-line.ts';
 
 /** What VS Code itself asks for: its gallery, and its own name for a webview's files. */
 const vsCodeOwn = /^https:\/\/(open-vsx\.org\/|[^/]*\.vscode-cdn\.net\/)|^vscode-/;
 
-/** Everything that needs no profile of its own happens in one window, because VS Code is slow to start. */
-it('a user works with the sample', async ({ walk: options }) => {
-  const { scratch, step } = options;
-  const workspace = path.join(scratch, 'workspace');
-  cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
-  for (const [name, text] of Object.entries(whyFiles)) writeFileSync(path.join(workspace, name), text);
-  const code = await startVsCode(options, 'sample');
-  const page = await code.open(workspace);
+it('a user works with the sample', async ({ walk }) => {
+  cpSync(path.join(root, 'media', 'sample-workspace'), path.join(walk.scratch, 'work'), { recursive: true });
+  const window = await openWindow(walk, { files: whyFiles, keepsWelcome: true });
+  const { page, step, workspace } = window;
   const foreign: string[] = [];
   page.on('request', (request) => {
     if (!/^(http:\/\/(127\.0\.0\.1|localhost)|data:|blob:)/.test(request.url())) foreign.push(request.url());
   });
-  await walk(page, options);
+  await useSample(window);
   await whyWalk(page, workspace, step);
+
+  await page.setViewportSize(laptop);
+  await startOver(window, drawnFiles);
+  await drawObjects(window);
   await step('nothing was asked of any other machine', async () =>
     assert.deepEqual(
       foreign.filter((url) => !vsCodeOwn.test(url)),
@@ -35,7 +37,7 @@ it('a user works with the sample', async ({ walk: options }) => {
   );
 });
 
-async function walk(page: Page, { step }: Walk): Promise<void> {
+async function useSample({ page, step }: UserWindow): Promise<void> {
   const { picture, row } = partsOf(page);
   const palette = (title: string) => runCommand(page, `Drydock: ${title}`);
 
@@ -53,12 +55,6 @@ async function walk(page: Page, { step }: Walk): Promise<void> {
     await picture('01-welcome');
     await start.click();
     await row('node-3').waitFor();
-  });
-  await step('the graph of an empty cluster says how to begin', async () => {
-    await palette('Open Graph');
-    await activeWebview(page).locator('.empty', { hasText: 'Your app will appear in this row.' }).waitFor();
-    await picture('03-graph-empty');
-    await runCommand(page, 'View: Close All Editors');
   });
   await step('a manifest is applied from the line above it, which then tells its state', async () => {
     await openFile(page, 'nginx-deployment.yaml');

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { partsOf, type Step } from '../support/window/walk.ts';
+import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
 
 const broken = `# my first shop
 apiVersion: apps/v1

@@ -1,37 +1,31 @@
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { stringify } from 'yaml';
-import { closeTab, closeWelcome, openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { webApp } from '../editor/graph/objects/scenes.ts';
-import { findFlaws, pointAtLine } from './objects-page.ts';
-import { it } from '../support/window/fixture.ts';
-import { applyInExplorer, partsOf, startVsCode, type Step } from '../support/window/walk.ts';
-import { openTimeLine } from './time-line.ts';
+import { closeTab, openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { webApp } from '../../editor/graph/objects/scenes.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
+import { applyInExplorer, partsOf, type Step } from '../../support/window/walk.ts';
+import { findFlaws, pointAtLine } from '../objects-page.ts';
+import { openTimeLine } from '../time-line.ts';
 
 const textOf = (manifests: readonly object[]): string =>
   manifests.map((manifest) => stringify(manifest, { aliasDuplicateObjects: false })).join('---\n');
 
-/** A user draws a file while typing, applies it, and finds its objects in the view *Objects* of a real lab. */
-it('the view Objects draws a file and a lab', async ({ walk }) => {
-  const folder = path.join(walk.scratch, 'objects-folder');
-  mkdirSync(folder);
-  writeFileSync(path.join(folder, 'web.yaml'), textOf(webApp(3)));
-  writeFileSync(path.join(folder, 'next.yaml'), textOf(webApp(3, 'nginx:1.28').slice(1)));
-  const code = await startVsCode(walk, 'objects', { settings: { 'files.simpleDialog.enable': true } });
-  const page = await code.open(folder);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await previewSteps(page, walk.step);
-  await liveSteps(page, folder, walk.step);
-});
+export const drawnFiles = { 'app.yaml': textOf(webApp(3)), 'next.yaml': textOf(webApp(3, 'nginx:1.28').slice(1)) };
+
+/** Draws a file while typing, applies it, and finds its objects in the view *Objects*. */
+export async function drawObjects({ page, step, workspace }: UserWindow): Promise<void> {
+  await previewSteps(page, step);
+  await liveSteps(page, workspace, step);
+}
 
 async function previewSteps(page: Page, step: Step): Promise<void> {
   const { picture, lens } = partsOf(page);
   let preview: Frame;
   await step('a file is shown as a picture, with the pods that it would make', async () => {
-    await closeWelcome(page);
-    await openFile(page, 'web.yaml');
+    await openFile(page, 'app.yaml');
     await lens('More…').click();
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Preview This File' }).click();
     preview = await webviewWith(page, '.ob-planned');
@@ -73,7 +67,7 @@ async function liveSteps(page: Page, folder: string, step: Step): Promise<void> 
     await graph.locator('[data-view=objects]').click();
     await graph.locator('.ob-empty').waitFor();
     await picture('83-objects-empty');
-    await applyInExplorer(page, 'web.yaml');
+    await applyInExplorer(page, 'app.yaml');
     await boxes('Pod').filter({ hasText: 'Running' }).nth(2).waitFor();
     await graph.locator('.ob-missing', { hasText: 'pods have app=web' }).click();
     await graph.locator('.ob-details', { hasText: 'This Service reaches no pod.' }).waitFor();
