@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { cpSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
@@ -6,18 +7,35 @@ import { readLessonAt } from '../../scripts/lesson/course.ts';
 import { until } from '../../scripts/lesson/until.ts';
 import { it } from '../support/window/fixture.ts';
 import { inKorean } from '../support/window/korean.ts';
+import { clearWindow } from '../support/window/start-over.ts';
 import { goOn, openLesson } from '../support/window/take-lesson.ts';
 import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, type Step, startVsCode, withChat } from '../support/window/walk.ts';
+import { laptop, openWindow } from '../support/window/user-window.ts';
+import { partsOf, type Step, withChat } from '../support/window/walk.ts';
+import { followSteps } from './focus/panes.ts';
 import { expectLayout, inFront } from './window-parts.ts';
 
 /** A learner changes to Korean, and types without waiting for the window. */
-it('texts, keys and the focus go where the learner expects them', async ({ walk }) => {
-  const code = await startVsCode(walk, 'keys', withChat);
-  const page = await code.open(path.join(walk.scratch, 'work'));
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await besideWelcome(page, walk.step);
-  await inLesson(page, walk.step);
+it('texts, keys, panes and the focus go where the learner expects them', async ({ walk }) => {
+  cpSync(
+    path.join(import.meta.dirname, 'testdata', 'panes'),
+    path.join(walk.scratch, 'work', '.drydock', 'lessons', 'panes'),
+    { recursive: true },
+  );
+  const window = await openWindow(walk, {
+    size: laptop,
+    settings: {
+      ...withChat.settings,
+      'terminal.integrated.fontSize': 15,
+      // Where it is installed, its rows are lower than their estimate.
+      'terminal.integrated.fontFamily': 'NanumGothicCoding',
+    },
+    keepsWelcome: true,
+  });
+  await besideWelcome(window.page, window.step);
+  await inLesson(window.page, window.step);
+  await clearWindow(window);
+  await followSteps(window);
 });
 
 async function besideWelcome(page: Page, step: Step): Promise<void> {

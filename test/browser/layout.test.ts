@@ -2,47 +2,43 @@ import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeTab, closeWelcome, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
+import { closeTab, openFile, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { namedDesktopCode } from '../../scripts/desktop-code.ts';
 import { root } from '../../scripts/root.ts';
-import { followSteps } from './layout-by-step.ts';
-import { keepPromptInView } from './layout-prompt.ts';
-import { laptopPage } from './lesson-fit.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
+import { it } from '../support/window/fixture.ts';
+import { clearWindow } from '../support/window/start-over.ts';
 import { untilStored } from '../support/window/stored-state.ts';
 import { goOn } from '../support/window/take-lesson.ts';
-import { it } from '../support/window/fixture.ts';
-import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
+import { terminalOf } from '../support/window/terminal-parts.ts';
+import { laptop, openWindow } from '../support/window/user-window.ts';
+import { partsOf, type Step } from '../support/window/walk.ts';
+import { keepPromptInView } from './layout/prompt.ts';
+import { laptopPage } from './lesson-fit.ts';
 import { expectLayout, inFront, type Layout, readLayout } from './window-parts.ts';
 
 const title = 'ReplicationControllers: healing and scaling';
 const graph = 'Cluster Graph: Lesson lab';
 
-/** The window around a lesson. */
-it('the panes follow a lesson, and the user’s layout comes back', async ({ walk }) => {
-  await followSteps(walk);
-  await keepPromptInView(walk);
-  await borrowWindow(walk);
-});
-
 /** A lesson takes the window of a user who is at work, and gives it back. */
-async function borrowWindow(walk: Walk): Promise<void> {
-  const workspace = path.join(walk.scratch, 'at-work');
-  cpSync(path.join(root, 'media', 'sample-workspace'), workspace, { recursive: true });
-  const code = await startVsCode(walk, 'layout', {
+it('the panes follow a lesson, and the user’s layout comes back', async ({ walk }) => {
+  cpSync(path.join(root, 'media', 'sample-workspace'), path.join(walk.scratch, 'at-work'), { recursive: true });
+  const window = await openWindow(walk, {
+    folder: 'at-work',
+    size: laptop,
     settings: { 'workbench.editor.enablePreview': false },
   });
-  const page = await code.open(workspace);
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
-  const readSettings = () => readFileSync(path.join(code.lab, '..', '..', '..', 'settings.json'), 'utf8');
+  const { page, step, lab } = window;
+  const readSettings = () => readFileSync(path.join(lab, '..', '..', '..', 'settings.json'), 'utf8');
   const settings = readSettings();
   const own = await setUpWork(page);
-  await onLaptop(page, own, walk.step);
-  await laterOn(page, code.lab, own, walk.step);
-  await walk.step('no setting has changed', async () => assert.equal(readSettings(), settings));
-  await code.stop();
-}
+  await onLaptop(page, own, step);
+  await laterOn(page, lab, own, step);
+  await step('no setting has changed', async () => assert.equal(readSettings(), settings));
+
+  await clearWindow(window);
+  await page.setViewportSize(laptop);
+  await keepPromptInView(window);
+});
 
 /** Two columns with an unsaved file, the side bar, and a terminal in the panel. */
 async function setUpWork(page: Page): Promise<Layout> {

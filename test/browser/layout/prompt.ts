@@ -1,26 +1,21 @@
-import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeWelcome, runCommand } from '../../scripts/browser.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { goOn, openLesson, pressNext } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { startVsCode, type Walk } from '../support/window/walk.ts';
+import { runCommand } from '../../../scripts/browser.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { goOn, openLesson, pressNext } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
 
 const screenOf = (page: Page) => page.locator('.terminal-wrapper:visible .xterm-rows').last();
 const press = (lesson: Frame, name: string) => lesson.getByRole('button', { name, exact: true }).first().click();
 
 /** Whenever a lesson shows its terminal, the prompt is on the screen and not only in the buffer. */
-export async function keepPromptInView(walk: Walk): Promise<void> {
-  const code = await startVsCode(walk, 'p');
-  const page = await code.open(path.join(walk.scratch, 'prompt'));
-  await page.setViewportSize({ width: 1366, height: 768 });
-  await closeWelcome(page);
+export async function keepPromptInView({ page, step }: UserWindow): Promise<void> {
   const terminal = terminalOf(page);
   const open = async (id: string) => openLesson(page, (await readLessonAt(id, 'en')).title);
   const lesson = await open('desired-state');
 
-  await walk.step('a second terminal takes keys as soon as it has the focus', async () => {
+  await step('a second terminal takes keys as soon as it has the focus', async () => {
     await lesson.locator('.option').first().click();
     await goOn(lesson);
     await terminal.prompt();
@@ -34,7 +29,7 @@ export async function keepPromptInView(walk: Walk): Promise<void> {
     await page.keyboard.type('echo early\n');
     await expectOnScreen(page, /^early$/m);
   });
-  await walk.step('the next lesson shows the prompt of a terminal that ran a watch behind another tab', async () => {
+  await step('the next lesson shows the prompt of a terminal that ran a watch behind another tab', async () => {
     await terminal.enter('kubectl delete $(kubectl get pods -o name | head -1)');
     await read(lesson);
     await terminal.enter('kubectl scale rs/kubia --replicas=2');
@@ -42,17 +37,17 @@ export async function keepPromptInView(walk: Walk): Promise<void> {
     await open('expose');
     await expectOnScreen(page, /expose \$$/);
   });
-  await walk.step('the prompt is in view after a reading', async () => {
+  await step('the prompt is in view after a reading', async () => {
     await lesson.locator('.option').first().click();
     await read(lesson);
     await expectOnScreen(page, /expose \$$/);
   });
-  await walk.step('Open the terminal scrolls down to the prompt', async () => {
+  await step('Open the terminal scrolls down to the prompt', async () => {
     await scrollUp(page);
     await press(lesson, 'Open the terminal');
     await expectOnScreen(page, /expose \$$/);
   });
-  await walk.step('it does so from behind another tab, and the terminal gets the keys', async () => {
+  await step('it does so from behind another tab, and the terminal gets the keys', async () => {
     await terminal.enter('seq 50');
     await expectOnScreen(page, /^50$/m);
     await runCommand(page, 'View: Unlock Editor Group');
@@ -65,7 +60,7 @@ export async function keepPromptInView(walk: Walk): Promise<void> {
     await page.keyboard.type('echo back\n');
     await expectOnScreen(page, /^back$/m);
   });
-  await walk.step('the prompt stays in view when the window is resized', async () => {
+  await step('the prompt stays in view when the window is resized', async () => {
     await terminal.enter('seq 60');
     for (const size of [
       { width: 1920, height: 1400 },
@@ -76,7 +71,6 @@ export async function keepPromptInView(walk: Walk): Promise<void> {
       await expectOnScreen(page, /^60\n.*expose \$$/ms);
     }
   });
-  await code.stop();
 }
 
 /** Goes into a reading, and on to the step after it. */

@@ -1,43 +1,30 @@
 import assert from 'node:assert/strict';
-import { cpSync } from 'node:fs';
-import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
-import { closeTab, closeWelcome, reloadWindow, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { namedDesktopCode } from '../../scripts/desktop-code.ts';
-import { readLessonAt } from '../../scripts/lesson/course.ts';
-import { until } from '../../scripts/lesson/until.ts';
-import { inKorean } from '../support/window/korean.ts';
-import { drydockKey, untilStored } from '../support/window/stored-state.ts';
-import { agree, openLesson, pressNext } from '../support/window/take-lesson.ts';
-import { terminalOf } from '../support/window/terminal-parts.ts';
-import { partsOf, startVsCode, type Step, type Walk } from '../support/window/walk.ts';
-import { expectLayout, inFront, type Layout, readLayout } from './window-parts.ts';
+import { closeTab, reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { namedDesktopCode } from '../../../scripts/desktop-code.ts';
+import { readLessonAt } from '../../../scripts/lesson/course.ts';
+import { until } from '../../../scripts/lesson/until.ts';
+import { inKorean } from '../../support/window/korean.ts';
+import { drydockKey, untilStored } from '../../support/window/stored-state.ts';
+import { agree, openLesson, pressNext } from '../../support/window/take-lesson.ts';
+import { terminalOf } from '../../support/window/terminal-parts.ts';
+import { laptop, type UserWindow } from '../../support/window/user-window.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
+import { expectLayout, inFront, type Layout, readLayout } from '../window-parts.ts';
+import { openFileSlowly } from './late-focus.ts';
 
 const title = '창 배치';
 const headings = { intro: '첫 읽기', short: '짧은 출력', middle: '둘째 읽기', tall: '긴 출력' } as const;
-const laptop = { width: 1366, height: 768 };
 
-/** The panes follow the steps of testdata/panes, on a laptop, in Korean, and with another font in the terminal. */
-export async function followSteps(walk: Walk): Promise<void> {
-  const workspace = path.join(walk.scratch, 'by-step');
-  addPanesLesson(workspace);
-  const code = await startVsCode(walk, 's', {
-    settings: {
-      'drydock.language': 'ko',
-      'terminal.integrated.fontSize': 15,
-      // Where it is installed, its rows are lower than their estimate.
-      'terminal.integrated.fontFamily': 'NanumGothicCoding',
-    },
-  });
-  const page = await code.open(workspace);
-  await page.setViewportSize(laptop);
-  await closeWelcome(page);
+/** The panes follow the steps of testdata/panes, which is a teacher's lesson of the open folder. */
+export async function followSteps({ page, step, lab }: UserWindow): Promise<void> {
   const { bars } = await readLayout(page);
   const lesson = await openLesson(page, title);
-  await readAndWork(lesson, walk.step);
-  await interruptReading(lesson, walk.step);
-  await keepDraggedSizes(lesson, code.lab, walk.step);
-  await walk.step('another lesson gets its panes, and closing a reading gives the window back', async () => {
+  await readAndWork(lesson, step);
+  await openFileSlowly(lesson, step);
+  await interruptReading(lesson, step);
+  await keepDraggedSizes(lesson, lab, step);
+  await step('another lesson gets its panes, and closing a reading gives the window back', async () => {
     const other = await openLesson(page, (await readLessonAt('manifest', 'ko')).title);
     await other.locator('.option').first().click();
     await pressNext(other);
@@ -51,14 +38,6 @@ export async function followSteps(walk: Walk): Promise<void> {
     await page.locator('.tab', { hasText: title }).first().click({ button: 'middle' });
     await expectLayout(page, (layout) => [layout.groups.length, layout.bars], [1, bars]);
   });
-  await code.stop();
-}
-
-/** Makes testdata/panes a teacher's lesson of a workspace. Returns its title. */
-export function addPanesLesson(workspace: string): string {
-  const folder = path.join(workspace, '.drydock', 'lessons', 'panes');
-  cpSync(path.join(import.meta.dirname, 'testdata', 'panes'), folder, { recursive: true });
-  return title;
 }
 
 async function readAndWork(lesson: Frame, step: Step): Promise<void> {
