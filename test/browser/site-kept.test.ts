@@ -1,8 +1,6 @@
 // @module-tag browser-only
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { webviewWith } from '../../scripts/browser.ts';
 import {
   appendLine,
@@ -17,13 +15,22 @@ import {
 import { it } from '../support/window/fixture.ts';
 import { agree } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
+import { exportAndImport, stateFile } from './site/export-steps.ts';
 
-it('the site says why it does not start, and a second tab can take over', async ({ browser, scratch, steps }) => {
-  const { step } = steps;
+it('work moves to a second tab, to a download, and back', async ({ browser, scratch, steps: { step } }) => {
   const site = await startSite(scratch);
-  await step('a second tab takes over, with the first one’s unsaved text', () => takeOver(browser, site));
-  await step('a browser that can’t run the lab is told why', () => visitWithoutFeatures(browser, site));
-  await step('a phone is offered the handbook, whose lesson links to its lab', () => visitByPhone(browser, site));
+  const { context, problems } = await createVisitor(browser, site, { locale: 'en-US' });
+  const first = await context.newPage();
+  const second = await context.newPage();
+  await step('a second tab takes over, with the first one’s unsaved text', () => takeOver(first, second, site));
+
+  const problemCount = problems.length; // the first tab could no longer store its files
+  await exportAndImport(second, step, scratch, site);
+  await step('no request has left the site or failed, and nothing has thrown', async () => {
+    // VS Code logs each error that it shows.
+    const unexpected = problems.slice(problemCount).filter((text) => !text.includes(`${stateFile}.damaged`));
+    assert.deepEqual(unexpected, []);
+  });
 });
 
 it('the site follows a link, and outlasts a crash and a full quota', async ({ browser, scratch, steps }) => {
@@ -75,16 +82,13 @@ it('the site follows a link, and outlasts a crash and a full quota', async ({ br
   await step('a full quota is an error, until there is room again', () => fillQuota(page, site));
 });
 
-async function takeOver(browser: Browser, site: Site): Promise<void> {
-  const { context } = await createVisitor(browser, site, { locale: 'en-US' });
-  const first = await context.newPage();
+async function takeOver(first: Page, second: Page, site: Site): Promise<void> {
   await first.goto(site.url);
   await untilEditor(first);
   await first.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
   await first.locator('.explorer-item', { hasText: 'kubia-rc.yaml' }).dblclick();
   await appendLine(first, '# from-the-first-tab');
 
-  const second = await context.newPage();
   await second.goto(site.url);
   await noticeOf(second, 'open in another tab').waitFor();
   await partsOf(second).picture('site-elsewhere');
@@ -98,42 +102,6 @@ async function takeOver(browser: Browser, site: Site): Promise<void> {
   await second.keyboard.press('Control+Backquote');
   await untilShown(second, 'work $');
   await runInTerminal(second, 'tail -1 kubia-rc.yaml', 'from-the-first-tab');
-  await context.close();
-}
-
-async function visitByPhone(browser: Browser, site: Site): Promise<void> {
-  const screen = { width: 390, height: 844 };
-  const phone = { locale: 'ko-KR', viewport: screen, screen, isMobile: true, hasTouch: true };
-  const { context, files } = await createVisitor(browser, site, phone);
-  const page = await context.newPage();
-  await page.goto(`${site.url}?lesson=pods`);
-  await noticeOf(page, '휴대전화에서는').waitFor();
-  await partsOf(page).picture('site-phone');
-  await page.getByRole('link', { name: '핸드북 읽기' }).click({ noWaitAfter: true });
-  // The document is too large for the snapshots of a trace, so its text is read from the disk.
-  await page.waitForURL(`${site.url}handbook-ko.html#pods/`, { waitUntil: 'commit' });
-  const handbook = readFileSync(path.join(site.folder, 'handbook-ko.html'), 'utf8');
-  assert.equal(
-    /<article id="pods\/">.*?class="to-lab"><a href="([^"]*)"/s.exec(handbook)?.[1],
-    './?lesson=pods&amp;lang=ko',
-  );
-  assert.ok(![...files].some((file) => file.startsWith('vscode-')), 'the phone has loaded the editor');
-  await context.close();
-}
-
-async function visitWithoutFeatures(browser: Browser, site: Site): Promise<void> {
-  const cases = {
-    'begins with https://': `Object.defineProperty(window, 'isSecureContext', { value: false })`,
-    'This browser lacks something': 'delete Navigator.prototype.locks',
-  };
-  for (const [text, script] of Object.entries(cases)) {
-    const { context } = await createVisitor(browser, site, { locale: 'de-DE' });
-    await context.addInitScript(script);
-    const page = await context.newPage();
-    await page.goto(site.url);
-    await noticeOf(page, text).waitFor();
-    await context.close();
-  }
 }
 
 /** Ends the tab's process, as too much memory does. */

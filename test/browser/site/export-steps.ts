@@ -1,45 +1,39 @@
-// @module-tag browser-only
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import type { Frame, Page } from 'playwright-core';
-import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
-import { readCourse, readLessonAt } from '../../scripts/lesson/course.ts';
-import { root } from '../../scripts/root.ts';
-import { formatProgressFile, noProgress } from '../../src/editor/lessons/index.ts';
+import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { readCourse, readLessonAt } from '../../../scripts/lesson/course.ts';
+import { root } from '../../../scripts/root.ts';
+import { formatProgressFile, noProgress } from '../../../src/editor/lessons/index.ts';
 import {
   appendLine,
-  createVisitor,
   runInTerminal,
   saveFile,
-  startSite,
+  type Site,
   untilEditor,
   untilShown,
-} from '../support/site/site-tab.ts';
-import { download, upload } from '../support/site/site-files.ts';
-import { outputOf, visitWithTerminal } from '../support/site/site-terminal.ts';
-import { it } from '../support/window/fixture.ts';
-import { agree, goOn, openLesson } from '../support/window/take-lesson.ts';
-import { partsOf } from '../support/window/walk.ts';
+} from '../../support/site/site-tab.ts';
+import { download, upload } from '../../support/site/site-files.ts';
+import { outputOf } from '../../support/site/site-terminal.ts';
+import { agree, goOn, openLesson } from '../../support/window/take-lesson.ts';
+import { partsOf, type Step } from '../../support/window/walk.ts';
 
 const lessonId = 'first-app';
-const stateFile = '/home/learner/.drydock/state.json';
+export const stateFile = '/home/learner/.drydock/state.json';
 const note = '안녕 from the tab';
 const lackingInOldBrowser = [
   ...['Navigator.prototype.locks', 'Navigator.prototype.serviceWorker', 'URL.canParse', 'window.Worker'],
   ...['toSorted', 'toReversed', 'toSpliced', 'with'].map((name) => `Array.prototype.${name}`),
 ];
 
-it('work leaves the site as downloads, and comes back as uploads', async ({ browser, scratch, steps: { step } }) => {
-  const site = await startSite(scratch);
-  const { context, problems } = await createVisitor(browser, site, { locale: 'en-US' });
-  const page = await context.newPage();
+/** Work leaves an English tab as downloads, and comes back as uploads. The terminal is open. */
+export async function exportAndImport(page: Page, step: Step, scratch: string, site: Site): Promise<void> {
   const { toast, picture } = partsOf(page);
   const lesson = await readLessonAt(lessonId, 'en');
   const exported = path.join(scratch, 'Mina.tgz');
-  await visitWithTerminal(page, site.url);
 
   await step('a backup is downloaded, and its upload restores the cluster', () => backUpAndRestore(page, scratch));
   await step('the map marks a lesson as desktop only, offers to read it, and Next passes it', () =>
@@ -90,7 +84,7 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
   await step(
     'a browser that the site refuses downloads the same export, and leaves the store to the open tab',
     async () => {
-      const refused = await context.newPage();
+      const refused = await page.context().newPage();
       await refused.addInitScript(lackingInOldBrowser.map((name) => `delete ${name};`).join(''));
       await refused.goto(site.url);
       const file = await download(refused, scratch, () => refused.getByText('Export my stored work').click());
@@ -117,11 +111,7 @@ it('work leaves the site as downloads, and comes back as uploads', async ({ brow
     await toast(/files were imported: 1\..*replaced are in .*drydock-backup/).waitFor();
     await map.locator('.record', { hasText: lesson.title }).waitFor();
   });
-  await step('no request has left the site or failed, and nothing has thrown', async () => {
-    const unexpected = problems.filter((text) => !text.includes(`${stateFile}.damaged`)); // VS Code logs each error that it shows
-    assert.deepEqual(unexpected, []);
-  });
-});
+}
 
 /** The system's tar is the judge of the format. Resolves with the names of all files, and their content. */
 const readTar = (file: string): Promise<readonly string[]> =>
