@@ -6,10 +6,12 @@ import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { webviewWith } from '../../scripts/browser.ts';
 import { downloadListFile, packedEnding } from '../../src/editor/web/offline/protocol.ts';
+import { sampleOf } from '../long/sample.ts';
 import { listFirstPods, startFirstApp } from '../support/site/first-visit.ts';
 import { type OddHost, renameBuild, startOddHost } from '../support/site/odd-host.ts';
 import { openTab } from '../support/site/open-tab.ts';
 import {
+  countAlerts,
   createVisitor,
   noticeOf,
   openTerminal,
@@ -204,7 +206,7 @@ it('a browser without room for the offline copy keeps none, and stores the work'
   });
 });
 
-it.for([200, 403, 404] as const)(
+it.for(sampleOf('statuses', [200, 403, 404] as const, 1))(
   'a host that answers a missing file with %i',
   async (status, { browser, scratch, steps }) => {
     const host = await startOddHost(await startSite(scratch));
@@ -244,6 +246,3 @@ function keepCacheIncomplete(host: OddHost): void {
 }
 
 const listCaches = (page: Page): Promise<string[]> => page.evaluate('caches.keys()');
-
-const countAlerts = (page: Page): Promise<number> =>
-  page.locator('.notification-toast:has(.codicon-warning, .codicon-error)').count();
