@@ -1,26 +1,21 @@
 // @module-tag browser-only
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { openFile, runCommand, webviewWith } from '../../scripts/browser.ts';
 import { until } from '../../scripts/lesson/until.ts';
-import { formatLessonsFile, lessonsFileName } from '../../src/editor/lessons/index.ts';
-import { formatExamCode } from '../../src/editor/practice/index.ts';
 import { replaceAll } from '../support/site/edit-files.ts';
 import { koreanTitleOf } from '../support/site/korean-titles.ts';
 import { startOddHost } from '../support/site/odd-host.ts';
 import { exportAs } from '../support/site/site-class.ts';
 import { download } from '../support/site/site-files.ts';
 import {
-  countAlerts,
   focusFirstGroup,
   koreanLaptop,
   openSite,
   runInTerminal,
   startSite,
-  untilEditor,
-  untilOffline,
   untilShown,
   untilWelcome,
 } from '../support/site/site-tab.ts';
@@ -29,6 +24,7 @@ import { inKorean as t } from '../support/window/korean.ts';
 import { goOn } from '../support/window/take-lesson.ts';
 import { partsOf } from '../support/window/walk.ts';
 import { reviewClass } from './site/class-steps.ts';
+import { changePublishedLessons } from './site/published-steps.ts';
 import { beginLesson, command, koreanText, openMap, readTemplate, title } from './site/teacher-window.ts';
 
 it('a teacher writes a lesson, gives it to a class, and sees who is stuck', async ({
@@ -150,100 +146,8 @@ it('a teacher writes a lesson, gives it to a class, and sees who is stuck', asyn
   );
 });
 
-it('the lessons beside the site come and go, and the course stays', async ({ browser, scratch, steps: { step } }) => {
-  const host = await startOddHost(await startSite(scratch));
-  host.missingStatus = 200;
-  const file = path.join(host.folder, lessonsFileName);
-  const texts = { 'lesson.yaml': readTemplate('lesson.yaml').replaceAll('my-lesson', 'helm'), 'ko.md': koreanText };
-  const files = Object.entries({ ...texts, 'start/web.yaml': readTemplate('start/web.yaml') });
-  const published = files.map(([name, text]) => ({ folder: 'helm', path: name, content: Buffer.from(text) }));
-  const whole = formatLessonsFile(published);
-  const { page } = await openSite(browser, host, koreanLaptop);
-  const { toast, picture } = partsOf(page);
-  const go = async (query = '') => {
-    await page.goto(host.url + query);
-    await untilEditor(page);
-  };
-  const countRows = async () => {
-    const map = await openMap(page);
-    await map.locator('.lesson').first().waitFor();
-    return map.locator('li .lesson', { hasText: title }).count();
-  };
-
-  await step('a missing file is silent on a host that answers 200', async () => {
-    await untilOffline(page);
-    assert.deepEqual([await countRows(), await countAlerts(page)], [0, 0]);
-  });
-  await step('the next start has the file, as Notepad saves it, and a bare name stays the course’s', async () => {
-    writeFileSync(file, `\ufeff${whole.replaceAll('\n', '\r\n')}`);
-    await go('?lesson=helm');
-    await webviewWith(page, '.facts:has-text("Helm")');
-    await go('?lesson=teacher.helm');
-    await beginLesson(page);
-  });
-  await step('another browser goes on with a published lesson, and saving asks before it replaces that', async () => {
-    const { page: other } = await openSite(browser, host, koreanLaptop);
-    await untilWelcome(other);
-    await command(other, 'newLesson');
-    await other.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
-    await other.keyboard.type('helm\n');
-    await webviewWith(other, `.facts:has-text("${title}")`);
-    await focusFirstGroup(other);
-    await openFile(other, 'ko.md');
-    await replaceAll(other, koreanText.replace(title, '다른 제목'));
-    await command(other, 'saveLessons');
-    const keep = other.locator('.monaco-dialog-box .monaco-button', { hasText: t('Keep the site’s') });
-    const saved = readFileSync(await download(other, scratch, () => keep.click()), 'utf8');
-    assert.deepEqual([saved.includes(title), saved.includes('다른 제목')], [true, false]);
-    await other.context().close();
-  });
-  await step('saving keeps a lesson that was published after the tab was loaded', async () => {
-    const later = { folder: 'week-2', path: 'lesson.yaml', content: Buffer.from('id: week-2') };
-    const withLater = formatLessonsFile([...published, later]);
-    const { page: author } = await openSite(browser, host, koreanLaptop);
-    await untilWelcome(author);
-    await command(author, 'newLesson'); // the palette offers saving only to someone who has a lesson
-    await author.locator('.quick-input-message', { hasText: 'helm' }).waitFor();
-    await author.keyboard.type('helm\n');
-    await webviewWith(author, `.facts:has-text("${title}")`);
-    writeFileSync(file, withLater);
-    await command(author, 'saveLessons');
-    await author.locator('.quick-input-list-entry', { hasText: 'week-2' }).waitFor();
-    const saved = readFileSync(await download(author, scratch, () => author.keyboard.press('Enter')), 'utf8');
-    await author.context().close();
-    assert.equal(JSON.parse(saved).files.length, JSON.parse(withLater).files.length);
-    writeFileSync(file, whole);
-  });
-  await step('the lesson goes on without the host', async () => {
-    host.connection = 'refusing';
-    await go();
-    await webviewWith(page, 'h1:has-text("늘리기")');
-    host.connection = 'up';
-  });
-  await step('a broken file is named, and the last good one stays', async () => {
-    writeFileSync(file, whole.slice(0, 500));
-    await go();
-    await toast(lessonsFileName).waitFor();
-    await picture('site-teacher-broken');
-    assert.equal(await countRows(), 1);
-  });
-  await step('without the file the lesson is gone, and with it the progress is back', async () => {
-    rmSync(file);
-    await go('?lesson=teacher.helm');
-    await toast(t('The link names no lesson of this course. You can choose one on the course map.')).waitFor();
-    assert.equal(await countRows(), 0);
-    writeFileSync(file, whole);
-    await go('?lesson=teacher.helm');
-    await webviewWith(page, 'h1:has-text("늘리기")');
-  });
-  await step('a wrong code is refused, and an exam’s link asks before the clock starts', async () => {
-    await go('?code=AAAA-AAAA');
-    await page.locator('.notification-toast:has(.codicon-error)').waitFor();
-    await go(`?code=${formatExamCode({ tasks: [58, 59], seed: 1, minutes: 10 })}`);
-    await page.locator('.monaco-dialog-box', { hasText: '10' }).waitFor();
-    await picture('site-teacher-exam');
-  });
-});
+it('the lessons beside the site come and go, and the course stays', async ({ browser, scratch, steps: { step } }) =>
+  changePublishedLessons(browser, step, scratch, await startOddHost(await startSite(scratch))));
 
 async function copiedBy(page: Page, act: () => Promise<void>): Promise<string> {
   await page.evaluate("navigator.clipboard.writeText('')");
