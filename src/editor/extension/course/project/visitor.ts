@@ -85,7 +85,7 @@ export class Visitor {
   }
 
   private startBrowsing(targets: readonly string[], stops: PodStops): Promise<Traffic> {
-    let failed = 0;
+    let [failed, excused] = [0, 0];
     return startTraffic(this.run.client, {
       ...this.sender,
       urls: targets.map(trafficTargetOf),
@@ -93,10 +93,13 @@ export class Visitor {
       underWayMax,
       onRequest: (request) => {
         const reply = replyOf(request);
-        if (reply.problem !== undefined && stops.excuses(request)) return;
-        this.replies.push({ ...reply, body: '' });
         if (reply.problem !== undefined) failed++;
-        this.run.tally = [message('Requests: {0}. Failed: {1}.', this.replies.length, failed)];
+        if (reply.problem !== undefined && stops.excuses(request)) excused++;
+        else this.replies.push({ ...reply, body: '' });
+        this.run.tally = [
+          message('Requests: {0}. Failed: {1}.', this.replies.length + excused, failed),
+          ...(excused > 0 ? [describeExcused(excused)] : []),
+        ];
       },
     });
   }
@@ -118,6 +121,12 @@ export class Visitor {
 
 const trafficTargetOf = (target: string): TrafficTarget =>
   target.startsWith('/') ? { url: `http://guestbook.localhost${target}`, via: ingressHost } : { url: target };
+
+const describeExcused = (count: number): Message =>
+  message(
+    'Failures that do not count: {0}. The pod had waited, but the lab was late to take it out of its Service.',
+    count,
+  );
 
 function replyOf(request: SentRequest): Reply {
   const { result, body = '' } = request;

@@ -140,7 +140,7 @@ it.each([
 });
 
 /** Deletes one of two pods under traffic, in a lab so busy that its Service follows only 6 s later. */
-async function isLossCounted(preStopSeconds: number): Promise<boolean> {
+async function loseRequests(preStopSeconds: number) {
   const lab = await startNodeLab({ nodes: 1, scheduleEndpointRemoval: (remove) => clock.schedule(6000, remove) });
   const clock: Clock = lab.world.clock;
   const pods = lab.client.resource(resourceRefs.Pod);
@@ -167,11 +167,19 @@ async function isLossCounted(preStopSeconds: number): Promise<boolean> {
   };
   const { replies } = await lab.passUntil(browse()).finally(() => lab.stop());
   expect(replies.length).toBeGreaterThan(20);
-  return replies.some(({ problem }) => problem !== undefined);
+  return { isCounted: replies.some(({ problem }) => problem !== undefined), tally: run.tally };
 }
 
-it('a trial does not count what a late Service loses after a preStop hook, but what it loses without one', async () =>
-  expect([await isLossCounted(3), await isLossCounted(0)]).toEqual([false, true]));
+it('a trial reports what a late Service loses after a preStop hook, and does not count it', async () => {
+  const { isCounted, tally } = await loseRequests(3);
+  const [failedCount, excusedCount] = [tally[0]?.values?.[1], tally[1]?.values?.[0]];
+  expect(isCounted).toBe(false);
+  expect(Number(failedCount)).toBeGreaterThan(0);
+  expect(excusedCount).toBe(failedCount);
+});
+
+it('a trial counts what a late Service loses without a preStop hook', async () =>
+  expect((await loseRequests(0)).isCounted).toBe(true));
 
 it('a trial does not blame a server’s log for a request that fails only through the Ingress', () => {
   const log = {
