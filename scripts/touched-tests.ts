@@ -15,11 +15,11 @@ const readers: readonly (readonly [files: RegExp, tests: readonly string[]])[] =
 export function touchedWalks(changed: readonly string[]): string[] {
   const byPage: Readonly<Record<string, string>> = {
     course: 'course',
-    dashboard: 'dashboard',
-    logs: 'logs',
-    preview: 'objects',
+    dashboard: 'platform',
+    logs: 'workloads',
+    preview: 'sample',
     read: 'course',
-    trial: 'trial',
+    trial: 'run',
     welcome: 'first',
   };
   const pages = changed.flatMap((file) => /^webview\/([^/]+)\/(?!.*\.md$)/.exec(file)?.[1] ?? []);

@@ -34,7 +34,7 @@ it('texts, keys, panes and the focus go where the learner expects them', async (
   });
   await besideWelcome(window.page, window.step);
   await inLesson(window.page, window.step);
-  await clearWindow(window);
+  await clearWindow({ ...window, translate: inKorean });
   await followSteps(window);
 });
 

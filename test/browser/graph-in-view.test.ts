@@ -1,7 +1,6 @@
 // @module-tag rest
 // @module-tag also-long
 // @module-tag browser-only
-// @module-tag hours
 import { readLessons } from '../../scripts/lesson/course.ts';
 import { sampleOf } from '../long/sample.ts';
 import { it } from '../support/window/fixture.ts';
@@ -12,8 +11,11 @@ import { checkLessonsInGraph } from './graph-lessons.ts';
  * SNAPSHOTS=FOLDER keeps the plays there, so that the next run only draws. SCREENSHOTS=1 saves a picture of each
  * finished step in screens/graph.
  */
-it('each step of a lesson has its idea in view in the graph', async ({ browser, scratch, steps }) =>
-  checkLessonsInGraph(browser, steps, process.env['SNAPSHOTS'] ?? scratch, await chooseLessons()));
+const tags = process.env['LONG'] === '1' ? ['hours'] : [];
+
+it('each step of a lesson has its idea in view in the graph', { tags }, async ({ browser, scratch, steps }) =>
+  checkLessonsInGraph(browser, steps, process.env['SNAPSHOTS'] ?? scratch, await chooseLessons()),
+);
 
 async function chooseLessons(): Promise<readonly string[]> {
   const { LESSONS, LONG } = process.env;

@@ -37,7 +37,7 @@ it('a user works with the sample', async ({ walk }) => {
   );
 });
 
-async function useSample({ page, step }: UserWindow): Promise<void> {
+async function useSample({ page, step, workspace }: UserWindow): Promise<void> {
   const { picture, row } = partsOf(page);
   const palette = (title: string) => runCommand(page, `Drydock: ${title}`);
 
@@ -159,10 +159,6 @@ async function useSample({ page, step }: UserWindow): Promise<void> {
       assert.ok(words.includes(part), `${part} is in:\n${words}`);
   });
   await step('the terminal has a kubectl that knows the cluster', async () => {
-    await palette('Open Drydock Terminal');
-    await page.locator('.editor-group-container .tab.active', { hasText: 'Drydock' }).waitFor();
-    await page.locator('.terminal-wrapper.active .xterm-rows', { hasText: /[$#%>]/ }).waitFor(); // the prompt
-    // After the palette, VS Code gives the lesson its focus back by a timer, which sometimes comes after the terminal.
     await page.locator('.terminal-wrapper.active .xterm').first().click();
     await page.keyboard.type('kubectl get nodes\n');
     await page.locator('.xterm.focus .xterm-rows', { hasText: 'node-3' }).waitFor();
@@ -174,7 +170,7 @@ async function useSample({ page, step }: UserWindow): Promise<void> {
     await page.locator('.xterm-rows', { hasText: 'Edit cancelled, no changes made.' }).first().waitFor();
     await page.locator('.terminal-wrapper.active .xterm').first().click();
     await page.keyboard.type(
-      'kubectl apply -f kubia-rc.yaml -f kubia-service.yaml; kubectl scale rc/kubia --replicas=3\n',
+      `(cd '${workspace}'; kubectl apply -f kubia-rc.yaml -f kubia-service.yaml); kubectl scale rc/kubia --replicas=3\n`,
     );
     await page.locator('.xterm-rows', { hasText: 'kubia scaled' }).first().waitFor();
     await page.locator('.tab', { hasText: 'Pods: your first app' }).first().click({ button: 'middle' });

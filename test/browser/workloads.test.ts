@@ -10,7 +10,7 @@ import { openIngress, shop } from './workloads/ingress.ts';
 import { sendLoad } from './workloads/load.ts';
 import { followLogs } from './workloads/logs.ts';
 import { runTool } from './workloads/run-tool.ts';
-import { apps, listLessonCommands, lookAtApps } from './workloads/views.ts';
+import { apps, failingApps, listLessonCommands, lookAtApps } from './workloads/views.ts';
 
 /** In Korean, on a small screen. */
 it('a user looks after running apps', async ({ walk }) => {
@@ -18,7 +18,7 @@ it('a user looks after running apps', async ({ walk }) => {
     recursive: true,
   });
   const window = await openWindow(walk, {
-    files: { 'apps.yaml': apps, 'shop.yaml': shop },
+    files: { 'apps.yaml': apps, 'failing.yaml': failingApps, 'shop.yaml': shop },
     language: 'ko',
     size: smallLaptop,
     settings: { 'drydock.autoStart': 'never' },

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Page } from 'playwright-core';
-import { openFile } from '../../../scripts/browser.ts';
+import { openFile, runCommand } from '../../../scripts/browser.ts';
 import { root } from '../../../scripts/root.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { partsOf } from '../../support/window/walk.ts';
@@ -49,8 +49,10 @@ export async function runWorkflows({ page, step, workspace: folder }: UserWindow
   await step('what the lab lacks is told on its line', async () => {
     await runWorkflow(page, 'terraform.yml');
     await page.locator('.squiggly-error').first().waitFor();
-    await logged('실습 환경에 있는 액션');
     await picture('73-workflow-error');
+    await runCommand(page, 'View: Toggle Maximized Panel'); // only the lines in sight have elements
+    await logged('실습 환경에 있는 액션');
+    await runCommand(page, 'View: Toggle Maximized Panel');
   });
   await step('a run can be cancelled', async () => {
     await runWorkflow(page, 'endless.yml');

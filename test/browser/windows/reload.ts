@@ -5,6 +5,7 @@ import { openLesson } from '../../support/window/take-lesson.ts';
 import { terminalOf } from '../../support/window/terminal-parts.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { partsOf } from '../../support/window/walk.ts';
+import { sampleOf } from '../../long/sample.ts';
 
 /** What was open comes back after a reload of the window. The tree is hidden, since it would start the cluster. */
 export async function reloadViews({ page, step, lab }: UserWindow): Promise<void> {
@@ -30,11 +31,12 @@ export async function reloadViews({ page, step, lab }: UserWindow): Promise<void
     );
     await picture('48-reloaded');
   });
-  for (const [name, part] of [
+  const panels = [
     ['Graph', '[role=columnheader]:has-text("node-3")'],
     ['Dashboard', '.offer button:has-text("Install Prometheus")'],
     ['Course Map', '[role=searchbox]'],
-  ] as const)
+  ] as const;
+  for (const [name, part] of sampleOf('panels', panels, 1))
     await step(`${name} comes back after a reload`, () =>
       comesBack(
         () => showTree().then(() => runCommand(page, `Drydock: Open ${name}`)),
@@ -44,6 +46,7 @@ export async function reloadViews({ page, step, lab }: UserWindow): Promise<void
   await step('a graph that was hidden during a reload gets no second tab', async () => {
     await comesBack(
       async () => {
+        await showTree();
         await runCommand(page, 'Drydock: Open Graph');
         await webviewWith(page, '.summary');
         await runCommand(page, 'Drydock: Open Dashboard');

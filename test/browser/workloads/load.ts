@@ -17,11 +17,12 @@ export async function sendLoad(window: UserWindow): Promise<void> {
     await page.keyboard.press('Enter');
   };
   const startLoad = async (target: string, rate: string) => {
+    await row(/^Pods\s*2/).waitFor(); // the last load's pod would change the tree under the menu
     await chooseInMenu(page, row(/^hello.*ClusterIP/), 'Start or Stop Load');
     await answer('The path to request', target);
     await answer('Requests per second', rate);
   };
-  const counter = page.locator('.statusbar-item', { hasText: 'hello:' });
+  const counter = page.locator('.statusbar-item[id*="drydock.load."]', { hasText: 'hello:' });
 
   await step('a 404 is counted and explained, and the warning stops the load', async () => {
     await startLoad('/none', '20');

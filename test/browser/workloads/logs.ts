@@ -29,7 +29,7 @@ export async function followLogs(window: UserWindow): Promise<void> {
     return kubectl('patch', 'deployment', 'api', '--type=json', '-p', JSON.stringify(patch));
   };
   const command = async (title: string): Promise<void> => {
-    await page.locator('.statusbar').click({ position: { x: 900, y: 10 } }); // a page would keep the keys
+    await page.locator('.statusbar').focus(); // a page would keep the keys
     await runCommand(page, title);
   };
   const openLogs = async (name: string): Promise<void> => {

@@ -5,6 +5,7 @@ import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
 import { inKorean as t } from '../../support/window/korean.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { chooseInMenu, listCommands, partsOf, waitMsMax } from '../../support/window/walk.ts';
+import { runTool } from './run-tool.ts';
 
 const longImage = 'registry.example.com/team/notes-api:1.4.2-drydock-3f9a1c0b7e52';
 const deployment = (name: string, replicas: number, container: string): string => `apiVersion: apps/v1
@@ -20,6 +21,9 @@ spec:
 export const apps = [
   deployment('hello', 2, 'image: nginx'),
   'apiVersion: v1\nkind: Service\nmetadata: { name: hello }\nspec: { selector: { app: hello }, ports: [{ port: 80 }] }\n',
+].join('---\n');
+/** They keep the tree changing, and VS Code drops the subject of a menu while it reads the tree again. */
+export const failingApps = [
   deployment('notes-api', 1, `image: "${longImage}"`),
   deployment('report-worker', 1, 'image: busybox, command: [sh, -c, "sleep 3; exit 1"]'),
 ].join('---\n');
@@ -35,8 +39,9 @@ async function expectCommands(page: Page, offered: readonly string[], missing: r
   );
 }
 
-/** Starts the lab, applies `apps` from apps.yaml, and looks at them. It leaves the tree's Services unfolded. */
-export async function lookAtApps({ page, step }: UserWindow): Promise<void> {
+/** Starts the lab, and looks at the apps of apps.yaml and failing.yaml. It leaves the first, and the tree's Services unfolded. */
+export async function lookAtApps(window: UserWindow): Promise<void> {
+  const { page, step } = window;
   const { picture, row } = partsOf(page);
   await step('the palette follows the lab', async () => {
     await expectCommands(page, ['Start Cluster', 'Open Lesson'], ['Add Node', 'Logs', 'Apply to Cluster']);
@@ -49,7 +54,9 @@ export async function lookAtApps({ page, step }: UserWindow): Promise<void> {
     await runCommand(page, 'Drydock: Apply All Manifests of This File');
     await page.locator('.activitybar [aria-label^="Drydock"]').first().click();
     await row(t('Nodes')).click(); // makes room
-    await row(/^Pods\s*4/).waitFor(); // new kinds move the rows below them
+    await runTool(window, ['kubectl', 'wait', '--for=create', 'deployment/hello']);
+    await runTool(window, ['kubectl', 'rollout', 'status', 'deployment/hello']);
+    await row(/^Pods\s*2/).waitFor(); // new kinds move the rows below them
     await row(/^Services/).click();
     const opened = page.context().waitForEvent('page');
     await chooseInMenu(page, row(/^hello.*ClusterIP/), 'Open in Browser');
@@ -59,8 +66,9 @@ export async function lookAtApps({ page, step }: UserWindow): Promise<void> {
     await site.close();
     await expectCommands(page, ['Show Port-forwards', 'Apply to Cluster'], []);
   });
+  await runTool(window, ['kubectl', 'apply', '-f', 'failing.yaml']);
   await runCommand(page, 'Drydock: Open Graph');
-  const graph = await webviewWith(page, '[role=rowheader]');
+  const graph = await webviewWith(page, '[role=rowheader][aria-label^="report-worker,"]');
   const openCard = async (name: string): Promise<Locator> => {
     await graph.locator(`[role=rowheader][aria-label^="${name},"]`).focus();
     await page.keyboard.press('Enter');
@@ -90,6 +98,7 @@ export async function lookAtApps({ page, step }: UserWindow): Promise<void> {
     await graph.locator('.ob-details code', { hasText: 'nginx' }).waitFor();
     await picture('views-objects');
   });
+  await runTool(window, ['kubectl', 'delete', '-f', 'failing.yaml', '--cascade=foreground']);
 }
 
 /** Opens a lesson, for its commands. */

@@ -1,5 +1,6 @@
 import { readdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import type { Page } from 'playwright-core';
 import { runCommand } from '../../../scripts/browser.ts';
 import { until } from '../../../scripts/lesson/until.ts';
 import { lockHolder } from '../../../src/platform/real/index.ts';
@@ -27,6 +28,22 @@ export async function replaceFiles(window: UserWindow, files: Files): Promise<vo
   for (const name of readdirSync(workspace)) rmSync(path.join(workspace, name), { recursive: true });
   writeFiles(workspace, files);
   await runCommand(page, 'Refresh Explorer');
+  const [first] = Object.keys(files);
+  if (first !== undefined) await untilIndexed(page, path.basename(first));
+}
+
+/** *Go to File* reads the folder when it opens. Until that has ended, each search uses the list from the time before. */
+async function untilIndexed(page: Page, name: string): Promise<void> {
+  const input = page.locator('.quick-input-widget input').first();
+  const row = page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first();
+  await page.keyboard.press('ControlOrMeta+P');
+  const searchAgain = async (): Promise<boolean> => {
+    if (await row.isVisible()) return true;
+    for (const text of ['', name]) await input.fill(text);
+    return false;
+  };
+  await until(() => `Go to File does not find ${name}`, searchAgain, 1000);
+  await input.press('Escape');
 }
 
 /** Closes the editors, a lesson, the terminals and the notifications. Unsaved text is lost. */
