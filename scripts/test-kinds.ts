@@ -16,7 +16,10 @@ export const tags = [
   { name: 'mocks', description: 'Replaces modules.' },
   { name: 'mocks-vscode', description: 'Replaces vscode, or modules of the extension.' },
   { name: 'cpu-bound', description: 'Takes seconds and never waits in real time, so it runs at a low priority.' },
-  { name: 'whole-machine', description: 'Measures real time, or keeps all cores busy. Runs alone in test:long.' },
+  {
+    name: 'whole-machine',
+    description: 'Measures real time, keeps all cores busy, or needs port 80. Runs alone in test:long.',
+  },
   { name: 'browser-only', description: 'A walk that opens pages without VS Code.' },
   { name: 'fixed-ports', description: 'Needs certain ports of the computer. test:long runs one such file at a time.' },
   { name: 'hours', description: 'A walk that may take three hours.', timeout: 10_800_000 },

@@ -41,8 +41,10 @@ const walks = [
     .map(walkPart),
   extensionHostPart(),
 ].filter(({ name }) => new RegExp(String(values.testNamePattern ?? '')).test(name));
-// The walks come first, because they run one after another, and the other parts fill the time beside them.
-const all = [...walks, ...findTestFiles().filter(isInLongSuite).map(filePart)];
+// The parts with fixed ports come first, because they run one after another. The others fill the time beside them.
+const all = [...walks, ...findTestFiles().filter(isInLongSuite).map(filePart)].toSorted(
+  (one, other) => Number(other.needs === 'ports') - Number(one.needs === 'ports'),
+);
 const matches = (part: Part, name: string): boolean =>
   part.name.includes(path.normalize(name).replaceAll(path.sep, '/'));
 const parts = all
@@ -58,7 +60,10 @@ if (failures.length > 0) exitWithTallies([{ passed: 0, failures, skips: [] }]);
 else if (list) console.log(parts.map(({ name }) => name).join('\n'));
 else {
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => interruption.abort());
-  if (names.length === 0) process.env['SAMPLE'] ??= String(readSeedOfCommit());
+  if (names.length === 0) {
+    process.env['SAMPLE'] ??= String(readSeedOfCommit());
+    await prepareEditor(); // some test files package too, and two must not do that at once
+  }
   const folder = path.join(root, '.vscode-test', 'long');
   const readTree = (): ((part: Part) => string) => {
     const fingerprintOf = readFingerprints(root, process.env);
@@ -75,12 +80,16 @@ function readSeedOfCommit(): number {
   return Number.parseInt(execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).slice(0, 6), 16);
 }
 
+function needsOf(file: string): Part['needs'] {
+  return hasTag(file, 'whole-machine') ? 'machine' : hasTag(file, 'fixed-ports') ? 'ports' : undefined;
+}
+
 /** Each file gets its own vitest, which reports unhandled errors only at its end. */
 function filePart(file: string): Part {
   return {
     name: file,
     entries: [file],
-    needs: hasTag(file, 'whole-machine') ? 'machine' : hasTag(file, 'fixed-ports') ? 'ports' : undefined,
+    needs: needsOf(file),
     async run() {
       if (process.env['DRYDOCK_TEST_DIST'] === undefined) await build();
       const env = { DRYDOCK_TEST_DIST: path.join(root, 'dist'), ...process.env }; // tests copy these bundles
@@ -94,7 +103,7 @@ function walkPart(file: string): Part {
   return {
     name: nameOfWalk(file),
     entries: [file, walksConfig],
-    needs: 'ports',
+    needs: needsOf(file),
     async run() {
       await prepareEditor();
       const env = {
@@ -112,7 +121,6 @@ function extensionHostPart(): Part {
   return {
     name,
     entries: [extensionHostScript],
-    needs: 'ports',
     async run() {
       await prepareEditor();
       // Unlike spawn's own timeout, this also ends the wait for a program that ignores SIGTERM.

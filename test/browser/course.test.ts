@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-// @module-tag fixed-ports
+// @module-tag whole-machine
 import { it } from '../support/window/fixture.ts';
 import { clearWindow, startOver } from '../support/window/start-over.ts';
 import { laptop, openWindow } from '../support/window/user-window.ts';

@@ -1,3 +1,4 @@
+// @module-tag fixed-ports
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync } from 'node:fs';
 import path from 'node:path';

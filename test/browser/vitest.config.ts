@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 import { root } from '../../scripts/root.ts';
 import { tags } from '../../scripts/test-kinds.ts';
 
-/** The walks, one at a time: they use fixed ports, and each keeps the machine busy by itself. */
+/** The walks, one at a time: some need fixed ports. test:long starts two such runs side by side. */
 export default defineConfig({
   root,
   test: {

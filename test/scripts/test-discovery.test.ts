@@ -51,7 +51,7 @@ it('has no browser test that no suite or benchmark loads', () => {
 it('has each file that mentions the variable of the long suite in that suite, so no helper hides a case', () => {
   const projects = longConfig.test?.projects as { test: { include: string[] } }[];
   const included = glob(projects.flatMap(({ test }) => test.include));
-  expect(listed.filter((name) => name.startsWith('test/'))).toEqual(included.sort());
+  expect(listed.filter((name) => name.startsWith('test/')).sort()).toEqual(included.sort());
   const isGated = (file: string) => /\bLONG\b|gate-sample\.ts';/.test(readFileSync(path.join(root, file), 'utf8'));
   const gated = glob(['test/**/*.ts']).filter(isGated);
   const runsInFull = (file: string) => included.includes(file) || (walks.includes(file) && hasTag(file, 'also-long'));
