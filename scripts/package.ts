@@ -45,12 +45,15 @@ const step = openBuildCache(root, [
 ]);
 
 /** Builds everything and packs drydock-<version>.vsix. Resolves with its path. Throws if pip can't be had, or a file is too large. */
-export async function packageVsix({ repository: url, isRelease = false }: PackageOptions = {}): Promise<string> {
+export async function packageVsix(
+  { repository: url, isRelease = false }: PackageOptions = {},
+  folder: string = root,
+): Promise<string> {
   await requireWheels();
   await buildAll();
   if (url !== undefined && !existsSync(path.join(root, 'dist', 'python', 'pip.zip')))
     throw new Error('a package to publish needs pip: see the warning above');
-  const vsix = path.join(root, `drydock-${manifest.version}.vsix`);
+  const vsix = path.join(folder, `drydock-${manifest.version}.vsix`);
   await packIfChanged(vsix, ['dist', ...packed], { repository: url, isRelease });
   checkSize(vsix, vsixBytesMax);
   checkSize(path.join(root, 'dist', 'extension.js'), extensionBytesMax);
