@@ -18,6 +18,7 @@ import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { type Program, buildParts, buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type Project, dockerfileOf, nodeStage, projects, writeProject } from './build-projects.ts';
+import { sampleOf } from './sample.ts';
 
 const needsRegistry = needsNpmRegistry();
 const patience = { timeout: 120_000, interval: 500 };
@@ -202,7 +203,7 @@ describe('multi-stage builds', needsRegistry, () => {
     await expect.poll(() => ask(port, '/'), patience).toContain('hello');
   }
 
-  it.each(Object.entries(projects))('%s ends as a pod that answers', async (name, project) => {
+  it.each(sampleOf('projects', Object.entries(projects), 1))('%s ends as a pod that answers', async (name, project) => {
     create(name, project);
     outside(name, 'npm install --package-lock-only --no-audit');
     await serve(name);
@@ -222,7 +223,7 @@ describe('multi-stage builds', needsRegistry, () => {
     }
     console.log([...lines].sort().join('\\n'));`;
 
-  it.each([
+  const managers = [
     ['yarn1', 'yarn@1', 'yarn install --frozen-lockfile', 'yarn build && yarn --production && yarn cache clean'],
     [
       'yarn4',
@@ -237,32 +238,37 @@ describe('multi-stage builds', needsRegistry, () => {
       '--mount=type=cache,id=pnpm,target=/pnpm/store corepack enable pnpm && pnpm i --frozen-lockfile',
       'pnpm run build && pnpm prune --prod',
     ],
-  ])('%s installs the same versions as the original', async (name, original, install, build) => {
-    const manager = name.slice(0, 4);
-    const registry = outside('.', 'npm config get registry').trim();
-    create(name, {
-      Dockerfile: dockerfileOf(install, build, nodeStage),
-      '.yarnrc': `registry "${registry}"`,
-      '.yarnrc.yml': { nodeLinker: 'node-modules', enableTelemetry: false, npmRegistryServer: registry },
-      'package.json': {
-        scripts: { build: 'cp -r src dist' },
-        // schema-utils has plugins that need ajv 8 as their peer.
-        dependencies: { ajv: '^6', 'schema-utils': '^4', ms: '<2.1.2', old: 'npm:ms@1' },
-        devDependencies: { '@types/ms': 'latest' },
-      },
-      'src/main.js': "require('http').createServer((_, response) => response.end('hello')).listen(80);",
-      'src/versions.js': listVersions,
-    });
-    outside(name, `npx -y -p ${original} ${manager} install`);
-    // Now the range allows a newer version than the locked one.
-    for (const file of ['package.json', manager === 'yarn' ? 'yarn.lock' : 'pnpm-lock.yaml']) {
-      const target = path.join(home, name, file);
-      writeFileSync(target, readFileSync(target, 'utf8').replaceAll('<2.1.2', '<2.9.9'));
-    }
-    await serve(name);
-    expect(await type(`kubectl exec ${name} -- node dist/versions.js`)).toBe(
-      outside(name, 'node src/versions.js').trim(),
-    );
-    await type(`kubectl exec ${name} -- test ! -e node_modules/@types/ms`);
-  });
+  ] as const;
+
+  it.each(sampleOf('package managers', managers, 1))(
+    '%s installs the same versions as the original',
+    async (name, original, install, build) => {
+      const manager = name.slice(0, 4);
+      const registry = outside('.', 'npm config get registry').trim();
+      create(name, {
+        Dockerfile: dockerfileOf(install, build, nodeStage),
+        '.yarnrc': `registry "${registry}"`,
+        '.yarnrc.yml': { nodeLinker: 'node-modules', enableTelemetry: false, npmRegistryServer: registry },
+        'package.json': {
+          scripts: { build: 'cp -r src dist' },
+          // schema-utils has plugins that need ajv 8 as their peer.
+          dependencies: { ajv: '^6', 'schema-utils': '^4', ms: '<2.1.2', old: 'npm:ms@1' },
+          devDependencies: { '@types/ms': 'latest' },
+        },
+        'src/main.js': "require('http').createServer((_, response) => response.end('hello')).listen(80);",
+        'src/versions.js': listVersions,
+      });
+      outside(name, `npx -y -p ${original} ${manager} install`);
+      // Now the range allows a newer version than the locked one.
+      for (const file of ['package.json', manager === 'yarn' ? 'yarn.lock' : 'pnpm-lock.yaml']) {
+        const target = path.join(home, name, file);
+        writeFileSync(target, readFileSync(target, 'utf8').replaceAll('<2.1.2', '<2.9.9'));
+      }
+      await serve(name);
+      expect(await type(`kubectl exec ${name} -- node dist/versions.js`)).toBe(
+        outside(name, 'node src/versions.js').trim(),
+      );
+      await type(`kubectl exec ${name} -- test ! -e node_modules/@types/ms`);
+    },
+  );
 });

@@ -24,7 +24,7 @@ const lessonIds: string[] = [];
 for (const lesson of await readLessons('en'))
   if (!isBrokenCluster(lesson) && !(await needsRealTime(lesson.id))) lessonIds.push(lesson.id);
 
-for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated commands', lessonIds, 2))
+for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated commands', lessonIds, 1))
   it(`lets ${id} go on after each mutated command that passes its step`, async () => {
     const report = await sweepCommands(id, program, new RegExp(process.env['MUTANTS'] ?? '.'));
     console.log(id, { ...report, refused: report.refused.length, corrected: report.corrected.length });

@@ -9,6 +9,7 @@ import { root } from '../../scripts/root.ts';
 import { spawnLab } from '../support/spawned-lab.ts';
 import { buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { sampleOf } from './sample.ts';
 
 /** What a reader types when a command shows this text. */
 const replies: readonly (readonly [command: RegExp, shown: string, keys: string])[] = [
@@ -56,7 +57,7 @@ describe("Every command of the docs runs in the lab's terminal as it is written"
 
   it('finds the pages', () => expect(pages).toEqual(expect.arrayContaining([path.join('docs', 'terminal.md')])));
 
-  it.each(pages)('%s', { timeout: 300_000 }, async (page) => {
+  it.each(sampleOf('pages', pages, 3))('%s', { timeout: 300_000 }, async (page) => {
     const folder = temporaryFolder();
     const [labFolder, workspace] = [path.join(folder, 'lab'), path.join(folder, 'work')];
     fillWorkspace(workspace);

@@ -10,6 +10,7 @@ import { holdMsMax, longestHold } from '../nodes/containers/holds.ts';
 import { type Lab, createLab, logHas } from '../nodes/containers/lab.ts';
 import { usePostgres } from '../images/postgres/postgres-lab.ts';
 import { startEngineLab } from '../lab/docker-engine/engine-lab.ts';
+import { sampleOf } from './sample.ts';
 
 type Attack = readonly (string | Uint8Array)[];
 
@@ -61,7 +62,7 @@ describe('redis', () => {
       'SAVE\r\nKEYS *\r\nFLUSHALL\r\n',
     ],
   };
-  it.each(Object.keys(attacks))('survives %s', (name) =>
+  it.each(sampleOf('inputs for redis', Object.keys(attacks), 3))('survives %s', (name) =>
     expectShortHold(async () => {
       const lab = createLab();
       const { id, sandbox } = await lab.run({ image: 'redis' });
@@ -103,7 +104,7 @@ describe('postgres', () => {
     'large answers that nobody reads': [login, ...times(8, packMessage('Q', "select repeat('a', 8000000)"))],
     'an answer that is too large': [login, packMessage('Q', "select repeat('a', 20000000)")],
   };
-  it.each(Object.keys(attacks))('survives %s', (name) =>
+  it.each(sampleOf('inputs for postgres', Object.keys(attacks), 3))('survives %s', (name) =>
     expectShortHold(() =>
       attack(lab, server().id, 5432, attacks[name] ?? [], async () =>
         expect(await sh("timeout 20 psql -Atc 'select 1'")).toBe('1\n'),

@@ -1,4 +1,4 @@
-// @module-tag fixed-ports
+// @module-tag whole-machine
 // @module-tag isolated
 import { describe, expect, it } from 'vitest';
 import { readCourseFile, readLessons } from '../../scripts/lesson/course.ts';
@@ -28,6 +28,8 @@ const withIngress = course.filter(({ steps }) =>
   steps.some(({ objects }) => objects.some(({ paths }) => paths.some((one) => one.startsWith('status.loadBalancer.')))),
 );
 
+const hosts = sampleOf('addresses', ['127.0.0.1', '::1'], 1);
+
 it('finds the lessons that name a port', () => {
   expect(declaring.map(({ id }) => id)).toContain('docker-build');
   expect(withIngress.map(({ id }) => id)).toContain('ingress');
@@ -40,7 +42,7 @@ for (const lesson of sampleOf('lessons with ports', declaring.filter(isChosen), 
     const takeAll = (host: string) =>
       Promise.all([...defaults, ...nodePortsOf(lesson)].map((port) => takePort(port, host, lesson)));
 
-    it.for(['127.0.0.1', '::1'])('is played while another program has its ports on %s', async (host) => {
+    it.for(hosts)('is played while another program has its ports on %s', async (host) => {
       await takeAll(host);
       for (const port of await playForPorts(lesson)) expect(defaults).not.toContain(port);
     });
@@ -58,14 +60,18 @@ for (const lesson of sampleOf('lessons with ports', declaring.filter(isChosen), 
     const usesPort = (step: object): boolean => ports.some(({ id }) => JSON.stringify(step).includes(`{{${id}}}`));
     const first = lesson.steps.find(({ hostPorts }) => hostPorts)?.id ?? '';
     const last = lesson.steps.findLast((step) => step.checks.length > 0 && usesPort(step))?.id ?? '';
-    it.for([
+    const plans = [
       { button: 'Show me', stepId: first },
       { button: 'Retry this step', stepId: last },
       { button: 'Start here', stepId: last },
-    ] as const)('is finished after $button at $stepId, while its ports are taken', async (plan) => {
-      await takeAll('127.0.0.1');
-      await retryLesson(lesson.id, plan, { program });
-    });
+    ] as const;
+    it.for(sampleOf('buttons', plans, 1))(
+      'is finished after $button at $stepId, while its ports are taken',
+      async (plan) => {
+        await takeAll('127.0.0.1');
+        await retryLesson(lesson.id, plan, { program });
+      },
+    );
   });
 
 for (const lesson of sampleOf('lessons with port 80', withIngress.filter(isChosen), 1))
@@ -76,7 +82,7 @@ for (const lesson of sampleOf('lessons with port 80', withIngress.filter(isChose
         await takePort(port, host, lesson).catch((error: unknown) => expect(codeOf(error)).toBe('EACCES'));
     };
 
-    it.for(['127.0.0.1', '::1'])('is played while another program has port 80 on %s', async (host) => {
+    it.for(hosts)('is played while another program has port 80 on %s', async (host) => {
       await takeAll(host);
       const shown = await playForProgress(lesson, {});
       const values = Object.values(shown.found).flatMap((object) => Object.values(object.values));

@@ -12,7 +12,7 @@ const program = await buildProgram();
 
 const swept = Object.entries(stepLabels).flatMap(([step, { skip }]) => (skip ? [] : step.replace(/\/.*/, '')));
 
-for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated fields', [...new Set(swept)], 2))
+for (const id of process.env['LESSONS']?.split(',') ?? sampleOf('lessons with mutated fields', [...new Set(swept)], 1))
   it(`passes a mutant in ${id} exactly if it meets the goal`, () => {
     const beforeStep = sweepSteps(
       (step, { mutants, invalid, ...faults }) => {

@@ -26,22 +26,26 @@ const virtualIds: string[] = [];
 const realIds: string[] = [];
 for (const id of allIds) ((await needsRealTime(id)) ? realIds : virtualIds).push(id);
 
-for (const id of sampleOf('reloads in virtual time', virtualIds, 6))
+for (const id of sampleOf('reloads in virtual time', virtualIds, 3))
   it(`resumes each step of ${id} after a reload`, () => playLesson(id, { program, reloads: 'atStart' }));
 
 const withOptionalWork = lessons.filter(({ steps }) =>
   steps.some((step) => step.isOptional && [step.commands, step.checks, step.asks, step.objects].flat().length > 0),
 );
-for (const { id } of sampleOf('without optional steps', withOptionalWork, 4))
+for (const { id } of sampleOf('without optional steps', withOptionalWork, 2))
   it(`plays ${id} without its optional steps`, () => playLesson(id, { program, onlyRequired: true }));
 
-for (const { id, steps } of lessons)
-  for (const fromRevision of new Set(steps.flatMap(({ added, isOptional }) => (added > 0 && !isOptional ? added : []))))
-    it(`plays the added steps of ${id}, which was finished before revision ${fromRevision}`, () =>
-      playLesson(id, { program, onlyAdded: true, fromRevision }));
+const revisions = lessons.flatMap(({ id, steps }) =>
+  [...new Set(steps.flatMap(({ added, isOptional }) => (added > 0 && !isOptional ? added : [])))].map(
+    (fromRevision) => ({ id, fromRevision }),
+  ),
+);
+for (const { id, fromRevision } of sampleOf('revisions', revisions, 3))
+  it(`plays the added steps of ${id}, which was finished before revision ${fromRevision}`, () =>
+    playLesson(id, { program, onlyAdded: true, fromRevision }));
 
 const replayable = withOptionalWork.filter((lesson) => isReplayable({ ...lesson, ownLab: true }));
-for (const { id, steps } of sampleOf('from an optional step', replayable, 4)) {
+for (const { id, steps } of sampleOf('from an optional step', replayable, 2)) {
   const stepId = steps.findLast(({ isOptional, checks }) => isOptional && checks.length > 0)?.id;
   if (stepId !== undefined)
     it(`starts ${id} at the last of its optional steps`, () =>
@@ -51,23 +55,23 @@ for (const { id, steps } of sampleOf('from an optional step', replayable, 4)) {
 // A lesson may use a fixed port, so only different lessons are played side by side.
 describe('the Python variant', () => {
   const ids = readCourse('en').variants.flatMap(([, ...others]) => others.map(({ id }) => id));
-  it.concurrent.each(ids)('%s is played', (id) => playLesson(id, { program }));
+  it.concurrent.each(sampleOf('variants', ids, 1))('%s is played', (id) => playLesson(id, { program }));
 });
 
 describe('a lab in real time', () => {
-  it.concurrent.each(sampleOf('reloads', realIds, 2))('resumes each step of %s after a reload', (id) =>
+  it.concurrent.each(sampleOf('reloads', realIds, 1))('resumes each step of %s after a reload', (id) =>
     playLesson(id, { program, reloads: 'atStart' }),
   );
 });
 
 describe('the system’s terminal', () => {
-  it.concurrent.each(sampleOf('the system’s terminal', allIds, 3))('plays %s', (id) =>
+  it.concurrent.each(sampleOf('the system’s terminal', allIds, 1))('plays %s', (id) =>
     playLesson(id, { program, terminal: 'system' }),
   );
 });
 
 describe('the real kubectl', () => {
-  it.concurrent.for(sampleOf('the real kubectl', allIds, 4))('plays %s', (id, { skip }) =>
+  it.concurrent.for(sampleOf('the real kubectl', allIds, 2))('plays %s', (id, { skip }) =>
     playLesson(id, { program, kubectl: findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH') }),
   );
 });

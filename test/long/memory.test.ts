@@ -1,6 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, mergePatch } from '../support/load-client.ts';
 import { type LongLab, rest, startLab } from './lab.ts';
+import { asSoak, sizeOf } from './sample.ts';
 
 interface Load {
   readonly deployments: number;
@@ -9,8 +10,8 @@ interface Load {
 
 /** DEPLOYMENTS=400 PATCHES=500 npm run test:long long/memory */
 const load: Load = {
-  deployments: Number(process.env['DEPLOYMENTS'] ?? 1600),
-  patches: Number(process.env['PATCHES'] ?? 4000),
+  deployments: Number(process.env['DEPLOYMENTS'] ?? sizeOf(400, 1600)),
+  patches: Number(process.env['PATCHES'] ?? sizeOf(500, 4000)),
 };
 /** Compiles the code, and fills the histories: Events, their correlators, watches, traces and scheduling decisions. */
 const warmUp: Load = { deployments: 400, patches: 300 };
@@ -33,17 +34,21 @@ async function run(name: string, { deployments, patches }: Load): Promise<void> 
   await client.send('DELETE', `${configMaps}/${name}`);
 }
 
-it(`stops growing once its histories are full: ${load.deployments} Deployments, ${load.patches} large patches`, async () => {
-  await comeAndGo(lab.client, 'first');
-  const fresh = await rest(lab, 'fresh', 5);
-  await run('warm-up', warmUp);
-  const warm = await rest(lab, 'after the warm-up', restSeconds);
-  await run('load', load);
-  const after = await rest(lab, 'after the load', restSeconds);
-  expect.soft(warm.heap - fresh.heap, 'MiB of heap for full histories').toBeLessThan(25);
-  // The timeline is still filling, and a deleted Deployment leaves a timer until its progress deadline.
-  const leftMax = 3 + load.deployments / 500;
-  expect.soft(after.heap - warm.heap, 'MiB of heap that the load left').toBeLessThan(leftMax);
-  // Buffers are outside the heap. Those of the watch history come and go, and malloc keeps some free memory.
-  expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.25);
-});
+it(
+  `stops growing once its histories are full: ${load.deployments} Deployments, ${load.patches} large patches`,
+  asSoak('memory'),
+  async () => {
+    await comeAndGo(lab.client, 'first');
+    const fresh = await rest(lab, 'fresh', 5);
+    await run('warm-up', warmUp);
+    const warm = await rest(lab, 'after the warm-up', restSeconds);
+    await run('load', load);
+    const after = await rest(lab, 'after the load', restSeconds);
+    expect.soft(warm.heap - fresh.heap, 'MiB of heap for full histories').toBeLessThan(25);
+    // The timeline is still filling, and a deleted Deployment leaves a timer until its progress deadline.
+    const leftMax = 3 + load.deployments / 500;
+    expect.soft(after.heap - warm.heap, 'MiB of heap that the load left').toBeLessThan(leftMax);
+    // Buffers are outside the heap. Those of the watch history come and go, and malloc keeps some free memory.
+    expect.soft(after.resident / warm.resident, 'growth of resident memory').toBeLessThan(1.25);
+  },
+);

@@ -5,10 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, expect, it } from 'vitest';
 import { comeAndGo, configMaps, connectTo, mergePatch, podsPath } from '../support/load-client.ts';
 import { type LongLab, startLab } from './lab.ts';
-import { shareOf } from './sample.ts';
+import { asSoak, sizeOf } from './sample.ts';
 
 /** MINUTES=4 npm run test:long mixed */
-const minutes = Number(process.env['MINUTES'] ?? shareOf(20));
+const minutes = Number(process.env['MINUTES'] ?? sizeOf(4, 20));
 const parts = 8;
 
 let lab: LongLab;
@@ -23,7 +23,7 @@ const pods = [
   { name: 'web', image: 'nginx' },
 ];
 
-it(`stays as small and as quick over ${minutes} minutes of mixed load`, async () => {
+it(`stays as small and as quick over ${minutes} minutes of mixed load`, asSoak('mixed'), async () => {
   const { client, kubeconfig, program, folder } = lab;
   for (const container of pods)
     await client.send('POST', podsPath, { metadata: { name: container.name }, spec: { containers: [container] } });

@@ -6,6 +6,7 @@ import { createPackages } from '../../src/platform/real/index.ts';
 import { type Lab, createLab, filesMount } from '../nodes/containers/lab.ts';
 import { buildPreload } from '../images/nodejs/node-lab.ts';
 import { needsNpmRegistry } from '../support/registries.ts';
+import { sampleOf } from './sample.ts';
 
 const needsRegistry = needsNpmRegistry();
 let preload: Awaited<ReturnType<typeof buildPreload>>;
@@ -34,7 +35,7 @@ fs.promises.writeFile('public/version', process.version.split('.')[0]).then(() =
   express().use(express.static('public')).listen(3000, () =>
     http.get('http://localhost:3000/version', (answer) => answer.on('data', (text) => process.exit(console.log(String(text)))))));`;
 
-it.each([14, 16, 18, 20, 22, 24, 26])(
+it.each(sampleOf('versions', [14, 16, 18, 20, 22, 24, 26], 1))(
   'node:%i runs express in that version, as CommonJS and as a module',
   needsRegistry,
   async (major) => {
@@ -69,14 +70,18 @@ it("runs the app of express's generator", needsRegistry, async () => {
   );
 });
 
-it.each([14, 18, 24])('node:%i has children, forks and threads', needsRegistry, async (major) => {
-  const main = `
+it.each(sampleOf('versions with threads', [14, 18, 24], 1))(
+  'node:%i has children, forks and threads',
+  needsRegistry,
+  async (major) => {
+    const main = `
     const { execSync, fork } = require('child_process'), threads = require('worker_threads');
     if (!threads.isMainThread) threads.parentPort.postMessage('thread');
     else if (process.send) new threads.Worker(__filename).on('message', (text) => process.send(text + execSync('echo ", shell"')));
     else fork(__filename).on('message', (text) => process.stdout.write('fork, ' + text));`;
-  expect(await run(`node:${major}`, { 'main.js': main }, 'node main.js')).toBe('fork, thread, shell\n');
-});
+    expect(await run(`node:${major}`, { 'main.js': main }, 'node main.js')).toBe('fork, thread, shell\n');
+  },
+);
 
 it('has stand-ins for sqlite3 and bcrypt', needsRegistry, async () => {
   const main = `

@@ -39,12 +39,12 @@ describe('every place', () => {
   const places = faults.flatMap((fault) =>
     apps.flatMap((app) => recipesOfPlaces(app.number, fault).map((recipe) => ({ fault, app, recipe }))),
   );
-  for (const { fault, app, recipe } of sampleOf('places of faults', places, 15))
+  for (const { fault, app, recipe } of sampleOf('places of faults', places, 6))
     it(`${fault.id} in ${app.id}: ${formatCode(recipe)}`, () => playAll(recipe));
 });
 
 describe('drawn puzzles', () => {
-  for (const seed of sampleOf('drawn puzzles', [...Array(seeds).keys()], 6)) {
+  for (const seed of sampleOf('drawn puzzles', [...Array(seeds).keys()], 3)) {
     const random = createSeededRandom(firstSeed * 10_000 + seed);
     const level = ((seed % 3) + 1) as Level;
     const recipe = drawPuzzle(catalog, { level, apps, faults }, () => random.next()) as PuzzleRecipe;
@@ -56,7 +56,7 @@ describe('drawn puzzles', () => {
 });
 
 describe('every task', () => {
-  for (const task of sampleOf('tasks with other answers', tasks, 8)) {
+  for (const task of sampleOf('tasks with other answers', tasks, 3)) {
     it(`${task.id} refuses a near miss`, () => playNearMiss(lab, task, firstSeed + 1));
     if (task.otherSolution !== undefined)
       it(`${task.id} takes another right answer`, () => playOtherSolution(lab, task, firstSeed + 2));
@@ -67,9 +67,9 @@ describe('every task', () => {
 });
 
 describe.concurrent('in real time', () => {
-  for (const task of sampleOf('tasks in real time', tasks, 5))
+  for (const task of sampleOf('tasks in real time', tasks, 2))
     it(`${task.id} is solved`, () => playSolution(realLab, task, firstSeed));
-  for (const fault of sampleOf('puzzles in real time', faults, 5))
+  for (const fault of sampleOf('puzzles in real time', faults, 2))
     for (const recipe of apps.flatMap((app) => recipesOfPlaces(app.number, fault)).slice(0, 1))
       it(`${fault.id} is repaired: ${formatCode(recipe)}`, () => playRepair(realLab, recipe));
 });

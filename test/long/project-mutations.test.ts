@@ -15,13 +15,11 @@ import { MilestoneLab } from '../editor/lessons/mutation/milestone-lab.ts';
 import { type Mutant, mutantsOf } from '../editor/lessons/mutation/mutants.ts';
 import { sweep } from '../editor/lessons/mutation/sweep.ts';
 import { buildProgram } from '../support/program.ts';
+import { sampleOf, seed, shareOf } from './sample.ts';
 
 const program = await buildProgram();
-const sampleSize = Number(process.env['MUTANTS'] ?? 5);
-const rankOf = ({ id }: Mutant): string =>
-  createHash('sha256')
-    .update(`${process.env['SEED'] ?? 1} ${id}`)
-    .digest('hex');
+const sampleSize = Number(process.env['MUTANTS'] ?? shareOf(5));
+const rankOf = ({ id }: Mutant): string => createHash('sha256').update(`${seed} ${id}`).digest('hex');
 const parse = (text = '') => readSceneManifests(text, 'solution').map(({ body }) => body);
 
 /** Model-labelled from the steps' texts: the changes that they allow, if the app works the same. */
@@ -37,7 +35,7 @@ const free: readonly string[] = [
   'Deployment/web .*(httpGet.path removed|command.1 changed)', // the default path, and a longer sleep
 ];
 
-it.concurrent.for([7, 2, 8, 5, 4, 6, 3, 1])(
+it.concurrent.for(sampleOf('milestones', [7, 2, 8, 5, 4, 6, 3, 1], 1))(
   'passes a step of milestone %i exactly if a changed solution meets its goal',
   { timeout: 3_600_000 },
   (milestone, { expect }) =>

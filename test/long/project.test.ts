@@ -20,13 +20,15 @@ import { findKubectls } from '../tools/kubectl/kubectl.ts';
 import { buildProgram, sharedCacheFolder } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { hasKubernetes, startKubernetes } from './kube-apiserver.ts';
+import { sampleOf } from './sample.ts';
 
 const program = await buildProgram();
 const namespace = 'guestbook';
 const milestones = [1, 2, 3, 4, 5, 6, 7, 8];
+const tried = sampleOf('milestones', milestones, 1);
 const sourceOf = (milestone: number): string => path.join(lessonsFolder, milestoneId(milestone));
 
-it.concurrent.each(milestones)(
+it.concurrent.each(tried)(
   'fails the trial of each near miss in milestone %i, and passes other solutions',
   (milestone) => playLesson(sourceOf(milestone), { program, withAllTrials: true }),
 );
@@ -95,6 +97,7 @@ it('grows through all milestones in one namespace, and repeats their trials', as
     const solutions = path.join(sourceOf(milestone), 'solutions');
     cpSync(solutions, path.join(folder, 'files'), { recursive: true });
     await runDrydock(lab, ['kubectl', 'apply', '-n', namespace, '-f', solutions]);
+    if (!tried.includes(milestone)) continue;
     const { steps } = await readLessonAt(sourceOf(milestone), 'en');
     const trials = steps.flatMap(({ checks }) => checks).filter((check) => check.kind === 'trial');
     for (const { trial } of [...trials, ...trials]) {

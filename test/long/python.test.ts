@@ -7,6 +7,7 @@ import { filesMount } from '../nodes/containers/lab.ts';
 import { usePython } from '../images/python/python-lab.ts';
 import { needsPythonIndex } from '../support/registries.ts';
 import { buildParts } from '../support/program.ts';
+import { sampleOf } from './sample.ts';
 
 const flaskApp = `cat > app.py <<'END'
 import time
@@ -108,23 +109,27 @@ END`);
     expect(await sh(serve('uvicorn main:app --workers 2', 'localhost:8000/5', ask))).toBe('5 422\nexit 143\n');
   });
 
-  it.each([
+  const oldPins = [
     ['flask==1.1.4 markupsafe==2.0.1', 'flask run', 'localhost:5000'],
     ['flask werkzeug==2.2.2', 'env -i /usr/local/bin/flask run', 'localhost:5000'],
     ['flask==2.0.3 werkzeug==2.0.3', 'flask run', 'localhost:5000'],
     ['flask==2.3.1 gunicorn==20.0.4', 'gunicorn app:app', 'localhost:8000'],
     ['django==3.2.25', 'django-admin startproject a . && python manage.py runserver', 'localhost:8000/admin/login/'],
-  ])('runs the old pins %s', async (pins, command, url) => {
+  ] as const;
+
+  it.each(sampleOf('old pins', oldPins, 1))('runs the old pins %s', async (pins, command, url) => {
     const sh = await shell({ image: 'python:3.9', workingDir: '/app' });
     expect(await sh(`${flaskApp}\npip install ${pins}`)).toMatch(/Successfully installed/);
     expect(await sh(serve(command, `${url} -o /dev/null -w '%{http_code} '`))).toMatch(/200 exit \d+\n$/);
   });
 
-  it.each([
+  const freezes = [
     ['fastapi', 'uvicorn fastapi_app:app', '[{"count":42,"note":"a"},422,200]'],
     ['fastapi-pydantic-1', 'uvicorn fastapi_app:app', '[{"count":42,"note":"a"},422,200]'],
     ['flask', 'gunicorn flask_app:app', '&lt;'],
-  ])('runs a pip freeze of 2023: %s', async (name, command, answer) => {
+  ] as const;
+
+  it.each(sampleOf('freezes', freezes, 1))('runs a pip freeze of 2023: %s', async (name, command, answer) => {
     const read = (file: string) => [file, readFileSync(new URL(`testdata/freeze/${file}`, import.meta.url), 'utf8')];
     const files = Object.fromEntries([`${name}.txt`, 'fastapi_app.py', 'flask_app.py'].map(read));
     const sh = await shell({ image: 'python:3.11', workingDir: '/app', mounts: [filesMount('/app', files)] });

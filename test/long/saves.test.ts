@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { KubernetesObject } from '../../src/kubernetes/api/index.ts';
 import { bytesBelow, createSavedProject } from '../tools/project/images/many-saves.ts';
 import { type LongLab, rest, startLab } from './lab.ts';
+import { asSoak } from './sample.ts';
 
 const saves = 200;
 /** Fills the histories of rollbacks, and lets V8 compile most of the code. */
@@ -12,7 +13,7 @@ const restSeconds = 30;
 const namespace = '/api/v1/namespaces/default';
 const app = 'FROM node:24\nCOPY --from=check /version /\nCMD ["node", "/version"]';
 
-it(`keeps memory and disk level over ${saves} saves`, async () => {
+it(`keeps memory and disk level over ${saves} saves`, asSoak('saves'), async () => {
   const lab = await startLab();
   const { save, counts } = createSavedProject(lab.kubeconfig, app);
   const mebibytes = (...names: readonly string[]) => bytesBelow(path.join(lab.folder, ...names)) / 2 ** 20;

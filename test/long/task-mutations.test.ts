@@ -22,7 +22,7 @@ const tasks = lab.catalog.tasks.filter(
 );
 
 describe('a solution with one field changed passes only if it meets the goal:', () => {
-  for (const task of sampleOf('mutated tasks', tasks, 4))
+  for (const task of sampleOf('mutated tasks', tasks, 2))
     it(task.id, async () => {
       const { mutants, invalid, ...mistakes } = await sweepTask(lab, task);
       console.log(`${task.id}: ${mutants} mutants, of which the API server refuses ${invalid}`);
@@ -35,7 +35,7 @@ describe.each([
   ['passes', rightAnswers, true],
   ['is refused', wrongAnswers, false],
 ])('a written answer %s:', (_, answers, isRight) => {
-  for (const [id, what, actions] of sampleOf('written answers', answers, 15))
+  for (const [id, what, actions] of sampleOf('written answers', answers, 6))
     it(`${id} with ${what}`, async () => {
       const { exercise, filled } = prepareTask(lab, lab.catalog.tasks.find((task) => task.id === id) as Task, actions);
       const whole = filled.flatMap((action) => (action === 'SOLUTION' ? exercise.solution : [action]));

@@ -7,6 +7,7 @@ import { root } from '../../scripts/root.ts';
 import { needsPosix, needsPrograms } from '../support/needs.ts';
 import { homeVariables, tempVariables } from '../support/portable.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
+import { sampleOf } from './sample.ts';
 
 const cli = path.join(process.env['DRYDOCK_TEST_DIST'] ?? path.join(root, 'dist'), 'cli.js');
 const patiently = { timeout: 120_000, interval: 100 };
@@ -74,14 +75,16 @@ describe('a trial leaves no process and no file', { ...needsPrograms('ps'), ...n
     'k8s/db.json': deployment('db', { image: 'postgres:17', env: [{ name: 'POSTGRES_PASSWORD', value: 'a' }] }),
   };
 
-  it.each([
+  const ends = [
     ['Ctrl-C', 'group', 'SIGINT', 130, ''],
     ['a closed terminal', 'group', 'SIGHUP', 'SIGHUP', ''],
     ['kill -9', 'client', 'SIGKILL', 'SIGKILL', ''],
     ['kill -9 of its group', 'group', 'SIGKILL', 'SIGKILL', ''],
     ['kill -9 of its lab', 'lab', 'SIGKILL', 2, "The trial's lab has ended with SIGKILL."],
     ['kill of its lab', 'lab', 'SIGTERM', 2, "The trial's lab has ended with code 1."],
-  ] as const)('after %s', async (_, victim, signal, end, text) => {
+  ] as const;
+
+  it.each(sampleOf('ends of a trial', ends, 2))('after %s', async (_, victim, signal, end, text) => {
     const computer = createComputer(files);
     const { pid, ended } = computer.startTrial();
     const commands = (): string => JSON.stringify(descendantsOf(pid));

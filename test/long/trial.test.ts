@@ -7,8 +7,9 @@ import { addRuntime } from '../../scripts/lesson/runtimes.ts';
 import { buildProgram, type Program } from '../support/program.ts';
 import { databaseOf, filesOfApp, ingressOf, soundApps, weakApps } from '../tools/project/trial/sample-apps.ts';
 import { expectToFail, expectToPass, tryApp } from '../tools/project/trial/trial-fixture.ts';
+import { sampleOf, shareOf } from './sample.ts';
 
-const rounds = Number(process.env['ROUNDS'] ?? 2);
+const rounds = Number(process.env['ROUNDS'] ?? shareOf(2));
 /** It ends when its input does, however this process ends. */
 const busyLoop = `process.stdin.on('end', process.exit).resume();
 (function spin() { for (const end = Date.now() + 100; Date.now() < end; ); setImmediate(spin); })();`;
@@ -20,11 +21,12 @@ beforeAll(async () => {
   await addRuntime(program, 'python');
 }, 600_000);
 
-it.for(Object.keys(weakApps) as (keyof typeof weakApps)[])('fails an app with %s', (name, { signal }) =>
-  expectToFail({ program, signal }, name),
+it.for(sampleOf('weak apps', Object.keys(weakApps) as (keyof typeof weakApps)[], 2))(
+  'fails an app with %s',
+  (name, { signal }) => expectToFail({ program, signal }, name),
 );
 
-it.for(Object.entries(soundApps))('passes a sound app: %s', async ([, app], { signal }) => {
+it.for(sampleOf('sound apps', Object.entries(soundApps), 1))('passes a sound app: %s', async ([, app], { signal }) => {
   await expectToPass({ program, signal }, app);
 });
 
@@ -51,10 +53,16 @@ it('finds a claim that the VOLUME of postgres:16 hides, and passes with the fix'
 });
 
 // The sound apps have the CMD as a list.
-it.for([
-  ['CMD', 'CMD exec node server.js'],
-  ['ENTRYPOINT', 'ENTRYPOINT ["node", "server.js"]'],
-] as const)('leads to a %s in shell form, and passes with %s', async ([name, followed], { signal }) => {
+it.for(
+  sampleOf(
+    'instructions',
+    [
+      ['CMD', 'CMD exec node server.js'],
+      ['ENTRYPOINT', 'ENTRYPOINT ["node", "server.js"]'],
+    ] as const,
+    1,
+  ),
+)('leads to a %s in shell form, and passes with %s', async ([name, followed], { signal }) => {
   const podSpec = 'terminationGracePeriodSeconds: 15';
   const flags = ['--scenario', 'rollout/cart'];
   const { report, output } = await tryApp({ program, signal }, { podSpec, start: `${name} node server.js` }, ...flags);
@@ -84,7 +92,7 @@ HTTPServer(('', 8080), Handler).serve_forever()
   }),
 };
 
-it.for(Object.entries(deafServers))(
+it.for(sampleOf('languages', Object.entries(deafServers), 1))(
   'gives the line that handles SIGTERM in %s, and passes with it',
   async ([language, filesWith], { signal }) => {
     const app = { replicas: 1, budget: '', podSpec: 'terminationGracePeriodSeconds: 15' };
@@ -106,7 +114,7 @@ describe('while all cores are busy', () => {
     for (const loop of loops) loop.kill();
   });
 
-  const cases = Object.entries(soundApps).flatMap(([name, app]) =>
+  const cases = sampleOf('sound apps on busy cores', Object.entries(soundApps), 1).flatMap(([name, app]) =>
     Array.from({ length: rounds }, (_, at) => [name, at + 1, app] as const),
   );
   it.for(cases)('passes a sound app: %s, round %i', async ([, , app], { signal }) => {

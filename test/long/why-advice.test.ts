@@ -4,6 +4,7 @@ import { inEnglish, say } from '../../src/base/index.ts';
 import { isProblem, type Reason } from '../../src/why/index.ts';
 import { tell } from '../why/clinic.ts';
 import { adviceOf, apply, commandsOf, openTerminal, type Terminal } from '../why/terminal.ts';
+import { sampleOf } from './sample.ts';
 
 interface Case {
   /** A part of the advice. */
@@ -228,7 +229,7 @@ beforeAll(async () => void (lab = await openTerminal()));
 afterAll(() => lab.close());
 afterEach(() => lab.run('kubectl delete deployments,pods,services,configmaps,pvc,pv -l app'));
 
-it.each(cases)(
+it.each(sampleOf('advice', cases, 12))(
   'the advice works: $says',
   async ({ says, broken, follow, check = 'kubectl wait --for=condition=Ready pod/app --timeout=1s' }) => {
     await lab.type(`${broken}sleep 5s`);

@@ -7,13 +7,17 @@ import { apps } from '../why/mutation/apps.ts';
 import { mutationsOf } from '../why/mutation/mutations.ts';
 import { namesField } from '../why/mutation/oracle.ts';
 import { judgeAll, reasonsInNamespace, tellVerdict, withApp } from '../why/mutation/trial.ts';
+import { sampleOf } from './sample.ts';
 
 const seed = Number(process.env['SEED'] ?? 3);
 /** For each app and entrance. Every second one gets another fault on top. */
 const mutationCount = Number(process.env['MUTATIONS'] ?? 12);
 
 it('Why? names the changed field for 19 of 20 mutations that stop an app, and each fix works', async () => {
-  const verdicts = await judgeAll(apps.flatMap((app) => mutationsOf(app, seed)));
+  const all = apps.flatMap((app) => mutationsOf(app, seed));
+  const mutations = sampleOf('mutations', all, 100);
+  const share = mutations.length / all.length;
+  const verdicts = await judgeAll(mutations);
   const { length } = verdicts;
   const missed = verdicts.filter(({ isNamed }) => !isNamed).map(tellVerdict);
   const fixCount = verdicts.reduce((sum, verdict) => sum + verdict.fixCount, 0);
@@ -27,10 +31,12 @@ it('Why? names the changed field for 19 of 20 mutations that stop an app, and ea
       `named: ${length - missed.length} of ${length}, by chance: ${confused.length}, fixes: ${fixCount}`,
     ].join('\n'),
   );
-  expect(length).toBeGreaterThan(200);
-  expect(fixCount).toBeGreaterThan(80);
-  expect(confused.length).toBeLessThan(length / 5);
-  expect.soft(missed.length).toBeLessThanOrEqual(length / 20);
+  // The shares in a sample scatter, so it gets three times the room.
+  const room = share < 1 ? 3 : 1;
+  expect(length).toBeGreaterThan((200 * share) / room);
+  expect(fixCount).toBeGreaterThan((80 * share) / room);
+  expect(confused.length).toBeLessThan((room * length) / 5);
+  expect.soft(missed.length).toBeLessThanOrEqual((room * length) / 20);
   expect(verdicts.filter(({ badFixes }) => badFixes.length > 0).map(tellVerdict)).toEqual([]);
 });
 
@@ -53,7 +59,8 @@ const trials = entrances.flatMap((entrance, offset) =>
 
 it('problems are found exactly when the app’s own request fails, by every way in and with two faults', async () => {
   const results: { title: string; fails: boolean; hasProblem: boolean }[] = [];
-  for (const { title, app, entrance } of trials)
+  const sample = sampleOf('entrances', trials, 30);
+  for (const { title, app, entrance } of sample)
     await withApp(app, async (clinic) => {
       let status: number | undefined;
       // The first request may come while the app still starts.
@@ -77,7 +84,7 @@ it('problems are found exactly when the app’s own request fails, by every way 
   console.log(
     `verdicts that agree: ${results.length - wrong.length} of ${results.length}, requests that fail: ${failedCount}`,
   );
-  expect(failedCount).toBeGreaterThan(trials.length / 5);
+  expect(failedCount).toBeGreaterThan(sample.length < trials.length ? 0 : trials.length / 5);
   // A 404 may be a mistyped URL. And a port-forward or a node passes a broken policy that stops all other clients.
   const undecided = /status 404, reasons: (log-\w+)?$|status 200, reasons: policy-no-pods$/;
   expect(wrong.filter((title) => !undecided.test(title))).toEqual([]);

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { type Scenario, simulate } from './simulate.ts';
 
 const only = process.env['SEED'];
-const firstSeed = Number(process.env['FIRST_SEED'] ?? 1);
 
 export const scenarioOf = (seed: number): Scenario => ({
   actions: 30,
@@ -11,7 +10,8 @@ export const scenarioOf = (seed: number): Scenario => ({
 });
 
 /** Adds a test that runs this many seeds. SEEDS sets another number, FIRST_SEED where to begin, and SEED runs only that seed. */
-export function testSeeds(defaultCount: number): void {
+export function testSeeds(defaultCount: number, defaultFirst = 1): void {
+  const firstSeed = Number(process.env['FIRST_SEED'] ?? defaultFirst);
   const seedCount = Number(process.env['SEEDS'] ?? defaultCount);
   it(`keeps its promises whatever users and faults do (${only === undefined ? `${seedCount} seeds` : `seed ${only}`})`, {
     timeout: 3_600_000,

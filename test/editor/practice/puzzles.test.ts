@@ -6,7 +6,7 @@ import { placeFaults } from '../../../src/editor/practice/puzzle.ts';
 import { createSeededRandom } from '../../../src/platform/simulated/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playHealthy, playRepair, playShortCut } from './play-puzzle.ts';
-import { everyNth } from '../../support/gate-sample.ts';
+import { everyNth, sweepOf } from '../../support/gate-sample.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
@@ -24,7 +24,12 @@ describe('the scripted learner', () => {
     it(`finds the app ${app.id} healthy without a fault`, () => playHealthy(lab, draw(undefined, [app])));
   // test/long/practice.test.ts tries the short cut of each fault, in each of its places.
   const tricked = faults.filter(({ shortCut }) => shortCut !== undefined).filter((_, index) => index % 10 === 0);
-  for (const fault of everyNth(6, faults))
+  for (const fault of sweepOf(
+    'faults',
+    faults,
+    faults.filter((_, index) => index % 6 === 0),
+    12,
+  ))
     it(`finds ${fault.id} broken, and repairs it`, () => playRepair(lab, draw(fault), fault.shortCut === undefined));
   for (const fault of everyNth(3, tricked))
     it(`can't solve ${fault.id} by a short cut`, () => playShortCut(lab, draw(fault, apps, 500)));

@@ -7,14 +7,19 @@ import { resourceRefs } from '../../../src/kubernetes/api/index.ts';
 import { firstSeed, openPracticeLab } from './lab.ts';
 import { playSolution } from './play-task.ts';
 import { runOnNode } from '../../../src/editor/extension/cluster/connection/run-command.ts';
-import { isSampled } from '../../support/gate-sample.ts';
+import { sweepOf } from '../../support/gate-sample.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 const lab = await openPracticeLab();
 
 /** A few with different actions and checks. */
 const sample = ['create-deployment', 'kustomize-overlay', 'find-in-logs', 'least-rights', 'repair-service'];
-const tasks = lab.catalog.tasks.filter(({ id }) => isSampled(id, sample));
+const tasks = sweepOf(
+  'tasks',
+  lab.catalog.tasks,
+  lab.catalog.tasks.filter(({ id }) => sample.includes(id)),
+  20,
+);
 
 describe('the scripted learner', () => {
   for (const task of tasks) it(`solves ${task.id}`, () => playSolution(lab, task, firstSeed));

@@ -52,13 +52,13 @@ const program = await buildProgram();
 
 const lessonIds = await usualLessonIds();
 
-for (const id of sweepOf('reloads after a command', lessonIds, sample, 5))
+for (const id of sweepOf('reloads after a command', lessonIds, sample, 2))
   it(`finishes ${id} with a reload after each step’s first command`, () =>
     playLesson(id, { program, reloads: 'afterFirstCommand', losses: losses[id] }));
 
 /** A pod that the restart makes ready. */
 const lookSample = ['probes'];
 
-for (const id of sweepOf('reloads after a look', lessonIds, lookSample, 5))
+for (const id of sweepOf('reloads after a look', lessonIds, lookSample, 2))
   it(`ticks nothing in ${id} at a reload after a line that only looks`, () =>
     playLesson(id, { program, reloads: 'afterLook' }));

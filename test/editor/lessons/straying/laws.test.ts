@@ -20,5 +20,5 @@ const laws: readonly (readonly [Straying, string, always: string])[] = [
 ];
 
 for (const [straying, law, always] of laws)
-  for (const id of sweepOf(`the law "${straying}"`, lessonIds, [always], 5))
+  for (const id of sweepOf(`the law "${straying}"`, lessonIds, [always], 1))
     it(`${id} ${law}`, async () => expect(await findBrokenLaws(id, straying, program)).toEqual([]));

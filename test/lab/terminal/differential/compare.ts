@@ -54,11 +54,11 @@ export function missingOriginals(): string | undefined {
 }
 
 /** Runs random lines in bash and in the lab's terminal. SEED, SEEDS, FIRST_SEED and COMMANDS choose others. */
-export async function compareWithBash(count: number): Promise<Report> {
+export async function compareWithBash(count: number, firstSeed = 1): Promise<Report> {
   const { SEED, SEEDS, FIRST_SEED, COMMANDS } = process.env;
   const chosen = writingCommands.filter(({ name }) => COMMANDS?.split(',').includes(name) ?? true);
   const request: Request = {
-    firstSeed: Number(SEED ?? FIRST_SEED ?? 1),
+    firstSeed: Number(SEED ?? FIRST_SEED ?? firstSeed),
     count: Number(SEEDS ?? (SEED && COMMANDS ? 1 : count)),
     commands: chosen.map(({ name, flags }) => [name, flags]),
   };
