@@ -18,7 +18,7 @@ import { type LabProcess, spawnLab } from '../support/spawned-lab.ts';
 import { type Program, buildParts, buildProgram } from '../support/program.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { type Project, dockerfileOf, nodeStage, projects, writeProject } from './build-projects.ts';
-import { sampleOf } from './sample.ts';
+import { inTurns, sampleOf } from './sample.ts';
 
 const needsRegistry = needsNpmRegistry();
 const patience = { timeout: 120_000, interval: 500 };
@@ -172,6 +172,7 @@ describe('a nightly backup of postgres', needsRegistry, () => {
 });
 
 describe('multi-stage builds', needsRegistry, () => {
+  const turn = inTurns(['a project', 'a package manager']);
   const outside = (name: string, line: string) =>
     execSync(line, {
       ...downloadLimit,
@@ -203,11 +204,15 @@ describe('multi-stage builds', needsRegistry, () => {
     await expect.poll(() => ask(port, '/'), patience).toContain('hello');
   }
 
-  it.each(sampleOf('projects', Object.entries(projects), 1))('%s ends as a pod that answers', async (name, project) => {
-    create(name, project);
-    outside(name, 'npm install --package-lock-only --no-audit');
-    await serve(name);
-  });
+  it.each(sampleOf('projects', Object.entries(projects), 1))(
+    '%s ends as a pod that answers',
+    turn('a project'),
+    async (name, project) => {
+      create(name, project);
+      outside(name, 'npm install --package-lock-only --no-audit');
+      await serve(name);
+    },
+  );
 
   /** Prints the version that each package finds for each of its dependencies and peers. */
   const listVersions = `const fs = require('fs'), files = new Set([process.cwd() + '/package.json']), lines = new Set();
@@ -242,6 +247,7 @@ describe('multi-stage builds', needsRegistry, () => {
 
   it.each(sampleOf('package managers', managers, 1))(
     '%s installs the same versions as the original',
+    turn('a package manager'),
     async (name, original, install, build) => {
       const manager = name.slice(0, 4);
       const registry = outside('.', 'npm config get registry').trim();

@@ -13,7 +13,7 @@ import { needsGoProxy, needsNpmRegistry, needsPythonIndex } from '../support/reg
 import { needs, needsPrograms } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { filesOfApp, soundApps } from '../tools/project/trial/sample-apps.ts';
-import { sampleOf } from './sample.ts';
+import { inTurns } from './sample.ts';
 
 const scratch = temporaryFolder();
 const tarball = path.join(scratch, `drydock-${manifest.version}.tgz`);
@@ -23,6 +23,7 @@ const example = (language: string, start = '') =>
 const needsRegistry = needsNpmRegistry();
 const needsIndex = await needsPythonIndex();
 const needsVenv = needs(spawnSync('python3', ['-m', 'venv', '-h']).status === 0, 'Python with venv');
+const turn = inTurns(['git', 'the VSIX', 'vitest', 'pytest', 'envtest', 'the CI job']);
 
 /** Makes a project. Returns a function that runs a script in it, with the project's commands on the PATH. */
 function project(name: string, files: Readonly<Record<string, string>> = {}) {
@@ -46,9 +47,6 @@ ${drydock} docker run --rm python:3.14 python -c 'print(6 * 7)'
 ${drydock} shell -c 'echo [1] | jq length; helm list -q; etcdctl get /registry/pods/default/kubia --keys-only'`;
 const answers = "You've hit kubia\n42\n1\n/registry/pods/default/kubia\n\n";
 
-const ways = ['git', 'vsix', 'vitest', 'pytest', 'envtest', 'ci'] as const;
-const drawn = sampleOf('ways beside the tarball', ways, 1);
-
 beforeAll(async () => {
   await promisify(execFile)('npm', ['pack', '--pack-destination', scratch], { ...downloadLimit, cwd: root });
 }, 600_000);
@@ -65,54 +63,54 @@ it('the tarball gives the command, and holds only what runs', async () => {
   ).toEqual([]);
 });
 
-if (drawn.includes('git'))
-  it('the last commit of the repository gives the command, with pip and Flask, on a computer without Python', {
-    ...needsIndex,
-    ...needsRegistry,
-  }, async () => {
-    const sh = project('git');
-    await sh(`git clone -q ${root} clone
+it('the last commit of the repository gives the command, with pip and Flask, on a computer without Python', {
+  ...needsIndex,
+  ...needsRegistry,
+  ...turn('git'),
+}, async () => {
+  const sh = project('git');
+  await sh(`git clone -q ${root} clone
 mkdir bin; for name in node npm git sh sed basename uname; do ln -s "$(command -v $name)" bin; done # git needs the last four
 PATH=$PWD/bin npm install git+${pathToFileURL(path.join(scratch, 'git', 'clone'))}`);
-    expect(await sh('drydock doctor --language en --data-dir lab | grep Python')).toBe(
-      '[ok] Python: pip and Flask are bundled\n',
-    );
-    expect(await sh(kubia('drydock'))).toBe(answers);
-  });
+  expect(await sh('drydock doctor --language en --data-dir lab | grep Python')).toBe(
+    '[ok] Python: pip and Flask are bundled\n',
+  );
+  expect(await sh(kubia('drydock'))).toBe(answers);
+});
 
-if (drawn.includes('vsix'))
-  it("the VSIX runs, and its page links to the repository's address", needsPrograms('unzip'), async () => {
-    const sh = project('vsix');
-    await sh(
-      `unzip -q ${await packageVsix({ repository: 'https://git.example.com/team/drydock', isRelease: true }, scratch)}`,
-    );
-    expect(await sh(kubia('node -- extension/dist/cli.js'))).toBe(answers);
-    const targets = [...(await sh('cat extension/readme.md')).matchAll(/\]\(([^)]+)\)/g)].map(([, target]) => target);
-    expect(targets).toContain('https://git.example.com/team/drydock/raw/HEAD/media/readme/apply.png');
-    expect(targets.filter((target) => !/^(?:https:\/\/|#)/.test(target ?? ''))).toEqual([]); // # stays on the page
-    const { bugs } = JSON.parse(await sh('cat extension/package.json'));
-    expect(bugs).toEqual({ url: 'https://git.example.com/team/drydock/issues' });
-  });
+it("the VSIX runs, and its page links to the repository's address", {
+  ...needsPrograms('unzip'),
+  ...turn('the VSIX'),
+}, async () => {
+  const sh = project('vsix');
+  await sh(
+    `unzip -q ${await packageVsix({ repository: 'https://git.example.com/team/drydock', isRelease: true }, scratch)}`,
+  );
+  expect(await sh(kubia('node -- extension/dist/cli.js'))).toBe(answers);
+  const targets = [...(await sh('cat extension/readme.md')).matchAll(/\]\(([^)]+)\)/g)].map(([, target]) => target);
+  expect(targets).toContain('https://git.example.com/team/drydock/raw/HEAD/media/readme/apply.png');
+  expect(targets.filter((target) => !/^(?:https:\/\/|#)/.test(target ?? ''))).toEqual([]); // # stays on the page
+  const { bugs } = JSON.parse(await sh('cat extension/package.json'));
+  expect(bugs).toEqual({ url: 'https://git.example.com/team/drydock/issues' });
+});
 
-if (drawn.includes('vitest'))
-  it('the example for vitest passes, and the library has types', needsRegistry, async () => {
-    const types =
-      "import { startCluster } from 'drydock'; export const file: number = (await startCluster()).kubeconfig;";
-    const sh = project('vitest', { 'a.test.js': example('js'), 'types.ts': types });
-    const pinned = (name: keyof typeof manifest.devDependencies) => `${name}@${manifest.devDependencies[name]}`;
-    await sh(`npm install ${tarball} ${pinned('vitest')} ${pinned('@kubernetes/client-node')} ${pinned('typescript')}`);
-    expect(await sh('vitest run')).toMatch(/Tests {2}1 passed/);
-    expect(await sh('tsc --noEmit --module nodenext types.ts || true')).toMatch(
-      /^[^\n]*'string' is not assignable to type 'number'.\n$/,
-    );
-  });
+it('the example for vitest passes, and the library has types', { ...needsRegistry, ...turn('vitest') }, async () => {
+  const types =
+    "import { startCluster } from 'drydock'; export const file: number = (await startCluster()).kubeconfig;";
+  const sh = project('vitest', { 'a.test.js': example('js'), 'types.ts': types });
+  const pinned = (name: keyof typeof manifest.devDependencies) => `${name}@${manifest.devDependencies[name]}`;
+  await sh(`npm install ${tarball} ${pinned('vitest')} ${pinned('@kubernetes/client-node')} ${pinned('typescript')}`);
+  expect(await sh('vitest run')).toMatch(/Tests {2}1 passed/);
+  expect(await sh('tsc --noEmit --module nodenext types.ts || true')).toMatch(
+    /^[^\n]*'string' is not assignable to type 'number'.\n$/,
+  );
+});
 
-if (drawn.includes('pytest'))
-  it('the example for pytest passes', { ...needsIndex, ...needsVenv }, async () => {
-    const sh = project('pytest', { 'test_a.py': example('python') });
-    await sh(`npm install ${tarball}; python3 -m venv venv; venv/bin/pip install -q pytest kubernetes`);
-    expect(await sh('venv/bin/pytest -q')).toMatch(/1 passed/);
-  });
+it('the example for pytest passes', { ...needsIndex, ...needsVenv, ...turn('pytest') }, async () => {
+  const sh = project('pytest', { 'test_a.py': example('python') });
+  await sh(`npm install ${tarball}; python3 -m venv venv; venv/bin/pip install -q pytest kubernetes`);
+  expect(await sh('venv/bin/pytest -q')).toMatch(/1 passed/);
+});
 
 const goTest = `package a
 
@@ -137,17 +135,18 @@ func TestNodes(t *testing.T) {
 }
 `;
 
-if (drawn.includes('envtest'))
-  it('the example for envtest passes', needsGoProxy('sigs.k8s.io/controller-runtime'), async () => {
-    const sh = project('envtest', { 'a_test.go': goTest });
-    await sh(`npm install ${tarball}; go mod init a; go get sigs.k8s.io/controller-runtime@v0.22.4; go mod tidy`);
-    expect(await sh(example('sh', 'rm -f ready.json'))).toMatch(/^ok\s+a\s/);
-  });
+it('the example for envtest passes', {
+  ...needsGoProxy('sigs.k8s.io/controller-runtime'),
+  ...turn('envtest'),
+}, async () => {
+  const sh = project('envtest', { 'a_test.go': goTest });
+  await sh(`npm install ${tarball}; go mod init a; go get sigs.k8s.io/controller-runtime@v0.22.4; go mod tidy`);
+  expect(await sh(example('sh', 'rm -f ready.json'))).toMatch(/^ok\s+a\s/);
+});
 
-if (drawn.includes('ci'))
-  it('the CI job of docs/trial.md passes a sound app', async () => {
-    const steps = readFileSync(path.join(root, 'docs', 'trial.md'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
-    const sh = project('trial', filesOfApp(soundApps.plain));
-    await sh(`cp ${tarball} .; npm install --save-dev ./${path.basename(tarball)}; rm -r node_modules`);
-    expect(await sh(steps.join('\n'))).toContain('The app has passed.');
-  });
+it('the CI job of docs/trial.md passes a sound app', turn('the CI job'), async () => {
+  const steps = readFileSync(path.join(root, 'docs', 'trial.md'), 'utf8').match(/(?<=- run: ).*/g) ?? [];
+  const sh = project('trial', filesOfApp(soundApps.plain));
+  await sh(`cp ${tarball} .; npm install --save-dev ./${path.basename(tarball)}; rm -r node_modules`);
+  expect(await sh(steps.join('\n'))).toContain('The app has passed.');
+});

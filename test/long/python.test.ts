@@ -7,7 +7,7 @@ import { filesMount } from '../nodes/containers/lab.ts';
 import { usePython } from '../images/python/python-lab.ts';
 import { needsPythonIndex } from '../support/registries.ts';
 import { buildParts } from '../support/program.ts';
-import { sampleOf } from './sample.ts';
+import { inTurns, sampleOf } from './sample.ts';
 
 const flaskApp = `cat > app.py <<'END'
 import time
@@ -64,10 +64,11 @@ pip install -q . && cd / && own; printf 'def f():\\n  return 6 * 7\\n\\nf()\\n' 
 });
 
 describe('Python with downloads', await needsPythonIndex(), () => {
+  const turn = inTurns(['Django', 'FastAPI', 'old pins', 'a freeze']);
   const { lab, run, shell, dist } = usePython(process.env);
   const ipOf = (id: string) => lab.containerOf(id).system.network.ip;
 
-  it("runs a book's pins of Django and gunicorn on PostgreSQL, and both drivers", async () => {
+  it("runs a book's pins of Django and gunicorn on PostgreSQL, and both drivers", turn('Django'), async () => {
     await buildParts(['postgres/postgres-engine'], join(dist, 'postgres'));
     await copyPostgresFiles(join(dist, 'postgres'));
     const database = await run({ image: 'postgres:16', environment: { POSTGRES_PASSWORD: 'secret' } });
@@ -96,7 +97,7 @@ print(c.login(username='a', password='b'), c.get('/admin/auth/user/').status_cod
       expect(await sh(serve(command, 'localhost:8000/admin/login/ | grep -o "Log in |"'))).toBe('Log in |\nexit 0\n');
   });
 
-  it('runs FastAPI, requests and redis', async () => {
+  it('runs FastAPI, requests and redis', turn('FastAPI'), async () => {
     const redis = await run({ image: 'redis' });
     const sh = await shell({ image: 'python:3.14', workingDir: '/app' });
     await sh(`pip install fastapi 'uvicorn[standard]' requests redis; cat > main.py <<END
@@ -117,7 +118,7 @@ END`);
     ['django==3.2.25', 'django-admin startproject a . && python manage.py runserver', 'localhost:8000/admin/login/'],
   ] as const;
 
-  it.each(sampleOf('old pins', oldPins, 1))('runs the old pins %s', async (pins, command, url) => {
+  it.each(sampleOf('old pins', oldPins, 1))('runs the old pins %s', turn('old pins'), async (pins, command, url) => {
     const sh = await shell({ image: 'python:3.9', workingDir: '/app' });
     expect(await sh(`${flaskApp}\npip install ${pins}`)).toMatch(/Successfully installed/);
     expect(await sh(serve(command, `${url} -o /dev/null -w '%{http_code} '`))).toMatch(/200 exit \d+\n$/);
@@ -129,15 +130,19 @@ END`);
     ['flask', 'gunicorn flask_app:app', '&lt;'],
   ] as const;
 
-  it.each(sampleOf('freezes', freezes, 1))('runs a pip freeze of 2023: %s', async (name, command, answer) => {
-    const read = (file: string) => [file, readFileSync(new URL(`testdata/freeze/${file}`, import.meta.url), 'utf8')];
-    const files = Object.fromEntries([`${name}.txt`, 'fastapi_app.py', 'flask_app.py'].map(read));
-    const sh = await shell({ image: 'python:3.11', workingDir: '/app', mounts: [filesMount('/app', files)] });
-    expect(await sh(`pip install -r ${name}.txt`)).toMatch(/is installed instead.*Successfully installed/s);
-    expect(
-      await sh(serve(command, 'localhost:8000 -o /tmp/answer || [ $? = 22 ]', 'cat /tmp/answer || cat /tmp/log')),
-    ).toContain(`${answer}exit`);
-  });
+  it.each(sampleOf('freezes', freezes, 1))(
+    'runs a pip freeze of 2023: %s',
+    turn('a freeze'),
+    async (name, command, answer) => {
+      const read = (file: string) => [file, readFileSync(new URL(`testdata/freeze/${file}`, import.meta.url), 'utf8')];
+      const files = Object.fromEntries([`${name}.txt`, 'fastapi_app.py', 'flask_app.py'].map(read));
+      const sh = await shell({ image: 'python:3.11', workingDir: '/app', mounts: [filesMount('/app', files)] });
+      expect(await sh(`pip install -r ${name}.txt`)).toMatch(/is installed instead.*Successfully installed/s);
+      expect(
+        await sh(serve(command, 'localhost:8000 -o /tmp/answer || [ $? = 22 ]', 'cat /tmp/answer || cat /tmp/log')),
+      ).toContain(`${answer}exit`);
+    },
+  );
 
   it('refuses what can not run, and says what can', async () => {
     const sh = await shell();

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Reading } from '../../src/tools/why/report/values/reading.ts';
 import { showParts } from '../tools/why/show-parts.ts';
+import { sampleOf } from './sample.ts';
 
 // biome-ignore format: a table
 const readings: readonly Reading[] = [
@@ -15,7 +16,7 @@ const units = [
 const length = 100_000;
 const distinct = Array.from({ length: length / 20 }, (_, at) => `key${at}: Value${at}x9`).join('\n');
 
-it.each(readings)('reads hostile input as %s in linear time', (reading) => {
+it.each(sampleOf('readings', readings, 2))('reads hostile input as %s in linear time', (reading) => {
   const texts = [distinct, ...units.map((unit) => `RUN a ${unit.repeat(length / unit.length)}`)];
   const slow = texts.filter((body) => {
     const before = process.cpuUsage();

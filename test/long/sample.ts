@@ -27,14 +27,14 @@ export const shareOf = (count: number): number => (takesAll ? count : Math.ceil(
 /** Where a share of the seeds 1 to `count` begins. Consecutive numbers in SAMPLE go through all of them. */
 export const firstSeedOf = (count: number): number => (takesAll ? 1 : 1 + (sampleSeed % shareCount) * shareOf(count));
 
-const soaks = ['memory', 'mixed', 'saves'] as const;
+/** For tests that take minutes each. Returns the options of each test, with which a sample runs one and skips the others. */
+export function inTurns<const Name extends string>(names: readonly Name[]): (name: Name) => Need {
+  const drawn = names[Math.floor(sampleSeed / 100) % names.length]; // by other digits than a sample within the test
+  return (name) => needs(takesAll || name === drawn, `a run by name, since this sample has drawn ${drawn}`);
+}
 
-/** A soak shows nothing if it is short, so a sample takes only one of them. Returns the options of its test. */
-export const asSoak = (name: (typeof soaks)[number]): Need =>
-  needs(
-    takesAll || soaks[sampleSeed % soaks.length] === name,
-    `its turn among the soaks, or npm run test:long long/${name}`,
-  );
+/** A soak shows nothing if it is short, so the soaks take turns. */
+export const asSoak: (name: 'memory' | 'mixed' | 'saves') => Need = inTurns(['memory', 'mixed', 'saves']);
 
 /** One size in a sample, and another in a run by name. */
 export const sizeOf = (inSample: number, whole: number): number => (takesAll ? whole : inSample);
