@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { ensureCodeServer } from '../../scripts/code-server.ts';
 import { root } from '../../scripts/root.ts';
@@ -22,13 +22,22 @@ export function buildRelease(release: Release): Program & { readonly checkout: s
   const mark = path.join(checkout, 'dist', 'is-built');
   if (!existsSync(mark)) {
     console.log(`Building the release ${release}. This happens once, and can take a few minutes.`);
-    rmSync(checkout, { recursive: true, force: true });
-    mkdirSync(checkout, { recursive: true });
-    const input = execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 30 });
-    execFileSync('tar', ['-x', '-f', '-'], { cwd: checkout, input });
-    symlinkSync(path.join(root, 'node_modules'), path.join(checkout, 'node_modules'), 'junction');
-    execFileSync(process.execPath, ['scripts/build.ts'], { cwd: checkout });
-    writeFileSync(mark, '');
+    // Another test may build the same release now, so the checkout gets its name when it is whole.
+    const draft = `${checkout}-${process.pid}`;
+    mkdirSync(draft, { recursive: true });
+    try {
+      const input = execFileSync('git', ['archive', release], { cwd: root, maxBuffer: 2 ** 30 });
+      execFileSync('tar', ['-x', '-f', '-'], { cwd: draft, input });
+      symlinkSync(path.join(root, 'node_modules'), path.join(draft, 'node_modules'), 'junction');
+      execFileSync(process.execPath, ['scripts/build.ts'], { cwd: draft });
+      writeFileSync(path.join(draft, 'dist', 'is-built'), '');
+      if (!existsSync(mark)) {
+        rmSync(checkout, { recursive: true, force: true });
+        renameSync(draft, checkout);
+      }
+    } finally {
+      rmSync(draft, { recursive: true, force: true });
+    }
   }
   return { checkout, cliPath: path.join(checkout, 'dist', 'cli.js'), isRelease: true };
 }
