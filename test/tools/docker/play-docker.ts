@@ -103,7 +103,9 @@ function withoutChance(text: string): string {
     .replace(/^hint: .*\n/gm, '')
     .replace(/^DEPRECATED: The legacy builder.*\n.*\n.*\n\n/gm, '')
     .replace(/^time=".*?" level=warning msg=(".*")$/gm, (_, quoted: string) => `WARN[0000] ${JSON.parse(quoted)}`)
-    .replace(/(Sending build context to Docker daemon)[^\n]*/g, '$1');
+    .replace(/(Sending build context to Docker daemon)[^\n]*/g, '$1')
+    // The real docker lists the repositories of one image in the order of a Go map.
+    .replace(/^\S+ +\S+ +([0-9a-f]{12}) .*\n(?:\S+ +\S+ +\1 .*\n)+/gm, (rows) => rows.split(/^/m).sort().join(''));
   return (
     normalise(plain)
       .replace(/\b[0-9a-f]{12}\b/g, '<short-id>')
