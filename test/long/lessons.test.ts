@@ -15,7 +15,7 @@ import { findProgram } from '../../src/editor/extension/views/terminal/find-prog
 import { cleanUp, takeLesson } from '../support/window/take-lesson.ts';
 import { startVsCode } from '../support/window/walk.ts';
 import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
-import { findKubectls } from '../tools/kubectl/kubectl.ts';
+import { findRecentKubectl } from '../tools/kubectl/kubectl.ts';
 import { buildProgram } from '../support/program.ts';
 import { sampleOf } from './sample.ts';
 
@@ -72,7 +72,10 @@ describe('the system’s terminal', () => {
 
 describe('the real kubectl', () => {
   it.concurrent.for(sampleOf('the real kubectl', allIds, 2))('plays %s', (id, { skip }) =>
-    playLesson(id, { program, kubectl: findKubectls()[0]?.path ?? skip('there is no kubectl on the PATH') }),
+    playLesson(id, {
+      program,
+      kubectl: findRecentKubectl()?.path ?? skip('there is no kubectl 1.34 or later on the PATH'),
+    }),
   );
 });
 

@@ -1,15 +1,22 @@
 // Command lines in the style of tutorials, in the lab's terminal and in bash with the real kubectl, jq and GNU's commands.
 // It needs Linux with kubectl 1.34 or later, jq, envsubst and column on the PATH.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { needs } from '../support/needs.ts';
 import { buildParts } from '../support/program.ts';
+import { temporaryFolder } from '../support/temporary-folder.ts';
+import { findRecentKubectl } from '../tools/kubectl/kubectl.ts';
 import { type LongLab, startLab } from './lab.ts';
 
+const kubectl = findRecentKubectl();
 const hasRealTools =
-  process.platform === 'linux' && spawnSync('bash', ['-c', 'type kubectl jq envsubst column']).status === 0;
+  process.platform === 'linux' &&
+  kubectl !== undefined &&
+  spawnSync('bash', ['-c', 'type jq envsubst column']).status === 0;
+const bin = temporaryFolder();
+if (hasRealTools) symlinkSync(kubectl.path, path.join(bin, 'kubectl'));
 
 /** Empty lines separate the scripts. The first one sets the lab up; each other one leaves it as it was. */
 const [setUp = '', ...scripts] = readFileSync(
@@ -17,7 +24,7 @@ const [setUp = '', ...scripts] = readFileSync(
   'utf8',
 ).split('\n\n');
 
-const needsRealTools = needs(hasRealTools, 'Linux, kubectl, jq, envsubst and column');
+const needsRealTools = needs(hasRealTools, 'Linux, kubectl 1.34 or later, jq, envsubst and column');
 
 describe("the lab's terminal answers as bash with the real tools", needsRealTools, () => {
   let lab: LongLab;
@@ -28,7 +35,7 @@ describe("the lab's terminal answers as bash with the real tools", needsRealTool
     const { stdout, stderr, status } = spawnSync(program, [...args, '-c', `shopt -s expand_aliases\n${script}`], {
       cwd: mkdtempSync(path.join(folder, 'run-')),
       env: {
-        PATH: process.env['PATH'],
+        PATH: `${bin}:${process.env['PATH']}`,
         HOME: folder,
         LC_ALL: 'C.UTF-8',
         KUBECONFIG: kubeconfig,

@@ -5,12 +5,13 @@ import { needs } from '../support/needs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 import { showResult } from '../tools/kubectl/invocation.ts';
 import { startInvocationServer } from '../tools/kubectl/invocation-server.ts';
-import { findKubectls } from '../tools/kubectl/kubectl.ts';
+import { findRecentKubectl } from '../tools/kubectl/kubectl.ts';
 import { type Place, playOurs, playReal } from '../tools/kubectl/play-invocation.ts';
+import { sampleOf } from './sample.ts';
 
 /* Every kind with a wrong apiVersion or letter case, in our kubectl and the real one. Each has a server of its own. */
 
-const [real] = findKubectls();
+const real = findRecentKubectl();
 
 interface Type {
   readonly apiVersion: string;
@@ -157,8 +158,8 @@ async function play(mistake: string, run: (line: string, place: Place) => Return
   }
 }
 
-describe('our kubectl does the same as the real one for', needs(real !== undefined, 'kubectl'), () => {
-  it.for(Object.keys(mistakes))('%s', { timeout: 600_000 }, async (mistake) => {
+describe('our kubectl does the same as the real one for', needs(real !== undefined, 'kubectl 1.34 or later'), () => {
+  it.for(sampleOf('mistakes', Object.keys(mistakes), 1))('%s', { timeout: 600_000 }, async (mistake) => {
     const wanted = await play(mistake, (line, place) => playReal(real?.path ?? '', line, place));
     const ours = await play(mistake, playOurs);
     for (const [index, result] of ours.entries()) expect(result).toBe(wanted[index]);

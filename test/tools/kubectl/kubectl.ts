@@ -36,6 +36,9 @@ export function findKubectls(): readonly Kubectl[] {
   return version === undefined ? [] : [{ version: `1.${version}`, path: which }];
 }
 
+/** The newest kubectl, if it is 1.34 or later. An older one has other messages than ours. */
+export const findRecentKubectl = (): Kubectl | undefined => findKubectls().find(({ version }) => version >= '1.34');
+
 /** For suites that are not about kubectl itself: the newest real one; where there is none, the built-in one, built into the folder. */
 export async function anyKubectl(folder: string): Promise<Kubectl> {
   const [newest] = findKubectls();
