@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -89,7 +90,7 @@ async function pack(
   { repository: url, isRelease }: PackageOptions,
 ): Promise<void> {
   // vsce reads every file in its folder, so it gets a folder that contains only the files to pack.
-  const folder = path.join(root, '.vscode-test', 'package');
+  const folder = path.join(root, '.vscode-test', `package-${hash('sha256', vsix).slice(0, 8)}`);
   await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   for (const name of names) await cp(path.join(root, name), path.join(folder, name), { recursive: true });
   // A published extension's page loads the README's pictures from the repository.
@@ -113,6 +114,7 @@ async function pack(
     allowPackageAllSecrets: !isRelease,
     allowPackageEnvFile: !isRelease,
   });
+  await rm(folder, { recursive: true, force: true, maxRetries: 5 });
 }
 
 function checkSize(file: string, bytesMax: number): void {

@@ -37,8 +37,11 @@ export function readFingerprints(checkout: string, env: NodeJS.ProcessEnv): (ent
 }
 
 /** PATH differs from terminal to terminal. */
-const variablesOf = (source: string, env: NodeJS.ProcessEnv): (string | undefined)[] =>
-  [...source.matchAll(/\bprocess\.env(?:\.|\[')(?!PATH\b)(\w+)/g)].map(([, name = '']) => env[name]);
+function variablesOf(source: string, env: NodeJS.ProcessEnv): (string | undefined)[] {
+  const uses = [...source.matchAll(/\bprocess\.env(?:\.|\[')(\w+)|\{([\w, ]+)\} = process\.env\b/g)];
+  const names = uses.flatMap(([, one, several = '']) => one ?? several.match(/\w+/g) ?? []);
+  return names.filter((name) => name !== 'PATH').map((name) => env[name]);
+}
 
 function withImports(entries: readonly string[], sources: ReadonlyMap<string, string>): ReadonlySet<string> {
   const reached = new Set(entries);

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
+import { namedDesktopCode } from './desktop-code.ts';
 import { root } from './root.ts';
 import { readFingerprints } from './test-fingerprint.ts';
 import { findTestFiles, findWalks, hasTag, isInLongSuite, nameOfWalk, walksConfig } from './test-kinds.ts';
@@ -33,7 +34,7 @@ const extensionHostMsMax = 1_800_000;
 const interruption = new AbortController();
 const { signal } = interruption;
 let built: Promise<void> | undefined;
-let packaged: Promise<string> | undefined;
+let prepared: Promise<void> | undefined;
 
 const walks = [
   ...findWalks()
@@ -135,10 +136,14 @@ function build(): Promise<void> {
   return (built ??= import('./build.ts').then(({ buildAll }) => buildAll()));
 }
 
-/** Installs a browser if there is none, and packages the extension once. */
-async function prepareEditor(): Promise<void> {
-  (await import('./test-editor.ts')).ensureChromium();
-  await build();
-  packaged ??= import('./package.ts').then(({ packageVsix }) => packageVsix());
-  await packaged;
+/** Installs a browser and VS Code if they are missing, and packages the extension. Once, like `build`. */
+function prepareEditor(): Promise<void> {
+  const prepare = async (): Promise<void> => {
+    (await import('./test-editor.ts')).ensureChromium();
+    if (namedDesktopCode === undefined && process.platform !== 'win32')
+      await (await import('./code-server.ts')).ensureCodeServer(console.log);
+    await build();
+    await (await import('./package.ts')).packageVsix();
+  };
+  return (prepared ??= prepare());
 }

@@ -13,7 +13,7 @@ import { type Level, levels } from '../../src/editor/graph/index.ts';
 import { readManifestDocuments } from '../../src/formats/index.ts';
 import { buildCluster, inNewLab } from '../editor/graph/true-graph/build-cluster.ts';
 import { type GeneratedCluster, generateCluster, type Manifest } from '../editor/graph/true-graph/generate-cluster.ts';
-import { countOf, everyNth } from '../support/gate-sample.ts';
+import { everyNth, seedsOf } from '../support/gate-sample.ts';
 import { buildProgram } from '../support/program.ts';
 import { type GraphPage, openGraphPage } from './graph-page.ts';
 import { readApps, readRows, type Rows } from './true-page/read-apps.ts';
@@ -31,7 +31,8 @@ for (const file of readdirSync(testdata)) {
   const manifests = [...readManifestDocuments(readFileSync(path.join(testdata, file), 'utf8'))] as Manifest[];
   clusters.set(file, { manifests, changes: [] });
 }
-for (let seed = 1; seed <= countOf(1, 12); seed++) clusters.set(`the generated cluster ${seed}`, generateCluster(seed));
+for (const seed of seedsOf(1, 12).map((index) => index + 1))
+  clusters.set(`the generated cluster ${seed}`, generateCluster(seed));
 
 const scenes = new Map<string, Scene>();
 let browser: Browser;

@@ -45,12 +45,15 @@ for (const { id, fromRevision } of sampleOf('revisions', revisions, 3))
     playLesson(id, { program, onlyAdded: true, fromRevision }));
 
 const replayable = withOptionalWork.filter((lesson) => isReplayable({ ...lesson, ownLab: true }));
-for (const { id, steps } of sampleOf('from an optional step', replayable, 2)) {
-  const stepId = steps.findLast(({ isOptional, checks }) => isOptional && checks.length > 0)?.id;
-  if (stepId !== undefined)
-    it(`starts ${id} at the last of its optional steps`, () =>
-      retryLesson(id, { button: 'Start here', stepId }, { program }));
-}
+const optionalStarts = replayable.flatMap(({ id, steps }) =>
+  steps
+    .filter(({ isOptional, checks }) => isOptional && checks.length > 0)
+    .slice(-1)
+    .map((step) => ({ id, stepId: step.id })),
+);
+for (const { id, stepId } of sampleOf('from an optional step', optionalStarts, 2))
+  it(`starts ${id} at the last of its optional steps`, () =>
+    retryLesson(id, { button: 'Start here', stepId }, { program }));
 
 // A lesson may use a fixed port, so only different lessons are played side by side.
 describe('the Python variant', () => {

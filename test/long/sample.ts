@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { type Need, needs } from '../support/needs.ts';
 
 /*
@@ -10,11 +11,16 @@ const takesAll = Number.isNaN(sampleSeed);
 /** For a test that draws its own cases. */
 export const seed: number = Number(process.env['SEED'] ?? (takesAll ? 1 : sampleSeed));
 
-/** At most `countMax` of the items, spread evenly. Consecutive numbers in SAMPLE go through all of them. */
+/** A number below `count`. Each `what` draws its own, so that two samples in one test meet in all combinations. */
+const draw = (what: string, count: number): number =>
+  Number.parseInt(hash('sha256', `${sampleSeed} ${what}`).slice(0, 8), 16) % count;
+
+/** At most `countMax` of the items, spread evenly. */
 export function sampleOf<T>(what: string, items: readonly T[], countMax: number): readonly T[] {
   if (takesAll) return items;
   const stride = Math.ceil(items.length / countMax);
-  const sample = items.filter((_, index) => index % stride === sampleSeed % stride);
+  const first = draw(what, stride);
+  const sample = items.filter((_, index) => index % stride === first);
   console.log(`${what}: ${sample.length} of ${items.length}. SAMPLE=${sampleSeed} repeats this sample`);
   return sample;
 }
@@ -24,12 +30,14 @@ const shareCount = 20;
 /** How many seeds, rounds or minutes to take: a twentieth in a sample. */
 export const shareOf = (count: number): number => (takesAll ? count : Math.ceil(count / shareCount));
 
-/** Where a share of the seeds 1 to `count` begins. Consecutive numbers in SAMPLE go through all of them. */
-export const firstSeedOf = (count: number): number => (takesAll ? 1 : 1 + (sampleSeed % shareCount) * shareOf(count));
+/** Where a share of the seeds 1 to `count` begins. */
+export function firstSeedOf(count: number): number {
+  return takesAll ? 1 : 1 + draw('seeds', Math.floor(count / shareOf(count))) * shareOf(count);
+}
 
 /** For tests that take minutes each. Returns the options of each test, with which a sample runs one and skips the others. */
 export function inTurns<const Name extends string>(names: readonly Name[]): (name: Name) => Need {
-  const drawn = names[Math.floor(sampleSeed / 100) % names.length]; // by other digits than a sample within the test
+  const drawn = names[draw(names.join(), names.length)];
   return (name) => needs(takesAll || name === drawn, `a run by name, since this sample has drawn ${drawn}`);
 }
 

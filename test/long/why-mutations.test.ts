@@ -13,7 +13,7 @@ const seed = Number(process.env['SEED'] ?? 3);
 /** For each app and entrance. Every second one gets another fault on top. */
 const mutationCount = Number(process.env['MUTATIONS'] ?? 12);
 
-it('Why? names the changed field for 19 of 20 mutations that stop an app, and each fix works', async () => {
+it('Why? names the changed field for 19 of 20 mutations that stop an app (17 in a sample), and each fix works', async () => {
   const all = apps.flatMap((app) => mutationsOf(app, seed));
   const mutations = sampleOf('mutations', all, 100);
   const share = mutations.length / all.length;

@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { sampleOf, shareOf } from '../long/sample.ts';
+import { firstSeedOf, sampleOf, shareOf } from '../long/sample.ts';
 
 /*
  * Repetition belongs in npm run test:long. The other suites run a sample of it, which is the same in every run.
@@ -25,6 +25,13 @@ export function sweepOf<T>(what: string, cases: readonly T[], inGate: readonly T
 /** How many seeds or random cases to try. */
 export const countOf = (inGate: number, whole: number): number =>
   takesAll ? Math.max(inGate, shareOf(whole)) : inGate;
+
+/** The seeds to try, of the first `whole` from 0 on. The long suite's sample adds its share to those of the gate. */
+export function seedsOf(inGate: number, whole: number): number[] {
+  const first = firstSeedOf(whole) - 1;
+  const isDrawn = (seed: number): boolean => takesAll && seed >= first && seed < first + shareOf(whole);
+  return [...Array(whole).keys()].filter((seed) => seed < inGate || isDrawn(seed));
+}
 
 /** Adds a test only in the long suite. It is for a further variant of what the file's other tests show. */
 export function itIfLong(title: string, run: () => Promise<void>): void {

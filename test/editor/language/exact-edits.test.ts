@@ -9,10 +9,10 @@ import { readManifestDocuments } from '../../../src/formats/index.ts';
 import { deployment, edited, ingress, object, openProject, type Project, policy, service } from './project.ts';
 import { type Pick, rightObjects, withMistake, writeProject } from './random-projects.ts';
 import { fileSlips, goodFiles, lineSlips } from './slips.ts';
-import { countOf } from '../../support/gate-sample.ts';
+import { seedsOf } from '../../support/gate-sample.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? countOf(40, 5000));
-const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
+const { SEED, SEEDS } = process.env;
+const seeds = SEED ? [Number(SEED)] : SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(40, 5000);
 
 interface Difference {
   readonly path: string;
@@ -225,7 +225,7 @@ function checkRewrites(pick: Pick): void {
   expectSameLayout({ text }, { fixed });
 }
 
-it('every fix, rename and format changes only what it says', { timeout: seedCount * 20_000 }, async () => {
+it('every fix, rename and format changes only what it says', { timeout: seeds.length * 20_000 }, async () => {
   const done = new Set<string>();
   const failures: string[] = [];
   for (const seed of seeds) {

@@ -7,10 +7,10 @@ import { createSeededRandom, createSimulatedWorld } from '../../../src/platform/
 import { startSimulatedLab } from '../../support/simulated-lab.ts';
 import { openScriptShell } from '../../control-plane/controllers/script-shell.ts';
 import { type Damage, deletions, policy, quota, randomDamage, redirectedApi, webhook } from './cluster-damage.ts';
-import { countOf } from '../../support/gate-sample.ts';
+import { seedsOf } from '../../support/gate-sample.ts';
 
-const seedCount = Number(process.env['SEEDS'] ?? countOf(2, 100));
-const seeds = process.env['SEED'] ? [Number(process.env['SEED'])] : [...Array(seedCount).keys()];
+const { SEED, SEEDS } = process.env;
+const seeds = SEED ? [Number(SEED)] : SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(2, 100);
 
 async function openLab() {
   const [world, store] = [createSimulatedWorld(1), openMemoryStore()];

@@ -13,7 +13,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { findKubectls, kubectlEnvironment, ourKubectl } from './kubectl.ts';
 import { runLineHere } from '../../support/run-here.ts';
 import { type Exchange, formatTranscript, normalise, parseTranscript, runCommand } from './transcript.ts';
-import { isSampled } from '../../support/gate-sample.ts';
+import { sweepOf } from '../../support/gate-sample.ts';
 
 const testdata = fileURLToPath(new URL('testdata/', import.meta.url));
 const transcripts = readdirSync(testdata)
@@ -36,11 +36,12 @@ const playedAtLength = new Map([
   ],
 ]);
 /** Ours plays the others only in npm run test:long. invocations.test.ts has many of their commands. */
-const sample = ['apply', 'auth', 'get'];
+const swept = sweepOf('transcripts', transcripts, ['apply', 'auth', 'get'], 3);
 /** Ours plays all, others what only they can prove, unless versions are asked for. */
 const isPlayed = (name: string, version: string): boolean => {
   if (wanted !== undefined) return wanted.includes(version);
-  if (version === 'ours') return isSampled(name, sample);
+  if (!swept.includes(name)) return version === newest && name === 'explain';
+  if (version === 'ours') return true;
   if (isUpdate || process.env['LONG'] === '1') return playedAtLength.get(version)?.includes(name) === true;
   return version === newest && name === 'explain';
 };

@@ -10,7 +10,7 @@ import { compareClaims } from '../../../../scripts/lesson/true-graph/compare-cla
 import { GraphCheck } from '../../../../scripts/lesson/true-graph/graph-check.ts';
 import { Oracle } from '../../../../scripts/lesson/true-graph/oracle.ts';
 import { readManifestDocuments } from '../../../../src/formats/index.ts';
-import { countOf } from '../../../support/gate-sample.ts';
+import { seedsOf } from '../../../support/gate-sample.ts';
 import { buildProgram } from '../../../support/program.ts';
 import { buildCluster, inNewLab } from './build-cluster.ts';
 import { generateCluster, type Manifest } from './generate-cluster.ts';
@@ -19,10 +19,9 @@ import { compareAnswers, tryRoutes } from './try-routes.ts';
 vi.setConfig({ testTimeout: 240_000 });
 const program = await buildProgram();
 const testdata = path.join(import.meta.dirname, 'testdata');
-const seedCount = Number(process.env['SEEDS'] ?? countOf(8, 500));
-const seeds = process.env['SEED']
-  ? process.env['SEED'].split(',').map(Number)
-  : Array.from({ length: seedCount }, (_, index) => index + 1);
+const { SEED, SEEDS } = process.env;
+const seeds =
+  SEED?.split(',').map(Number) ?? (SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(8, 500)).map((seed) => seed + 1);
 
 it.each(readdirSync(testdata))('draws the case %s truly', (file) =>
   inNewLab(program, async (session) => {

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { createSeededRandom } from '../../../../src/platform/simulated/index.ts';
 import { ChartError, userValues } from '../../../../src/tools/helm/index.ts';
-import { countOf, everyNth } from '../../../support/gate-sample.ts';
+import { countOf, everyNth, seedsOf } from '../../../support/gate-sample.ts';
 import { type Pair, readPairs } from '../chart/pairs.ts';
 import { type Claim, judge, leafClaims, objectsOf, type Project, traceOf, withParts } from './law.ts';
 import { seededChart } from './seeded-chart.ts';
@@ -42,7 +42,7 @@ function faultsOf(
 }
 
 describe('an edit at the origin changes the field', () => {
-  it.each(Array.from({ length: countOf(6, 400) }, (_, seed) => seed))('in the chart of seed %i', (seed) => {
+  it.each(seedsOf(6, 400))('in the chart of seed %i', (seed) => {
     const project = seededChart(createSeededRandom(seed));
     const claims = leafClaims(traceOf(project));
     // Only what --set gives has no origin.

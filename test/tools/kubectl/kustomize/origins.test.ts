@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { type Origin, type SourcePlace, toYaml } from '../../../../src/formats/index.ts';
 import { buildKustomization, traceKustomization } from '../../../../src/tools/kubectl/index.ts';
 import { createSimulatedWorld } from '../../../../src/platform/simulated/index.ts';
-import { countOf, everyNth } from '../../../support/gate-sample.ts';
+import { countOf, everyNth, seedsOf } from '../../../support/gate-sample.ts';
 import { createFakeMachine } from '../fake-machine.ts';
 import { type Leaf, leavesOf, traceInOrder, tryLaw } from './origin-law.ts';
 import { randomProject } from './random-project.ts';
@@ -38,16 +38,12 @@ async function findFaults(scenario: Scenario, folder: string, isTried: (leaf: Le
   };
 }
 
-it.for(Array.from({ length: countOf(3, 150) }, (_, seed) => seed))(
-  'an edit at the origin changes the field, with seed %i',
-  { timeout: 120_000 },
-  async (seed) => {
-    const { random } = createSimulatedWorld(seed);
-    const { faults, held } = await findFaults(randomProject(seed), '/work/top', () => random.next() < countOf(0.2, 1));
-    expect(faults).toEqual([]);
-    expect(held).toBeGreaterThan(5);
-  },
-);
+it.for(seedsOf(3, 150))('an edit at the origin changes the field, with seed %i', { timeout: 120_000 }, async (seed) => {
+  const { random } = createSimulatedWorld(seed);
+  const { faults, held } = await findFaults(randomProject(seed), '/work/top', () => random.next() < countOf(0.2, 1));
+  expect(faults).toEqual([]);
+  expect(held).toBeGreaterThan(5);
+});
 
 it.for(everyNth(8, Object.entries(scenarios)))(
   'tracing changes no output and keeps the law: %s',
