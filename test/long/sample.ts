@@ -32,7 +32,7 @@ export const shareOf = (count: number): number => (takesAll ? count : Math.ceil(
 
 /** Where a share of the seeds 1 to `count` begins. */
 export function firstSeedOf(count: number): number {
-  return takesAll ? 1 : 1 + draw('seeds', Math.floor(count / shareOf(count))) * shareOf(count);
+  return takesAll ? 1 : 1 + draw('seeds', count - shareOf(count) + 1);
 }
 
 /** For tests that take minutes each. Returns the options of each test, with which a sample runs one and skips the others. */

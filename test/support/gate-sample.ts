@@ -26,8 +26,13 @@ export function sweepOf<T>(what: string, cases: readonly T[], inGate: readonly T
 export const countOf = (inGate: number, whole: number): number =>
   takesAll ? Math.max(inGate, shareOf(whole)) : inGate;
 
-/** The seeds to try, of the first `whole` from 0 on. The long suite's sample adds its share to those of the gate. */
+/**
+ * The seeds to try, of the first `whole` from 0 on. The long suite's sample adds its share to those of the gate.
+ * SEEDS=100 takes the first 100.
+ */
 export function seedsOf(inGate: number, whole: number): number[] {
+  const { SEEDS } = process.env;
+  if (SEEDS) return [...Array(Number(SEEDS)).keys()];
   const first = firstSeedOf(whole) - 1;
   const isDrawn = (seed: number): boolean => takesAll && seed >= first && seed < first + shareOf(whole);
   return [...Array(whole).keys()].filter((seed) => seed < inGate || isDrawn(seed));

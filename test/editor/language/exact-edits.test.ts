@@ -11,8 +11,8 @@ import { type Pick, rightObjects, withMistake, writeProject } from './random-pro
 import { fileSlips, goodFiles, lineSlips } from './slips.ts';
 import { seedsOf } from '../../support/gate-sample.ts';
 
-const { SEED, SEEDS } = process.env;
-const seeds = SEED ? [Number(SEED)] : SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(40, 5000);
+const { SEED } = process.env;
+const seeds = SEED ? [Number(SEED)] : seedsOf(40, 5000);
 
 interface Difference {
   readonly path: string;

@@ -9,8 +9,8 @@ import { openScriptShell } from '../../control-plane/controllers/script-shell.ts
 import { type Damage, deletions, policy, quota, randomDamage, redirectedApi, webhook } from './cluster-damage.ts';
 import { seedsOf } from '../../support/gate-sample.ts';
 
-const { SEED, SEEDS } = process.env;
-const seeds = SEED ? [Number(SEED)] : SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(2, 100);
+const { SEED } = process.env;
+const seeds = SEED ? [Number(SEED)] : seedsOf(2, 100);
 
 async function openLab() {
   const [world, store] = [createSimulatedWorld(1), openMemoryStore()];

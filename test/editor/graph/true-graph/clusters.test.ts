@@ -19,9 +19,8 @@ import { compareAnswers, tryRoutes } from './try-routes.ts';
 vi.setConfig({ testTimeout: 240_000 });
 const program = await buildProgram();
 const testdata = path.join(import.meta.dirname, 'testdata');
-const { SEED, SEEDS } = process.env;
-const seeds =
-  SEED?.split(',').map(Number) ?? (SEEDS ? [...Array(Number(SEEDS)).keys()] : seedsOf(8, 500)).map((seed) => seed + 1);
+const { SEED } = process.env;
+const seeds = SEED?.split(',').map(Number) ?? seedsOf(8, 500).map((seed) => seed + 1);
 
 it.each(readdirSync(testdata))('draws the case %s truly', (file) =>
   inNewLab(program, async (session) => {
