@@ -135,7 +135,7 @@ export async function startCluster({ world: machineWorld, store, spec }: Cluster
     machineClock,
     catchUp,
     planes: () => planes,
-    withoutNodes: (work) => machines.whileOff(work),
+    withoutPods: (work) => machines.withoutPods(work),
     async onRestored(revision, undoRevision) {
       moments.noteRestore(revision, undoRevision);
       await reinstall(); // the restored state may be older than the add-ons

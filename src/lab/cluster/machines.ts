@@ -40,8 +40,8 @@ export interface Machines {
   stop(name: string): Promise<void>;
   /** Stops all machines. None starts again. */
   stopAll(): Promise<void>;
-  /** Stops all machines, does some work, and starts them again, also if the work fails. Shells stay open. */
-  whileOff(work: () => Promise<void>): Promise<void>;
+  /** Stops all kubelets and pods, does some work, and starts them again, also if it fails. The machines stay on. */
+  withoutPods(work: () => Promise<void>): Promise<void>;
   /**
    * Adds a machine and switches it on, or returns why it can't. isNew: if it exists, restarts it, because its Node may
    * have been deleted.
@@ -72,7 +72,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
   let damage = noDamage;
   let isStopping = false;
   let secondLook: Disposable | undefined;
-  let isOff = false;
+  let arePodsHeld = false;
   const configs = new LazyNodeConfigs(cluster, {
     has: (name) => machines.has(name),
     find: (host) => findName(machines, host),
@@ -94,7 +94,8 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
   };
   const startNode = (name: string) => {
     const machine = machines.get(name);
-    if (machine === undefined || machine.running !== undefined || isStopping || isOff || damage.isStopped(name)) return;
+    if (machine === undefined || machine.running !== undefined || isStopping || arePodsHeld || damage.isStopped(name))
+      return;
     if (configs.opensFirst(name, () => startNode(name))) return;
     const staticPods = staticPodsOf(name, machine.index);
     const onError = (error: unknown) => {
@@ -130,7 +131,7 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
     if (running === undefined) return;
     if (damage.isStopped(name)) return void stopNode(name);
     if (damage.isKubeletStopped(name)) running.service.stop();
-    else if (!isOff) running.service.start();
+    else if (!arePodsHeld) running.service.start();
     running.service.forcePressures(damage.pressuresOf(name));
     showStaticPods(name, false);
   };
@@ -158,17 +159,13 @@ export async function createMachines(options: MachinesOptions, cluster: ClusterA
       await Promise.all([...machines.keys()].map(stopNode));
       await configs.loaded?.close();
     },
-    async whileOff(work) {
-      isOff = true;
+    async withoutPods(work) {
+      arePodsHeld = true;
       try {
-        await Promise.all(
-          [...machines].map(([name, { running }]) =>
-            running?.runtimeAccess.processes.shells.size ? stopPods(running) : stopNode(name),
-          ),
-        );
+        await Promise.all([...machines.values()].map(({ running }) => running && stopPods(running)));
         await work();
       } finally {
-        isOff = false;
+        arePodsHeld = false;
         for (const [name, { running }] of machines) (running === undefined ? startNode : breakNode)(name);
       }
     },

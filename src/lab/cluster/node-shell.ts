@@ -43,7 +43,7 @@ export async function runNodeShell(
   if (shells.size >= shellsMax) throw closed(`: a node takes at most ${shellsMax} sessions`);
   if (parts.isDisposed || signal.aborted) throw closed(' by remote host');
   const exitCode = await runSession(node, commandLine, { ...streams, signal }, request.language);
-  const wasCutOff = parts.isDisposed; // the changes may restore etcd, which restarts the node
+  const wasCutOff = parts.isDisposed;
   await target.config.readChanges();
   if (wasCutOff) throw closed(' by remote host');
   return { exitCode };

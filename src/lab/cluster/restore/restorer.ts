@@ -28,8 +28,8 @@ export interface RestorerOptions {
   /** Names the objects of untrusted folders among some keys. Unless it is a dry run, it puts the lab on hold for them. */
   readonly checkTrust?: ((items: readonly KeyValue[], isDryRun: boolean) => Promise<readonly string[]>) | undefined;
   readonly log?: ((line: string) => void) | undefined;
-  /** Switches all nodes off for some work. */
-  readonly withoutNodes: (work: () => Promise<void>) => Promise<void>;
+  /** Stops all kubelets and their pods for some work. */
+  readonly withoutPods: (work: () => Promise<void>) => Promise<void>;
   /** Called when all runs again, with the revision of the restore's write and the one before it. */
   readonly onRestored: (revision: number, undoRevision: number) => Promise<void>;
 }
@@ -41,7 +41,7 @@ type Status = NonNullable<Restore['status']>;
 
 /** Creates the restorer of a running lab. The caller runs one restore at a time. */
 export function createRestorer(options: RestorerOptions): Restorer {
-  const { lab, clock, machineClock, catchUp, planes, withoutNodes, onRestored } = options;
+  const { lab, clock, machineClock, catchUp, planes, withoutPods, onRestored } = options;
   const pause = () => machineClock.sleep(0);
   const undoSnapshots = openUndoSnapshots(options.undoDisk, pause);
 
@@ -83,7 +83,7 @@ export function createRestorer(options: RestorerOptions): Restorer {
       if (timeMs > clock.nowMs()) moved = { clockMovedTo: formatTime(timeMs) };
       catchUp(timeMs);
     };
-    await withoutNodes(() => planes().replace(write));
+    await withoutPods(() => planes().replace(write));
     await onRestored(written, plan.before.revision);
     return { ...facts, ...untrusted, ...moved, ...summaryOf(plan.changes), undoRevision: String(plan.before.revision) };
   };

@@ -1,5 +1,5 @@
 // @module-tag cpu-bound
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeText } from '../../../../src/base/index.ts';
 import { databasePath, walNotes, walPath } from '../../../../src/control-plane/etcd/backup/index.ts';
 import { configMaps } from '../../../../src/kubernetes/api/index.ts';
@@ -53,17 +53,22 @@ it('loads a restored folder once, and keeps the ssh session', async () => {
   expect([await has('saved'), await has('later')]).toEqual([true, true]);
 });
 
-it('reports no lost connection for a command that has ended before its restore begins', async () => {
+it('keeps the node on, so that ssh works at each moment of a restore', async () => {
   await restoreTo('/var/lib/earlier');
   await create('newer');
   const { disk, clock } = lab.world;
   const { writeAtomic } = disk;
-  const slowDisk = vi
-    .spyOn(disk, 'writeAtomic')
-    .mockImplementation((...args) => clock.sleep(5000).then(() => writeAtomic(...args)));
+  const slowDisk = vi.spyOn(disk, 'writeAtomic').mockImplementation(async (path, ...rest) => {
+    if (path.startsWith('before-restore')) await clock.sleep(5000);
+    return writeAtomic(path, ...rest);
+  });
+  onTestFinished(() => slowDisk.mockRestore());
   const edit = `sed -i 's#/var/lib/etcd#/var/lib/earlier#' ${manifest}; echo edited`;
-  expect(await lab.ssh('node-1', edit).finally(() => slowDisk.mockRestore())).toBe('edited\n');
-  await lab.advance(10_000);
+  expect(await lab.ssh('node-1', edit)).toBe('edited\n');
+  for (let second = 0; second < 10; second++) {
+    await lab.advance(1000);
+    expect(await lab.ssh('node-1', 'echo connected')).toBe('connected\n');
+  }
   expect(await has('newer')).toBe(false);
 });
 

@@ -56,7 +56,8 @@ export class NodeLab {
   async start(): Promise<void> {
     const { world } = this;
     const log = (line: string) => void this.log.push(line);
-    const spec = { systemPods: true, volumesDisk: subDisk(world.disk, 'volumes'), log, ...this.spec };
+    const disks = { volumesDisk: subDisk(world.disk, 'volumes'), undoDisk: subDisk(world.disk, 'before-restore') };
+    const spec = { systemPods: true, ...disks, log, ...this.spec };
     this.store = await this.passUntil(openDiskStore({ disk: world.disk, revive: reviveStoredValue }));
     this.cluster = (await bootSimulatedLab(spec, { world, store: this.store })).cluster;
     this.client = createClient(this.cluster.adminTransport);
