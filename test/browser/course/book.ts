@@ -12,7 +12,9 @@ export async function readAsBook({ page, step, browser, workspace }: UserWindow)
   const picture = (name: string) => partsOf(page).picture(`68-read-${name}`);
   const openMap = async () => {
     await runCommand(page, 'Drydock: Open Course Map');
-    return webviewWith(page, '[role=searchbox]');
+    const map = await webviewWith(page, '[role=searchbox]');
+    await map.getByRole('searchbox').click(); // a map behind another tab has its elements too, but gets no keys
+    return map;
   };
   await step('the course map marks the core path, and opens a teacher’s lesson to read', async () => {
     const map = await openMap();

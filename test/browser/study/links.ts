@@ -58,7 +58,9 @@ async function mapSteps(page: Page, step: Step): Promise<void> {
   const { picture } = partsOf(page);
   const openMap = async () => {
     await runCommand(page, 'Drydock: Open Course Map');
-    return webviewWith(page, '[role=searchbox]');
+    const map = await webviewWith(page, '[role=searchbox]');
+    await map.getByRole('searchbox').click(); // a map behind another tab has its elements too, but gets no keys
+    return map;
   };
   await step('the search finds a lesson by another spelling', async () => {
     const map = await openMap();
