@@ -4,7 +4,10 @@ import { typeText } from '../../support/window/typist.ts';
 import { partsOf, type Walk } from '../../support/window/walk.ts';
 import type { Window } from '../typing-window.ts';
 
-/** Keys are typed, but `<Key>` is pressed. `…word` waits for a suggestion, `@3` for a column, `=` for the extension host. */
+/**
+ * Keys are typed, but `<Key>` is pressed. `…word` waits for a suggestion, `@3` for a column, `=` for the extension host,
+ * and `>` for Drydock's formatter.
+ */
 type Case = readonly [name: string, before: string, keys: readonly string[], after: string];
 
 const head = 'apiVersion: v1\nkind: Service\n';
@@ -45,9 +48,9 @@ export const withHelpers: readonly Case[] = [
 
 /** An extension that handles typed keys gets Enter too. */
 export const withModes: readonly Case[] = [
-  ['Enter types nothing in its normal mode', 'spec:', ['~\n~ a', '@8'], 'spec: a\n'],
-  ['Enter indents in its insert mode', '', ['spec:\n', '=', '@3', '#', '@4'], 'spec:\n  #\n'],
-  ['Drydock formats on save if no other does', 'a:   1\nspec', [':', '@6'], 'a: 1\nspec:\n'],
+  ['Enter types nothing in its normal mode', 'spec:', ['~\n~ a', '@8', '>'], 'spec: a\n'],
+  ['Enter indents in its insert mode', '', ['spec:\n', '=', '@3', '#', '@4', '>'], 'spec:\n  #\n'],
+  ['Drydock formats on save if no other does', 'a:   1\nspec', [':', '@6', '>'], 'a: 1\nspec:\n'],
 ];
 
 export async function checkCases({ step }: Walk, window: Window, cases: readonly Case[]): Promise<void> {
@@ -70,6 +73,8 @@ async function play(window: Window, key: string): Promise<void> {
   const { page } = window;
   const waitFor = (selector: string, hasText: string | RegExp) => page.locator(selector, { hasText }).first().waitFor();
   if (key === '=') return roundTrip(window);
+  // The breadcrumbs show the outline, which Drydock registers together with its formatter.
+  if (key === '>') return page.locator('.breadcrumbs-control .monaco-breadcrumb-item').nth(1).waitFor();
   if (key.startsWith('<')) return page.keyboard.press(key.slice(1, -1));
   if (key.startsWith('…'))
     return waitFor('.suggest-widget.visible .monaco-list-row, .ghost-text-decoration', key.slice(1));
