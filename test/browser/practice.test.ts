@@ -90,6 +90,12 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
   const wanted = catalog.faults.find(({ id }) => id === 'selector-value');
   const code = formatCode(drawPuzzle(catalog, { ...catalog, level: 1, wanted }, () => 0) ?? assert.fail());
   const shown = () => webviewWith(page, `.code:text("${code}")`);
+  const left = () => ['exercises', 'lessons'].flatMap((name) => storedIn(path.join(storage, name)));
+  const untilEarlierAreDeleted = () =>
+    until(
+      () => left().join(),
+      () => left().length === 2,
+    );
   await step('a wrong code says why it does not open, and a right one opens', async () => {
     const map = await openPractice(page);
     const enter = async (text: string) => {
@@ -108,6 +114,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await (await shown()).locator('.checks').waitFor();
   });
   await step('a puzzle comes back after a reload, and no view marks its fault', async () => {
+    await untilEarlierAreDeleted(); // a reload would leave the earlier puzzle's app until the next one opens
     await reload(page);
     await (await shown()).locator('.checks .waiting').first().waitFor();
     const graph = await webviewWith(page, '.cover');
@@ -131,11 +138,7 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await press(panel, 'Next puzzle');
     await panel.locator('.checks .waiting').first().waitFor();
     console.log(`    the next puzzle took ${Math.round(performance.now() - startedMs)} ms`);
-    const left = () => ['exercises', 'lessons'].flatMap((name) => storedIn(path.join(storage, name)));
-    await until(
-      () => left().join(),
-      () => left().length === 2,
-    );
+    await untilEarlierAreDeleted();
     const { namespace } = exerciseOf(await panel.locator('.code').innerText()).lesson;
     await terminalOf(page).enter('kubectl get ns -l lab.drydock.dev/lesson -o name | xargs echo left:');
     await terminalOf(page).shows(`left: namespace/${namespace}\n`);
