@@ -97,8 +97,9 @@ async function takeOver(first: Page, second: Page, site: Site): Promise<void> {
   await first.close();
 
   await untilEditor(second);
-  await second.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
+  // VS Code stores its open editors only now and then, so the second tab may have none that starts the lab.
   await second.locator('.explorer-item', { hasText: 'kubia-service.yaml' }).click();
+  await second.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
   await second.keyboard.press('Control+Backquote');
   await untilShown(second, 'work $');
   await runInTerminal(second, 'tail -1 kubia-rc.yaml', 'from-the-first-tab');

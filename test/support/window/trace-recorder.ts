@@ -5,6 +5,7 @@ import type { BrowserContext } from 'playwright-core';
 /** Snapshots of VS Code's DOM and a film of the screen cost much CPU time, so only TRACE=full adds them to the actions. */
 const isFull = process.env['TRACE'] === 'full';
 const traceOptions = { snapshots: isFull, screenshots: isFull, sources: true };
+const clearedFolders = new Set<string>();
 /** A window that hangs gives no screenshot. */
 const screenshotMsMax = 20_000;
 
@@ -15,10 +16,11 @@ export class TraceRecorder {
   private readonly requests = new Map<BrowserContext, Promise<unknown>>();
   private hasSaved = false;
 
-  /** Deletes what an earlier run has left in the folder. */
+  /** Deletes what an earlier run has left in the folder, but not what another test of this run has. */
   constructor(folder: string) {
     this.folder = folder;
-    rmSync(folder, { recursive: true, force: true });
+    if (!clearedFolders.has(folder)) rmSync(folder, { recursive: true, force: true });
+    clearedFolders.add(folder);
   }
 
   /** Traces a context until it closes. */
