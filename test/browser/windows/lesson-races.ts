@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../../scripts/browser.ts';
@@ -79,6 +79,9 @@ export async function overlapInLessons({ page, step, code, scratch, workspace }:
     await page.locator('.quick-input-list').getByText('progress.json').click();
     await page.locator('.statusbar-item', { hasText: 'Lessons imported' }).waitFor();
     const ahead = labOf('heal-and-scale');
+    // Only a lab that has never had a folder starts ahead, and starting the course over leaves that folder.
+    assert.equal(await isLocked(ahead), false);
+    rmSync(path.dirname(ahead), { recursive: true, force: true });
     const untilAhead = () =>
       until(
         () => 'no lab has started ahead',
