@@ -5,10 +5,10 @@ import { randomCase } from '../linux/commands/vi/random-keys.ts';
 import { runInVim } from '../linux/commands/vi/real-vim.ts';
 import { runInLab, typeKeys } from '../linux/commands/vi/type-keys.ts';
 import { needs } from '../support/needs.ts';
-import { firstSeedOf, shareOf } from './sample.ts';
 
 const hasVim = /IMproved 9\..*\+eval/s.test(spawnSync('vim', ['--version'], { encoding: 'utf8' }).stdout ?? '');
-const cases = Array.from({ length: shareOf(10_000) }, (_, index) => randomCase(99_999 + firstSeedOf(10_000) + index));
+/** Never a sample, whose rate would miss its limit by chance. */
+const cases = Array.from({ length: 10_000 }, (_, index) => randomCase(100_000 + index));
 
 it('agrees with Vim on 98% of random key sequences', { ...needs(hasVim, 'Vim 9'), timeout: 600_000 }, async () => {
   const results = runInVim(cases);
