@@ -114,8 +114,8 @@ async function byCode({ page, step, storage }: Window): Promise<void> {
     await (await shown()).locator('.checks').waitFor();
   });
   await step('a puzzle comes back after a reload, and no view marks its fault', async () => {
-    await untilEarlierAreDeleted(); // a reload would leave the earlier puzzle's app until the next one opens
     await reload(page);
+    await untilEarlierAreDeleted();
     await (await shown()).locator('.checks .waiting').first().waitFor();
     const graph = await webviewWith(page, '.cover');
     await page.waitForTimeout(quietMs);

@@ -32,6 +32,8 @@ export interface LessonPanel extends Disposable {
   readonly lessonId: string | undefined;
   /** Fires when `lessonId` has become defined or undefined. */
   readonly onDidOpenOrClose: Listen<void>;
+  /** Fires with the id of the lesson that a reload has brought back. */
+  readonly onDidRestore: Listen<string>;
   /** True after a reload, until the lesson in sight has chosen its lab. */
   readonly isBeingRestored: boolean;
   /** Opens a lesson, and offers to rebuild its lab up to a step. */
@@ -69,6 +71,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
   );
   let host: LessonHost | undefined;
   const openings = new Emitter<void>();
+  const restorations = new Emitter<string>();
 
   const adopt = (panel: vscode.WebviewPanel, lesson: Lesson) => {
     graph.guide('lesson', true);
@@ -132,6 +135,7 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       return host?.lesson.id;
     },
     onDidOpenOrClose: openings.event,
+    onDidRestore: restorations.event,
     get isBeingRestored() {
       const isLesson = (input: unknown) =>
         input instanceof vscode.TabInputWebview && input.viewType.endsWith('drydock.lesson');
@@ -154,7 +158,10 @@ export function createLessonPanel(parts: Omit<LessonTools, 'layout'>, clock: Clo
       // An exam may have ended while the window was closed, or since: its end closes only a panel that is restored.
       const isOver = isExercise(lessonId) && !isCurrentExercise(tools.practiceStore.get(), lessonId, clock.nowMs());
       if (lesson === undefined || isOver || host !== undefined) return void panel.dispose();
-      if (vscode.workspace.isTrusted) return adopt(restorePanel(tools, panel), lesson);
+      if (vscode.workspace.isTrusted) {
+        adopt(restorePanel(tools, panel), lesson);
+        return restorations.fire(lessonId);
+      }
       panel.dispose();
       void offerTrustedWindow(context, { lessonId });
     },

@@ -20,6 +20,7 @@ import {
 } from '../../../practice/index.ts';
 import { agrees } from '../../ui/ask.ts';
 import { t } from '../../ui/l10n.ts';
+import { isExercise } from '../library/exercise-shelf.ts';
 import { readSituation } from '../library/practice-situation.ts';
 import { confirmExercise } from './confirm-opening.ts';
 import { createExerciseCleaner } from './exercise-cleaner.ts';
@@ -54,6 +55,8 @@ export function createPractice(tools: PracticeTools, clock: Clock): Practice {
   const cleaner = createExerciseCleaner(tools, store);
   const exam = disposables.add(createMockExam(tools, cleaner));
   disposables.add(library.onDidChangeProgress((lessonId) => noteAttempt(tools, lessonId, clock.nowMs())));
+  // The reload may have cut off the clean-up of the exercise before.
+  disposables.add(lessonPanel.onDidRestore((lessonId) => isExercise(lessonId) && void cleaner.sweep()));
   /** A double click must not draw twice. */
   let isDrawing = false;
   /** One question at a time, so that its answer is about the exercise that is then replaced. */

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type * as vscode from 'vscode';
 import { readPracticeCatalog } from '../../../../../scripts/lesson/course.ts';
+import { Emitter } from '../../../../../src/base/index.ts';
 import type { PracticeTools } from '../../../../../src/editor/extension/course/practice/mock-exam.ts';
 import { createPractice, type Practice } from '../../../../../src/editor/extension/course/practice/practice.ts';
 import { createPracticeStore } from '../../../../../src/editor/extension/course/library/practice-store.ts';
@@ -43,6 +44,7 @@ function startPractice() {
     user.asked.push(detail);
     return user.agrees ? choices[0] : undefined;
   });
+  const restored = new Emitter<string>();
   const practice = createPractice(
     {
       practiceStore: store,
@@ -64,6 +66,7 @@ function startPractice() {
       },
       lessonPanel: {
         open: async (id: string) => progress.set(id, progress.get(id) ?? noProgress),
+        onDidRestore: restored.event,
         requireTrustedWindow() {
           if (!user.trusts) throw new Error('Restricted Mode');
         },
@@ -88,7 +91,7 @@ function startPractice() {
     await practice.openCode(formatCode(taskInExam(2, 7)));
     return id;
   };
-  return { practice, store, user, progress, files, folderOf, work, solve, leaveLab };
+  return { practice, store, user, progress, files, folderOf, work, solve, leaveLab, restored };
 }
 
 const waysIn: Readonly<Record<string, (practice: Practice) => Promise<void>>> = {
@@ -230,6 +233,16 @@ it('keeps the lab of an exercise through other exercises and exams, until the le
   expect(await practice.listLeftLabs()).toEqual([id]);
   await practice.deleteLabs([id]);
   expect(progress.size).toBe(0);
+});
+
+it('resumes the clean-up that a reload has cut off, and keeps an exercise with a lab', async () => {
+  const { practice, store, progress, leaveLab, restored } = startPractice();
+  const withLab = await leaveLab();
+  await practice.deleteLabs([]);
+  const latest = store.get().latest?.lessonId ?? '';
+  progress.set(lessonIdOf(taskInExam(3, 7)), noProgress);
+  restored.fire(latest);
+  await expect.poll(() => [...progress.keys()]).toEqual([withLab, latest]);
 });
 
 it('says that an exam deletes the earlier labs of its tasks, and that starting over deletes all', async () => {
