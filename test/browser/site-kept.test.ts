@@ -97,7 +97,7 @@ async function takeOver(first: Page, second: Page, site: Site): Promise<void> {
   await first.close();
 
   await untilEditor(second);
-  // VS Code stores its open editors only now and then, so the second tab may have none that starts the lab.
+  // A lab starts on use, and this tab may have no editor that uses it.
   await second.locator('.explorer-item', { hasText: 'kubia-service.yaml' }).click();
   await second.locator('.statusbar-item', { hasText: '3 nodes' }).waitFor();
   await second.keyboard.press('Control+Backquote');

@@ -17,7 +17,7 @@ import { startVsCode } from '../support/window/walk.ts';
 import { findWindowsNode, startOnWindows } from '../lab/cli/windows-host.ts';
 import { findRecentKubectl } from '../tools/kubectl/kubectl.ts';
 import { buildProgram } from '../support/program.ts';
-import { sampleOf } from './sample.ts';
+import { sampleOf, sizeOf } from './sample.ts';
 
 const program = await buildProgram();
 const lessons = await readLessons('en');
@@ -117,7 +117,7 @@ it.each(sampleOf('VS Code', windows, 1))(
     const code = await startVsCode({ browser, scratch, vsix: await packaged }, 'lessons', { settings });
     onTestFinished(() => code.stop());
     const page = await code.open(path.join(scratch, 'work'));
-    for (const [at, id] of ids.entries())
+    for (const [at, id] of ids.slice(0, sizeOf(1, ids.length)).entries())
       await cleanUp(await takeLesson(page, code.lab, id, language, ids.slice(0, at)));
     expect(existsSync(path.join(code.lab, '..', 'terminal', 'bin')), 'the files of the system’s shell').toBe(true);
   },

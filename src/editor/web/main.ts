@@ -71,7 +71,7 @@ export async function activate(given: vscode.ExtensionContext): Promise<extensio
   return api;
 }
 
-/** Another tab takes over. It starts the labs again, because nobody has asked to stop them. */
+/** Another tab takes over. The labs get no stop mark, so they start there on their next use, as in a new window. */
 async function handOver(): Promise<void> {
   await vscode.workspace.saveAll();
   await deactivate();

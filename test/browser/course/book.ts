@@ -4,20 +4,15 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { reloadWindow, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { openCourseMap } from '../../support/window/course-map.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { partsOf } from '../../support/window/walk.ts';
 
 /** A reader uses the course as a book, with a teacher's lesson that is deleted at the end. No lab may have started. */
 export async function readAsBook({ page, step, browser, workspace }: UserWindow): Promise<void> {
   const picture = (name: string) => partsOf(page).picture(`68-read-${name}`);
-  const openMap = async () => {
-    await runCommand(page, 'Drydock: Open Course Map');
-    const map = await webviewWith(page, '[role=searchbox]');
-    await map.getByRole('searchbox').click(); // a map behind another tab has its elements too, but gets no keys
-    return map;
-  };
   await step('the course map marks the core path, and opens a teacher’s lesson to read', async () => {
-    const map = await openMap();
+    const map = await openCourseMap(page);
     await map.locator('.lesson .core').first().waitFor();
     await picture('map');
     await map.locator('.read').last().click();
@@ -27,7 +22,7 @@ export async function readAsBook({ page, step, browser, workspace }: UserWindow)
     await book.locator('[id="join-node/"] h1:focus').waitFor();
   });
   await step('the search leads to a passage, and the keyboard goes on from there', async () => {
-    const map = await openMap();
+    const map = await openCourseMap(page);
     await map.getByRole('searchbox').fill('pod');
     await map.locator('.passage mark').first().waitFor();
     assert.equal(await map.evaluate('document.querySelector("main").scrollTop'), 0);
@@ -49,7 +44,7 @@ export async function readAsBook({ page, step, browser, workspace }: UserWindow)
   await step('a reload keeps the page, and reading has started nothing', async () => {
     await reloadWindow(page);
     await webviewWith(page, 'section[id^="pods/"][data-target]');
-    const map = await openMap();
+    const map = await openCourseMap(page);
     await map.locator('.lesson').first().waitFor();
     assert.equal(await map.locator('.way :is(.begun, .done)').count(), 0);
     assert.match(await page.locator('.statusbar-item[id$="drydock.status"]').innerText(), /stopped/);

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Frame, Page } from 'playwright-core';
 import { openFile, runCommand, webviewWith } from '../../../scripts/browser.ts';
+import { openCourseMap } from '../../support/window/course-map.ts';
 import { pressNext } from '../../support/window/take-lesson.ts';
 import type { UserWindow } from '../../support/window/user-window.ts';
 import { applyInExplorer, partsOf, type Step } from '../../support/window/walk.ts';
@@ -56,20 +57,14 @@ async function objectSteps(page: Page, step: Step): Promise<void> {
 
 async function mapSteps(page: Page, step: Step): Promise<void> {
   const { picture } = partsOf(page);
-  const openMap = async () => {
-    await runCommand(page, 'Drydock: Open Course Map');
-    const map = await webviewWith(page, '[role=searchbox]');
-    await map.getByRole('searchbox').click(); // a map behind another tab has its elements too, but gets no keys
-    return map;
-  };
   await step('the search finds a lesson by another spelling', async () => {
-    const map = await openMap();
+    const map = await openCourseMap(page);
     await map.getByRole('searchbox').fill('포드');
     assert.match(await map.locator('.lesson strong').first().innerText(), /^파드/);
     await picture('67-link-search');
   });
   await step('a heading leads to its passage, and that to the lesson', async () => {
-    const map = await openMap();
+    const map = await openCourseMap(page);
     await map.locator('nav button', { hasText: '문서별' }).click();
     await map.locator('summary').first().press('Enter');
     await map.locator('.step-link').nth(2).press('Enter');
