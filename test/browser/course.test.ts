@@ -157,5 +157,6 @@ async function useCourseMap({ page, step, lab, workspace }: UserWindow): Promise
     await page.locator('.squiggly-error').first().waitFor();
     await picture('65-teacher');
     await runCommand(page, 'View: Revert and Close Editor');
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
   });
 }
