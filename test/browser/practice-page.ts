@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import type { Frame, Page } from 'playwright-core';
 import { runCommand, webviewWith } from '../../scripts/browser.ts';
+import { until } from '../../scripts/lesson/until.ts';
 import { inKorean } from '../support/window/korean.ts';
 
 export const press = (frame: Frame, text: string, ...values: (string | number)[]) =>
@@ -19,5 +20,11 @@ export const storedIn = (folder: string) => readdirSync(folder).filter((name) =>
 
 export async function openPractice(page: Page): Promise<Frame> {
   await runCommand(page, 'Drydock: Practise');
-  return webviewWith(page, '.practice h2');
+  const map = await webviewWith(page, '.practice h2');
+  // A map behind another tab has its elements too. When VS Code shows it, it takes the focus from its fields.
+  await until(
+    () => 'the course map does not get the focus',
+    () => map.evaluate<boolean>('document.hasFocus()'),
+  );
+  return map;
 }
