@@ -109,7 +109,7 @@ main > div:has(> .class) { max-width: none; }
 .class-grid th:first-child { left: 0; max-width: 130px; padding: 0 4px; overflow: hidden; text-align: left; text-overflow: ellipsis; }
 .class-grid .count { padding: 0 4px; text-align: right; }
 .class-grid :is(.result, .stopped) { padding: 0 6px; text-align: left; }
-.class-grid .stopped { width: 100%; min-width: 200px; max-width: 0; }
+.class-grid .stopped { width: 100%; min-width: 160px; max-width: 0; }
 .class-grid .stopped div { display: flex; gap: 10px; }
 .class-grid .stopped div > * { overflow: hidden; text-overflow: ellipsis; }
 .class-grid .stopped div > span { flex-shrink: 4; min-width: 60px; }

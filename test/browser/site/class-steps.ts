@@ -114,6 +114,9 @@ export async function reviewClass(
     await picture('site-class-large');
     const isLegendInSight = "document.querySelector('.legend').getBoundingClientRect().bottom <= innerHeight";
     assert.equal(await map.evaluate(isLegendInSight), true);
+    // The drawn code heads a column, and some have wide letters.
+    await enterClassCode(map, '4DW7-VV2H');
+    await map.locator('.class-grid thead', { hasText: '4DW7-VV2H' }).waitFor();
     assert.equal(await map.locator('.class-grid').evaluate((grid) => grid.scrollWidth - grid.clientWidth), 0);
   });
 }
