@@ -51,9 +51,19 @@ it('accepts a session in each replica, until it expires or the password changes'
   expect((await send('/', browser)).status).toBe(303);
 });
 
-it('names the cookie differently on each port', async () => {
-  const { logIn } = startSite();
-  expect((await logIn('127.0.0.1:1')).cookie.split('=')[0]).not.toBe((await logIn('127.0.0.1:2')).cookie.split('=')[0]);
+it('keeps the cookie in a new folder for each login, so that no other app of the host gets it', async () => {
+  const { send } = startSite();
+  const actionAt = async (page: string): Promise<string> =>
+    new URL(/action="(.*login)"/.exec((await send(page)).body)?.[1] ?? '', `http://127.0.0.1${page}`).pathname;
+  const first = await actionAt('/login');
+  const second = await actionAt(first);
+  expect([first, second]).toEqual(Array(2).fill(expect.stringMatching(/^\/s-[0-9a-f]{32}\/login$/)));
+  expect(second).not.toBe(first);
+
+  const { headers } = await send(first, {}, 'password=secret&next=a/b');
+  expect([headers.get('Location'), headers.get('Set-Cookie')]).toEqual(['./a/b', expect.not.stringContaining('Path')]);
+  const inside = await send(first.replace('login', 'a/b'), { cookie: headers.get('Set-Cookie') ?? '' });
+  expect(inside.body).toContain('href="../site.css"');
 });
 
 it('takes a form only with its token, and not after logging out', async () => {

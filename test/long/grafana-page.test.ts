@@ -100,6 +100,9 @@ async function logIn(page: Page, url: string, secret = password): Promise<void> 
   await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
 }
 
+/** The address below which the page's session lies. */
+const rootOf = (page: Page): Promise<string> => page.locator('.site-name').evaluate((link) => link.href);
+
 const legend = (page: Page, pod: string) => page.locator('.legend button', { hasText: pod }).first();
 const notesOf = (page: Page, name: string) => page.getByRole('group', { name }).locator('.notes p').allInnerTexts();
 
@@ -164,7 +167,7 @@ it.each([
   expect(await page.getByLabel(timeRange).inputValue()).toBe('now-15m|now');
   expect(await findViolations(page)).toEqual([]);
   for (const name of ['login', 'dashboards', 'dashboard/import?id=1', 'datasources', 'explore']) {
-    await page.goto(loadBalancer + name);
+    await page.goto((await rootOf(page)) + name);
     if (name === 'explore') {
       await page.getByRole('button', { name: 'up', exact: true }).click();
       await legend(page, 'up').waitFor();
@@ -189,13 +192,16 @@ it('works through a node port, a port-forward and the prefix of an Ingress, each
   const ingressPort = (await readIngress()).status.loadBalancer.ingress[0].ports?.[0].port ?? 80;
 
   const page = await newPage();
+  const sessions: string[] = [];
   for (const root of [`charts.localhost:${ingressPort}/graphs`, `127.0.0.1:${nodePort}`, `127.0.0.1:${forwarded}`]) {
     await logIn(page, `http://${root}/d/trial/any-name`);
     await legend(page, 'grafana').waitFor();
+    sessions.push(await rootOf(page));
   }
   await page.getByRole('button', { name: 'Log out' }).click();
   await page.waitForURL(/login/);
-  await page.goto(`http://127.0.0.1:${nodePort}/d/trial`);
+  expect(await page.context().cookies(`http://127.0.0.1:${forwarded}/`)).toEqual([]);
+  await page.goto(`${sessions[1]}d/trial`);
   await legend(page, 'grafana').waitFor();
 });
 
@@ -217,7 +223,7 @@ it('runs in Docker, and keeps an added data source in its volume', async () => {
 
   await type('docker rm -f charts');
   await type(run);
-  await expect.poll(() => page.goto(`http://127.0.0.1:${port}/explore`), patience).toBeTruthy();
+  await logIn(page, `http://127.0.0.1:${port}/explore`, 'admin');
   await page.locator('textarea').fill('6 * 7');
   await page.keyboard.press('Enter');
   await page.getByRole('cell', { name: '42' }).waitFor();

@@ -1,10 +1,10 @@
 import type { Program } from '../../linux/kernel/index.ts';
-import type { HttpRequest, HttpResponse } from '../../linux/lib/index.ts';
+import type { HttpResponse } from '../../linux/lib/index.ts';
 import { readText, text } from '../../images/apps/index.ts';
 import { defineAddOn } from '../shared/define-add-on.ts';
 import { basicAuthorization, createHttpClient } from '../shared/http-client.ts';
 import { jsonResponse } from '../shared/serving.ts';
-import { createSite, isSameSecret, type SiteSpec } from '../shared/web-page/index.ts';
+import { createSite, withoutPrefix, isSameSecret, type SiteSpec } from '../shared/web-page/index.ts';
 import { proxyPath, serveApi } from './api.ts';
 import { Dashboards } from './dashboards.ts';
 import { DataSources } from './data-sources.ts';
@@ -37,7 +37,7 @@ export const grafana: Program = defineAddOn({
       log(`${path} has no effect in the lab`);
 
     const version = readText(process, '/usr/share/grafana/VERSION') ?? '';
-    const site = createSite(process.system.host, describeSite(settings, services));
+    const site = createSite(process.system.host, describeSite(settings, services, process.system.host.random.uuid()));
     const prefix = subPath(settings);
     const address = `${settings['server.http_addr']}:${settings['server.http_port']}`;
     context.listen(address, (received) => {
@@ -50,13 +50,14 @@ export const grafana: Program = defineAddOn({
   },
 });
 
-function describeSite(settings: Settings, services: Services): SiteSpec {
+/** As in an original without a shared database, a session is valid only in the process that has started it. */
+function describeSite(settings: Settings, services: Services, processKey: string): SiteSpec {
   const { 'security.admin_user': user, 'security.admin_password': password } = settings;
   const [, authorization] = basicAuthorization(user, password);
   const isOpenToRead = settings['auth.anonymous.enabled'] === 'true';
   return {
     original: 'Grafana',
-    signingKey: () => `${settings['security.secret_key']} ${authorization}`,
+    signingKey: () => `${settings['security.secret_key']} ${processKey}`,
     checkPassword: (givenUser, givenPassword) => isSameSecret(givenPassword, password) && givenUser === user,
     loginHint,
     // No response asks for basic authentication, so a browser never adds it to a forged request.
@@ -79,9 +80,4 @@ function servePublic(path: string, version: string): HttpResponse | undefined {
 function subPath(settings: Settings): string {
   if (settings['server.serve_from_sub_path'] !== 'true') return '';
   return settings['server.root_url'].replace(/^[^/]*\/\/[^/]*|\/$/g, '');
-}
-
-function withoutPrefix(request: HttpRequest, prefix: string): HttpRequest {
-  if (!request.target.startsWith(`${prefix}/`)) return request;
-  return { ...request, path: request.path.slice(prefix.length), target: request.target.slice(prefix.length) };
 }

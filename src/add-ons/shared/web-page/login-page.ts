@@ -1,13 +1,20 @@
 import type { Frame, Page } from './frame.ts';
 import { html, type HtmlValue } from './html.ts';
 
-/** The login form. `next` is the path to open afterwards, and `refusedUser` the name in a failed attempt. */
-export function loginPage({ t, root }: Frame, hint: HtmlValue, next: string, refusedUser?: string): Page {
+interface LoginForm {
+  readonly action: string;
+  readonly hint: HtmlValue;
+  /** The path to open afterwards. */
+  readonly next: string;
+}
+
+/** The login form. `refusedUser` is the name in a failed attempt. */
+export function loginPage({ t }: Frame, { action, hint, next }: LoginForm, refusedUser?: string): Page {
   const isRefused = refusedUser !== undefined;
   return {
     title: t('Log in'),
     status: isRefused ? 401 : 200,
-    body: html`<form class="fields" method="post" action="${root}login">
+    body: html`<form class="fields" method="post" action="${action}">
 ${isRefused && html`<p class="callout bad" role="alert">${t('The user name or the password is wrong.')}</p>`}
 <input type="hidden" name="next" value="${next}">
 <label>${t('User name')}

@@ -5,6 +5,8 @@ import type { World } from '../../../platform/index.ts';
 
 const lifetimeMs = 12 * 3_600_000;
 const revokedMax = 1000;
+const cookieName = 'drydock-session';
+const cookiePattern = new RegExp(`(?:^|[;,] *)${cookieName}=((\\d+)-\\w+)\\.(\\w+)`);
 
 /** A browser that has logged in. */
 export interface Session {
@@ -18,7 +20,12 @@ export function isSameSecret(given: string, expected: string): boolean {
   return timingSafeEqual(digest(given), digest(expected));
 }
 
-/** Sessions of 12 hours in signed cookies. Every replica that has the same key accepts them, also after a restart. */
+/**
+ * Sessions of 12 hours in signed cookies. Every replica that has the same key accepts them, also after a restart.
+ *
+ * A browser sends a cookie to all ports of a host, but only below its path. So the login form posts into a folder with a
+ * random name, which becomes that path, and which other apps on 127.0.0.1 do not know.
+ */
 export class Sessions {
   readonly #world: Pick<World, 'clock' | 'random'>;
   readonly #signingKey: () => string;
@@ -29,37 +36,39 @@ export class Sessions {
     this.#signingKey = signingKey;
   }
 
+  /** A name for the folder of the next session. */
+  createFolder(): string {
+    return `s-${encodeHex(this.#world.random.bytes(16))}`;
+  }
+
   /** Starts a session, and returns the value for Set-Cookie. */
-  start(request: HttpRequest): string {
+  start(): string {
     const id = `${Math.floor(this.#world.clock.nowMs()) + lifetimeMs}-${encodeHex(this.#world.random.bytes(16))}`;
-    return this.#cookie(request, `${id}.${this.#sign('session', id)}`, lifetimeMs);
+    return cookieOf(`${id}.${this.#sign('session', id)}`, lifetimeMs);
   }
 
   find(request: HttpRequest): Session | undefined {
-    const pattern = new RegExp(`(?:^|[;,] *)${this.#cookieName(request)}=((\\d+)-\\w+)\\.(\\w+)`);
-    const [, id, expiresAtMs, signature = ''] = pattern.exec(request.header('cookie') ?? '') ?? [];
+    const [, id, expiresAtMs, signature = ''] = cookiePattern.exec(request.header('cookie') ?? '') ?? [];
     if (id === undefined || !isSameSecret(signature, this.#sign('session', id))) return undefined;
     if (this.#revoked.has(id) || Number(expiresAtMs) <= this.#world.clock.nowMs()) return undefined;
     return { id, csrfToken: this.#sign('csrf', id) };
   }
 
   /** Ends a session, and returns the value for Set-Cookie. */
-  end(request: HttpRequest, { id }: Session): string {
+  end({ id }: Session): string {
     const [oldest = ''] = this.#revoked.add(id);
     if (this.#revoked.size > revokedMax) this.#revoked.delete(oldest);
-    return this.#cookie(request, '', 0);
+    return cookieOf('', 0);
   }
 
   #sign(purpose: string, value: string): string {
     return createHmac('sha256', this.#signingKey()).update(`${purpose} ${value}`).digest('hex');
   }
-
-  /** A browser shares cookies between all ports of a host, so each site and port needs its own name. */
-  #cookieName(request: HttpRequest): string {
-    return `drydock-session-${this.#sign('name', request.header('host') ?? '').slice(0, 10)}`;
-  }
-
-  #cookie(request: HttpRequest, value: string, maxAgeMs: number): string {
-    return `${this.#cookieName(request)}=${value}; Path=/; Max-Age=${maxAgeMs / 1000}; HttpOnly; SameSite=Lax`;
-  }
 }
+
+/** The folder of a session at the start of a request's path, with its first slash. Empty if there is none. */
+export const sessionFolderOf = ({ path }: HttpRequest): string => /^\/s-[0-9a-f]{32}(?=\/)/.exec(path)?.[0] ?? '';
+
+/** Without `Path`, the browser takes the folder of the request, with any prefix that an Ingress has removed. */
+const cookieOf = (value: string, maxAgeMs: number): string =>
+  `${cookieName}=${value}; Max-Age=${maxAgeMs / 1000}; HttpOnly; SameSite=Lax`;

@@ -5,7 +5,7 @@ import { type Frame, type Page, renderFrame } from './frame.ts';
 import { html, type HtmlValue } from './html.ts';
 import { chooseLanguage } from './language.ts';
 import { loginPage } from './login-page.ts';
-import { isSameSecret, type Session, Sessions } from './sessions.ts';
+import { isSameSecret, type Session, Sessions, sessionFolderOf } from './sessions.ts';
 import { stylesheet } from './stylesheet.ts';
 
 /** A request, with what is needed to answer it. */
@@ -23,7 +23,7 @@ export interface SiteSpec {
   readonly original: string;
   /** The site's own rules, which follow the shared stylesheet. */
   readonly styles?: string;
-  /** Signs the sessions. Include the password or its hash, so that a new password ends them. */
+  /** Signs the sessions. It needs a random part, or a cookie would let its reader test passwords. */
   signingKey(): string;
   checkPassword(user: string, password: string): boolean | Promise<boolean>;
   /** Says below the login form where to find the password. */
@@ -53,7 +53,15 @@ export function createSite(
   return async (request) => withHeaders(await route(spec, sessions, request), ...securityHeaders);
 }
 
-async function route(spec: SiteSpec, sessions: Sessions, request: HttpRequest): Promise<HttpResponse> {
+/** The same request, as if its path began after the prefix. */
+export function withoutPrefix(request: HttpRequest, prefix: string): HttpRequest {
+  if (!request.target.startsWith(`${prefix}/`)) return request;
+  return { ...request, path: request.path.slice(prefix.length), target: request.target.slice(prefix.length) };
+}
+
+async function route(spec: SiteSpec, sessions: Sessions, received: HttpRequest): Promise<HttpResponse> {
+  const folder = sessionFolderOf(received);
+  const request = withoutPrefix(received, folder);
   if (request.path === '/site.css')
     return { status: 200, headers: [['Content-Type', 'text/css']], body: stylesheet + (spec.styles ?? '') };
   if (request.body.length > bodyBytesMax) return { status: 413, body: 'The request is larger than 8 MiB.\n' };
@@ -67,9 +75,9 @@ async function route(spec: SiteSpec, sessions: Sessions, request: HttpRequest): 
     return visit.render({ title: t('The request was refused'), body, status: 403 });
   }
 
-  if (request.path === '/login') return logIn(spec, sessions, visit);
+  if (request.path === '/login') return logIn(spec, sessions, visit, folder === '' ? './' : '../');
   if (request.path === '/logout' && isWrite && session)
-    return withHeaders(visit.redirect('login'), ['Set-Cookie', sessions.end(request, session)]);
+    return withHeaders(visit.redirect('login'), ['Set-Cookie', sessions.end(session)]);
   if (session === undefined && !spec.needsNoSession?.(request)) {
     if (request.path.startsWith('/api/'))
       return { status: 401, headers: [['Content-Type', 'application/json']], body: '{"message":"Unauthorized"}\n' };
@@ -86,14 +94,15 @@ function isForged({ request, fields }: Visit, session: Session | undefined): boo
   return !isSameSecret(request.header('x-csrf-token') ?? fields.get('csrf') ?? '', session.csrfToken);
 }
 
-async function logIn(spec: SiteSpec, sessions: Sessions, visit: Visit): Promise<HttpResponse> {
+/** Each form has a new folder, because another app could have linked to one that it knows. `top` leads out of the present one. */
+async function logIn(spec: SiteSpec, sessions: Sessions, visit: Visit, top: string): Promise<HttpResponse> {
   const [user = '', password = '', next = ''] = ['user', 'password', 'next'].map(
     (name) => visit.fields.get(name) ?? '',
   );
-  const hint = spec.loginHint(visit.t);
-  if (visit.request.method !== 'POST') return visit.render(loginPage(visit, hint, next));
-  if (!(await spec.checkPassword(user, password))) return visit.render(loginPage(visit, hint, next, user));
-  return withHeaders(visit.redirect(next), ['Set-Cookie', sessions.start(visit.request)]);
+  const form = { action: `${top}${sessions.createFolder()}/login`, hint: spec.loginHint(visit.t), next };
+  if (visit.request.method !== 'POST') return visit.render(loginPage(visit, form));
+  if (!(await spec.checkPassword(user, password))) return visit.render(loginPage(visit, form, user));
+  return withHeaders(visit.redirect(next), ['Set-Cookie', sessions.start()]);
 }
 
 async function createVisit(original: string, request: HttpRequest, session: Session | undefined): Promise<Visit> {
