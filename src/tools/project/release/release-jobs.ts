@@ -2,11 +2,12 @@ import type { Message } from '../../../base/index.ts';
 import type { ChartSource } from '../../../formats/messages/index.ts';
 import type { ObjectRef } from '../../../kubernetes/api/index.ts';
 import { type Cluster, historyOf, isKept, plainItems, type Release } from '../../helm/index.ts';
+import { createSecretHider } from '../apply/index.ts';
 import type { RenderFailure } from '../rendering.ts';
 import { draftRelease } from './draft-release.ts';
 import { prepareRelease } from './prepare-release.ts';
 import { objectsOfDraft, type ReleaseObject, refOf } from './release-objects.ts';
-import { textOfRelease } from './same-rendering.ts';
+import { shownTextOf } from './shown-text.ts';
 import { compareRevisions, prepareRollback, readHistory, readValues, summarizeRevision } from './stored-revisions.ts';
 import { describeValues } from './value-lines.ts';
 import { keepRelease, removeRelease, rollBackRelease, writeRelease } from './write-release.ts';
@@ -45,10 +46,11 @@ async function compareRelease(cluster: Cluster, source: ChartSource): Promise<Or
   if ('failure' in draft) return draft;
   const { base, release } = draft;
   const { changes, hidden } = describeValues(draft);
+  const hideSecrets = createSecretHider();
   return {
     revision: base?.version,
-    before: base === undefined ? '' : textOfRelease(base),
-    after: textOfRelease(release),
+    before: base === undefined ? '' : shownTextOf(base, hideSecrets),
+    after: shownTextOf(release, hideSecrets),
     values: [...changes, ...hidden],
   };
 }

@@ -18,8 +18,9 @@ import {
   plainItems,
   type Release,
 } from '../../helm/index.ts';
+import { createMaskNumbering, createSecretHider } from '../apply/index.ts';
 import { refOf } from './release-objects.ts';
-import { textOfRelease } from './same-rendering.ts';
+import { shownTextOf } from './shown-text.ts';
 import { hideSecretValues } from './value-lines.ts';
 import { stampOf } from './write-release.ts';
 
@@ -94,16 +95,13 @@ export async function compareRevisions(
 ): Promise<readonly string[]> {
   const releases = await Promise.all(versions.map((version) => readRevision(cluster, name, version)));
   const masks = new Map<string, string>();
-  const maskOf = (value: string): string => {
-    const mask = masks.get(value) ?? `${secretMask}${masks.size + 1}`;
-    masks.set(value, mask);
-    return mask;
-  };
+  const maskOf = createMaskNumbering(masks);
   const values = releases.map((release) => toYaml(hideSecretValues(release, release.config ?? {}, maskOf)));
   const hideSecrets = createMasker({ values: [...masks.keys()], describe: (_value, _isPart, found) => maskOf(found) });
+  const hideSecretData = createSecretHider(maskOf);
   return releases.map(
     (release, index) =>
-      `# CHART: ${chartCells(release).chart}\n# USER-SUPPLIED VALUES:\n${values[index]}${hideSecrets(textOfRelease(release))}`,
+      `# CHART: ${chartCells(release).chart}\n# USER-SUPPLIED VALUES:\n${values[index]}${hideSecrets(shownTextOf(release, hideSecretData))}`,
   );
 }
 

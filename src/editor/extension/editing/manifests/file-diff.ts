@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { sayError } from '../../../../base/index.ts';
 import { annotationLastApplied, type KubernetesObject } from '../../../../kubernetes/api/index.ts';
-import { dryRunAll, type Step } from '../../../../tools/project/apply/index.ts';
+import { createSecretHider, dryRunAll, type SecretHider, type Step } from '../../../../tools/project/apply/index.ts';
 import type { ClusterSession } from '../../cluster/connection/session.ts';
 import { t } from '../../ui/l10n.ts';
 import type { LanguageService } from '../language/language-service.ts';
@@ -35,7 +35,8 @@ export async function diffManifests(
   if (failures.length === runs.length) return { name, sides: undefined, failures };
 
   const pairs: (readonly [string, string])[] = [];
-  for (const run of runs) pairs.push(await sidesOf(session, language, run));
+  const hideSecrets = createSecretHider();
+  for (const run of runs) pairs.push(await sidesOf(session, language, run, hideSecrets));
   const join = (side: 0 | 1): string => pairs.flatMap((pair) => pair[side] || []).join('---\n');
   return { name, sides: { before: join(0), after: join(1) }, failures };
 }
@@ -44,9 +45,10 @@ async function sidesOf(
   session: ClusterSession,
   language: LanguageService,
   run: Step<FileItem>,
+  hideSecrets: SecretHider,
 ): Promise<readonly [before: string, after: string]> {
   const yamlOf = async (object: KubernetesObject | undefined): Promise<string> =>
-    object === undefined ? '' : language.yamlOf(withoutLastApplied(object));
+    object === undefined ? '' : language.yamlOf(hideSecrets(withoutLastApplied(object)));
   if (run.type === 'accepted') return [await yamlOf(run.sent.before), await yamlOf(run.sent.object)];
   const { file } = run.item;
   if (run.type !== 'dependent') {
@@ -55,7 +57,7 @@ async function sidesOf(
   }
   const live = await session.get(refOfFile(file, session)).catch(() => undefined);
   const note = t('No dry run is possible yet, so this is the manifest as it is written.');
-  return [await yamlOf(live), `# ${note}\n${await language.stringify(file.manifest.body)}`];
+  return [await yamlOf(live), `# ${note}\n${await language.stringify(hideSecrets(file.manifest.body))}`];
 }
 
 /** In a diff, the annotation would show each change a second time. */

@@ -530,6 +530,21 @@ it('Diff shows the release beside the new rendering, and Delete uninstalls it', 
   expect((await act(deleteChart, [])).told).toBe('error: There is no release web in the namespace NS.');
 });
 
+it('Diff shows which values of a Secret change, and none of them', async () => {
+  const secret = (password: string): string =>
+    `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {user: shopkeeper}\ndata:\n  password: {{ b64enc "${password}" }}\n`;
+  const { act, apply, write, shown } = await openChart({ 'templates/db.yaml': secret('hunter2') });
+  await apply();
+  write('templates/db.yaml', secret('hunter3'));
+  await act(diffChart, []);
+  const sides = shown.slice(-2);
+  expect(sides.map((side) => side.match(/(?:password|user): .*/g))).toEqual([
+    ["password: '***1'", "user: '***2'"],
+    ["password: '***3'", "user: '***2'"],
+  ]);
+  expect(sides.join()).not.toMatch(/shopkeeper|aHVudGVy/);
+});
+
 it('never writes over a release of another cluster', async () => {
   const { session } = await open(server, 'admin');
   const { act, run, write, source, live, shown } = await openChart({ 'dev.yaml': 'size: 2' });
