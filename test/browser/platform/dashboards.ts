@@ -5,7 +5,7 @@ import type { Frame } from 'playwright-core';
 import { openFile, runCommand, systemKeys, webviewWith } from '../../../scripts/browser.ts';
 import { setSpeed } from '../../../src/editor/extension/cluster/break/break-choices.ts';
 import { connectSession } from '../../../src/editor/extension/cluster/connection/session.ts';
-import { type UserWindow, writeFiles } from '../../support/window/user-window.ts';
+import type { UserWindow } from '../../support/window/user-window.ts';
 import { partsOf, waitMsMax } from '../../support/window/walk.ts';
 import { untilSeries } from '../until-series.ts';
 
@@ -36,9 +36,10 @@ const mine = (title: string) =>
     ],
   });
 
+export const dashboardFiles = { 'mine.json': mine('Targets') };
+
 /** From a cluster without Prometheus to the four dashboards, a query, a file of the user, and the lines for real tools. */
 export async function watchMetrics(window: UserWindow): Promise<void> {
-  writeFiles(window.workspace, { 'mine.json': mine('Targets') });
   await watchBuiltIn(window);
   await watchOwn(window);
 }
