@@ -149,7 +149,7 @@ it.each([
       '/Secret/shop/keys': 400,
       '/Service/mine/server': 400,
     }))
-      expect((await page.request.get(`${site}/applications/shop/resource?id=${id}`)).status(), id).toBe(status);
+      expect((await page.request.get(new URL(`shop/resource?id=${id}`, page.url()).href)).status(), id).toBe(status);
 
     await click('DELETE');
     await inspect(page, `${locale}-delete`);
