@@ -192,10 +192,10 @@ describe('the history of a release', () => {
         "- password: '***1'",
         "- kind: ServiceAccount",
         "- metadata: {name: extra}",
-        "- a: ***4",
+        "- a: '***4'",
         "- color: blue",
         "+ password: '***3'",
-        "+ a: ***6",
+        "+ a: '***6'",
         "+ color: red",
       ]
     `);
